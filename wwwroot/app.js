@@ -9,11 +9,16 @@ const reconnectionOptions = {
 // A server that is being stopped may have taken the connection a moment before. If it ends before the page is live, the
 // framework's script asks for nothing more.
 let hasBeenLive = false;
-const circuitHandlers = [{ onCircuitOpened: () => { hasBeenLive = true; } }];
+let needsCircuit = false;
+const circuitHandlers = [{
+  onCircuitOpened: () => { hasBeenLive = true; },
+  onCircuitClosed: () => { needsCircuit = false; },
+}];
 function configureSignalR(builder) {
   const build = builder.build.bind(builder);
   builder.build = () => {
     const connection = build();
+    needsCircuit = true;
     connection.onclose(() => hasBeenLive || reloadOnceItAnswers());
     return connection;
   };
@@ -21,12 +26,25 @@ function configureSignalR(builder) {
 
 window.Blazor.start({ circuit: { reconnectionOptions, circuitHandlers, configureSignalR } });
 
+// The framework ends the circuit when the page goes, and Back may bring that very page out of the browser's cache.
+window.addEventListener("pageshow", ({ persisted }) => persisted && needsCircuit && location.reload());
+
+// Firefox closes the connection as soon as a link is followed, and a reload would cancel the link. No event says that
+// the page stays after all, as it does for a download: it does once it is used again, or after a minute.
+let leftAt = -Infinity;
+const isLeaving = () => performance.now() - leftAt < 60000;
+window.addEventListener("beforeunload", () => { leftAt = performance.now(); });
+for (const use of ["pageshow", "click", "keydown", "input"]) {
+  window.addEventListener(use, () => { leftAt = -Infinity; }, true);
+}
+
 // Its states reach us as classes on the dialog. Rejected: the server lives but knows the circuit no more. Hide: the
 // circuit is back, but what was picked meanwhile looks picked and has reached nobody. In both cases the page is asked
-// for again; where the learner was is in the database.
+// for again; where the learner was is in the database. On a page that is being left, nothing was picked.
 const dialog = document.getElementById("components-reconnect-modal");
 const observer = new MutationObserver(() => {
-  if (dialog.matches(".components-reconnect-rejected, .components-reconnect-hide")) {
+  const isBack = dialog.matches(".components-reconnect-hide");
+  if (dialog.matches(".components-reconnect-rejected") || (isBack && !isLeaving())) {
     observer.disconnect();
     reloadOnceItAnswers();
   }
@@ -37,7 +55,7 @@ observer.observe(dialog, { attributeFilter: ["class"] });
 async function reloadOnceItAnswers() {
   KeptText.leaveWhatEndedTheConnection();
   let isThere = false;
-  while (!isThere) {
+  while (!isThere || isLeaving()) {
     await new Promise((resolve) => setTimeout(resolve, 1000));
     isThere = await fetch("/healthz/ready", { cache: "no-store" }).then((answer) => answer.ok, () => false);
   }

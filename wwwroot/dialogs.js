@@ -27,7 +27,8 @@ document.addEventListener("input", async ({ target }) => {
 
 document.addEventListener("keydown", (event) => {
   const { key, target } = event;
-  if (!target.matches("#search input") || event.isComposing) {
+  const isComposing = event.isComposing || event.keyCode === 229; // Safari's Enter that accepts a word
+  if (!target.matches("#search input") || isComposing) {
     return;
   }
 

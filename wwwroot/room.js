@@ -78,7 +78,7 @@ class MockRoom extends HTMLElement {
   // With Shift, Enter begins a line.
   #sayOnEnter(event) {
     const isSaying = event.target.matches(".say textarea") && event.key === "Enter" && !event.shiftKey;
-    if (isSaying && !event.isComposing) {
+    if (isSaying && !event.isComposing && event.keyCode !== 229) { // Safari's Enter that accepts a word
       event.preventDefault();
       event.target.form.requestSubmit(event.target.form.querySelector("button"));
     }
