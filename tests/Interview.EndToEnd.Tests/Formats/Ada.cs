@@ -139,7 +139,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
         await _page.Locator(".actions .quiet").ClickAsync();
         await _page.GetByRole(AriaRole.Alert).Locator("button.primary").ClickAsync();
 
-        var score = await _page.Locator(".score").InnerTextAsync();
+        var score = (await _page.Locator(".score").InnerTextAsync()).ReplaceLineEndings(" ");
         var levels = await _page.Locator(".calibration tbody tr").EvaluateAllAsync<string[]>("""
             rows => rows.map(row => [...row.cells].slice(0, 3).map(
                 (cell, place) => place ? cell.innerText.replace(/\s/g, '') : cell.innerText[0]).join(' '))
