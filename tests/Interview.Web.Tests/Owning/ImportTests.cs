@@ -54,6 +54,21 @@ public sealed class ImportTests(SmallApp app) : IClassFixture<SmallApp>
     }
 
     [Fact]
+    public async Task A_preview_belongs_to_the_visitor_who_sent_the_file()
+    {
+        var (preview, other) = (await _browser.Previews(Gift), app.CreateClient());
+        await other.Page(preview, HttpStatusCode.NotFound);
+        var fields = (await other.Page(await other.Previews(Gift))).QuerySelectorAll("main form [type=hidden]");
+
+        await other.Page(preview, HttpStatusCode.NotFound);
+        using var taken = await other.Post(
+            preview, [.. fields.Select(field => (field.GetAttribute("name")!, field.GetAttribute("value")!))]);
+
+        Assert.Empty((await other.Page("/questions?kept=mine")).OwnQuestions());
+        await _browser.Page(preview);
+    }
+
+    [Fact]
     public async Task Pictures_come_along_and_only_their_owner_sees_them()
     {
         byte[] ring = [.. Convert.FromHexString("89504E470D0A1A0A"), 1, 2, 3];
@@ -70,6 +85,7 @@ public sealed class ImportTests(SmallApp app) : IClassFixture<SmallApp>
             preview.QuerySelector(".fold")!.TextContent,
             StringComparison.Ordinal);
         Assert.Equal(ring, await Picture(_browser, preview));
+        Assert.Null(await Picture(app.CreateClient(), preview));
         using var saved = await _browser.Submit(answer.Target()!, "main form");
         var question = Assert.Single((await _browser.Page(saved.Target()!)).OwnQuestions());
         var page = await _browser.Page(question);
@@ -140,6 +156,7 @@ public sealed class ImportTests(SmallApp app) : IClassFixture<SmallApp>
         var address = page.QuerySelector("main .prose img, main .prompt img")!.GetAttribute("src")!;
         using var answer = await browser.GetAsync(
             new Uri(address, UriKind.Relative), TestContext.Current.CancellationToken);
+        Assert.True(answer.Headers.CacheControl!.NoStore);
         return answer.IsSuccessStatusCode
             ? await answer.Content.ReadAsByteArrayAsync(TestContext.Current.CancellationToken)
             : null;

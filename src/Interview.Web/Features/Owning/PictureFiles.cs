@@ -17,12 +17,12 @@ internal static class PictureFiles
         routes.MapGet(
             "/questions/import/{id:guid}/{name}",
             (Guid id, string name, QuestionImports imports, HttpContext context) =>
-                Send(context, name, imports.Find(id)?.Pictures.GetValueOrDefault(name)));
+                Send(context, name, imports.Find(context.User.VisitorId(), id)?.Pictures.GetValueOrDefault(name)));
     }
 
     private static IResult Send(HttpContext context, string name, ReadOnlyMemory<byte>? picture)
     {
-        context.Response.Headers.CacheControl = "private, max-age=3600";
+        context.Response.Headers.CacheControl = "no-store";
         return picture is { IsEmpty: false } bytes
             ? TypedResults.Bytes(bytes, PictureFile.MediaTypeOf(name))
             : TypedResults.NotFound();

@@ -27,37 +27,33 @@ internal sealed class QuestionImports(
 
     private readonly MemoryCache _previews = new(new MemoryCacheOptions { SizeLimit = MostRemembered });
 
-    /// <summary>Reads a file when it has its turn, and gives the name of what came of it.</summary>
+    /// <summary>Remembers what came of a file, for the visitor who sent it only, and gives it a name.</summary>
+    public Guid Remember(Guid owner, ImportPreview preview)
+    {
+        var id = Guid.NewGuid();
+        _previews.Set((owner, id), preview, new MemoryCacheEntryOptions
+        {
+            Size = preview.Size,
+            AbsoluteExpirationRelativeToNow = RememberedFor,
+        });
+        return id;
+    }
+
+    /// <summary>What came of a visitor's file; null where it was too long ago, or isn't theirs.</summary>
+    public ImportPreview? Find(Guid? visitor, Guid id) =>
+        visitor is { } owner ? _previews.Get<ImportPreview>((owner, id)) : null;
+
+    /// <summary>Forgets what came of a file.</summary>
+    public void Forget(Guid owner, Guid id) => _previews.Remove((owner, id));
+
+    public void Dispose() => _previews.Dispose();
+
+    /// <summary>Reads a file when it has its turn.</summary>
     /// <param name="visitor">Who waits for it: of a visitor, one file is read at a time.</param>
     /// <param name="file">The name of the file.</param>
     /// <param name="bytes">The file.</param>
     /// <param name="cancel">Stops it.</param>
-    public async Task<(Guid Id, string? Problem)> Read(
-        string visitor, string file, byte[] bytes, CancellationToken cancel)
-    {
-        var preview = await ReadInTurn(visitor, file, bytes, cancel);
-        var id = Guid.NewGuid();
-        if (preview.Problem is null)
-        {
-            _previews.Set(id, preview, new MemoryCacheEntryOptions
-            {
-                Size = preview.Size,
-                AbsoluteExpirationRelativeToNow = RememberedFor,
-            });
-        }
-
-        return (id, preview.Problem);
-    }
-
-    /// <summary>What came of a file, or null where it was too long ago.</summary>
-    public ImportPreview? Find(Guid id) => _previews.Get<ImportPreview>(id);
-
-    /// <summary>Forgets what came of a file.</summary>
-    public void Forget(Guid id) => _previews.Remove(id);
-
-    public void Dispose() => _previews.Dispose();
-
-    private async Task<ImportPreview> ReadInTurn(
+    public async Task<ImportPreview> ReadInTurn(
         string visitor, string file, byte[] bytes, CancellationToken cancel)
     {
         using var late = new CancellationTokenSource(PatienceMost, time);
