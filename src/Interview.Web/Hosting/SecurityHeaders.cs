@@ -1,4 +1,5 @@
 using Interview.Web.Components.Mud;
+using Interview.Web.Features.Api;
 
 namespace Interview.Web.Hosting;
 
@@ -36,6 +37,11 @@ internal sealed class SecurityHeaders(RequestDelegate next)
             if (usesMudBlazor)
             {
                 headers.Remove(EnhancedNavigation); // the open page would keep its own policy
+            }
+
+            if (context.Request.Path.StartsWithSegments(ApiRoutes.Start, StringComparison.OrdinalIgnoreCase))
+            {
+                headers.CacheControl = "no-store"; // names, scores, and personal links
             }
 
             return Task.CompletedTask;

@@ -37,6 +37,7 @@ internal sealed class ApiClient(HttpClient client)
         using var answer = await client.SendAsync(request, Cancel);
         var text = await answer.Content.ReadAsStringAsync(Cancel);
         Assert.True(answer.StatusCode == status, $"{method} {path} answers {(int)answer.StatusCode}: {text}");
+        Assert.True(answer.Headers.CacheControl?.NoStore, $"{method} {path} may be cached.");
         if ((int)status >= 400)
         {
             Assert.Equal("application/problem+json", answer.Content.Headers.ContentType?.MediaType);

@@ -83,6 +83,15 @@ public sealed class BookmarkTests(App app) : IClassFixture<App>
     }
 
     [Fact]
+    public async Task A_way_back_with_letters_beyond_ascii_is_encoded()
+    {
+        using var answer = await _browser.Submit(
+            QuestionPage, Keep, ("bookmark", "on"), ("returnUrl", "/é?q=a%20b"));
+
+        Assert.Equal("/%C3%A9?q=a%20b", answer.Headers.NonValidated["Location"].ToString());
+    }
+
+    [Fact]
     public async Task The_marks_show_in_the_lists_of_questions_guides_and_search()
     {
         app.Services.GetRequiredService<BankSearch>().Prepare();

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 using ClosedXML.Excel;
 using CsvHelper;
@@ -46,6 +47,22 @@ public sealed class ExportTests(TeamApp app) : IClassFixture<TeamApp>
         Assert.Equal(Name, candidate.GetProperty("name").GetString());
         Assert.Equal(1, candidate.GetProperty("points").GetDouble());
         Assert.Equal(3, json.RootElement.GetProperty("options").GetArrayLength());
+    }
+
+    [Theory]
+    [InlineData("csv")]
+    [InlineData("xlsx")]
+    [InlineData("json")]
+    public async Task The_address_cannot_choose_the_name_of_a_download(string format)
+    {
+        var team = await HiringTeam.Create(app);
+        var export = $"{await team.Assesses("replication/overlap")}/export.{format}";
+
+        using var known = await team.Browser.GetAsync(new Uri($"{export}?table=options", UriKind.Relative), Cancel);
+        using var unknown = await team.Browser.GetAsync(new Uri($"{export}?table=../../x", UriKind.Relative), Cancel);
+
+        Assert.Equal($"options.{format}", known.Content.Headers.ContentDisposition!.FileName);
+        Assert.Equal(HttpStatusCode.NotFound, unknown.StatusCode);
     }
 
     private async Task<byte[]> File(string format)

@@ -26,19 +26,19 @@ internal static class ExportDownloads
         context.Response.Headers.CacheControl = "no-store";
         return await new ExportTables(bank, reports, attempts, interviews)
             .Read(context.Member(), organization, assessment, context.RequestAborted) is { } tables
-            && Write(tables, format, table ?? tables[0].Name) is var (bytes, type)
+            && tables.FirstOrDefault(one => table is null || one.Name == table) is { } named
+            && Write(tables, format, named) is var (bytes, type)
                 ? TypedResults.File(bytes, type, $"{table ?? "results"}.{format}")
                 : TypedResults.NotFound();
     }
 
     private static (byte[] Bytes, string Type)? Write(
-        ImmutableArray<ExportTable> tables, string format, string name)
+        ImmutableArray<ExportTable> tables, string format, ExportTable named)
     {
         const string Workbook = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
         return format switch
         {
-            "csv" when tables.FirstOrDefault(one => one.Name == name) is { } table =>
-                (ExportFormat.ToCsv(table), "text/csv; charset=utf-8"),
+            "csv" => (ExportFormat.ToCsv(named), "text/csv; charset=utf-8"),
             "xlsx" => (ExportFormat.ToWorkbook(tables), Workbook),
             "json" => (ExportFormat.ToJson(tables), "application/json"),
             _ => null,
