@@ -6,4 +6,8 @@ namespace Interview.Data.Teams;
 /// <param name="Points">The points; null where they are not shown, or a reviewer has to mark answers first.</param>
 /// <param name="Highest">The most points that there are; null as above.</param>
 /// <param name="Items">The questions with their answers; empty where they are not shown.</param>
-public sealed record AssessmentResult(double? Points, double? Highest, ImmutableArray<PaperItem> Items);
+public sealed record AssessmentResult(double? Points, double? Highest, ImmutableArray<PaperItem> Items)
+{
+    /// <summary>How many questions would be shown by now, if the team didn't still ask them.</summary>
+    public int Withheld { get; init; }
+}

@@ -16,7 +16,7 @@ public sealed class AssessmentResults
     }
 
     /// <summary>The result of an attempt that was taken in this browser; null before its end.</summary>
-    /// <remarks>Answers are shown once nobody can start any more: until then, others still get the questions.</remarks>
+    /// <remarks>A question is shown once no candidate of the organization can get it or has it open.</remarks>
     public async Task<AssessmentResult?> Find(Guid browser, Guid candidate, CancellationToken cancel = default)
     {
         var now = _time.Now();
@@ -36,9 +36,33 @@ public sealed class AssessmentResults
 
         var terms = assessment.Terms;
         var isTold = terms.Shows != CandidateView.Nothing && paper.Items.All(item => item.Score is not null);
-        return new AssessmentResult(
-            isTold ? paper.Points : null,
-            isTold ? paper.Highest : null,
-            terms.Shows == CandidateView.Answers && terms.ClosesAt <= now ? paper.Items : []);
+        var result = new AssessmentResult(isTold ? paper.Points : null, isTold ? paper.Highest : null, []);
+        if (terms.Shows != CandidateView.Answers || now < terms.ClosesAt)
+        {
+            return result;
+        }
+
+        var inUse = await QuestionsInUse(db, assessment.OrganizationId, now, cancel);
+        var shown = paper.Items.RemoveAll(item => inUse.Contains(item.Question.Id));
+        return result with { Items = shown, Withheld = paper.Items.Length - shown.Length };
+    }
+
+    /// <summary>What the assessments may ask that can still be started, or that a candidate is taking.</summary>
+    private static async Task<HashSet<string>> QuestionsInUse(
+        InterviewDb db, Guid organization, DateTimeOffset now, CancellationToken cancel)
+    {
+        var running = db.Sessions.Where(session => session.FinishedAt == null && session.Deadline > now);
+        var sets = await db.Assessments
+            .Where(row => row.OrganizationId == organization)
+            .Where(row => row.Terms.ClosesAt > now || db.Candidates.Any(
+                one => one.AssessmentId == row.Id && running.Any(session => session.Id == one.SessionId)))
+            .Join(
+                db.SetVersions,
+                row => new { row.SetId, Number = row.Version },
+                version => new { version.SetId, version.Number },
+                (_, version) => version.Frozen)
+            .ToListAsync(cancel);
+        return sets.SelectMany(set => FrozenSet.Read(set).Items, (_, item) => item.Question)
+            .ToHashSet(StringComparer.Ordinal);
     }
 }

@@ -154,6 +154,31 @@ public abstract class AssessmentTests(Database database)
     }
 
     [Fact]
+    public async Task A_question_is_shown_after_the_last_attempt_of_the_last_assessment_that_asks_it()
+    {
+        var (team, first) = await Assessment(Team.Terms(database) with { Shows = CandidateView.Answers });
+        var attempt = await Attempt.Start(database, (await team.Invites(first)).Key);
+        await attempt.Submits();
+        var second = await team.Assesses(
+            await team.Publishes(new FixedPart($"{team.Id:n}/a")),
+            Team.Terms(database) with { ClosesAt = database.Clock.Now.AddDays(8) });
+
+        database.Clock.Advance(TimeSpan.FromDays(8) - TimeSpan.FromMinutes(1));
+        Assert.Equal(("b", 1), await Shown());
+        var last = await Attempt.Start(database, (await team.Invites(second)).Key);
+        database.Clock.Advance(TimeSpan.FromMinutes(2));
+        Assert.Equal(("b", 1), await Shown());
+        await last.Submits();
+        Assert.Equal(("ab", 0), await Shown());
+
+        async Task<(string Questions, int Withheld)> Shown()
+        {
+            var result = (await database.Results.Find(attempt.Browser, attempt.Candidate, Learner.Cancel))!;
+            return (string.Concat(result.Items.Select(item => item.Question.Id[^1])), result.Withheld);
+        }
+    }
+
+    [Fact]
     public async Task The_learners_own_pages_never_find_the_attempt()
     {
         var (team, assessment) = await Assessment();

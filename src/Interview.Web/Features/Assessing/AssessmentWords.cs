@@ -28,7 +28,8 @@ internal static class AssessmentWords
     {
         CandidateView.Score => "You see your score.",
         CandidateView.Answers =>
-            $"You see your score, and after {Times.Moment(offer.Terms.ClosesAt)} every question with its answer.",
+            $"You see your score. After {Times.Moment(offer.Terms.ClosesAt)}, you also see each question with its "
+            + "answer, once the team no longer asks it.",
         _ => $"You see that your answers have arrived. {offer.Organization} tells you the result.",
     };
 
@@ -40,8 +41,11 @@ internal static class AssessmentWords
         (CandidateView.Nothing, _) => null,
         (_, null) => "To see your score, open this link in the browser that you finished in.",
         (_, { Points: null }) => "The team still has to mark some answers. Open this link later to see your score.",
+        (_, { Withheld: > 0 and var withheld }) =>
+            $"The team still asks other candidates {Numbers.Count(withheld)} of your questions. "
+            + "Open this link later to see the answers.",
         (CandidateView.Answers, { Items.IsEmpty: true }) =>
-            $"Open this link after {Times.Moment(terms.ClosesAt)} to see every question with its answer.",
+            $"Open this link after {Times.Moment(terms.ClosesAt)} to see the questions with their answers.",
         _ => null,
     };
 
