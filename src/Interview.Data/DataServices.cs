@@ -160,6 +160,7 @@ public static class DataServices
             provider.GetRequiredService<ITransactions>(),
             provider.GetRequiredService<TimeProvider>(),
             provider.GetRequiredService<TeamDoor>()));
+        services.AddSingleton(provider => new Leftovers(provider.GetRequiredService<TeamDoor>()));
         services.AddSingleton(provider => new AuditLog(provider.GetRequiredService<TeamDoor>()));
         services.AddSingleton(provider => new TeamItems(
             provider.GetRequiredService<TeamDoor>(),
@@ -286,6 +287,10 @@ public static class DataServices
             provider.GetRequiredService<Learners>()));
     }
 
+    private static AnnouncedTransactions Observed(ITransactions transactions, IServiceProvider provider) => new(
+        new CountedTransactions(transactions, provider.GetRequiredService<PendingWrites>()),
+        provider.GetRequiredService<LiveChanges>());
+
     private static void AddDatabase(IServiceCollection services, DatabaseOptions options)
     {
         services.AddSingleton<PendingWrites>();
@@ -295,8 +300,8 @@ public static class DataServices
             services.AddPooledDbContextFactory<SqliteDb>(database => ContextOptions.Use(database, file));
             services.AddSingleton<IDbContextFactory<InterviewDb>, ContextFactory<SqliteDb>>();
             services.AddSingleton(provider => new GroupedTransactions(() => SqliteDb.OpenToWrite(file, provider)));
-            services.AddSingleton<ITransactions>(provider => new CountedTransactions(
-                provider.GetRequiredService<GroupedTransactions>(), provider.GetRequiredService<PendingWrites>()));
+            services.AddSingleton<ITransactions>(provider =>
+                Observed(provider.GetRequiredService<GroupedTransactions>(), provider));
             services.AddHostedService(provider => provider.GetRequiredService<GroupedTransactions>());
             services.AddSingleton<Preparation>(provider =>
                 new SqlitePreparation(provider.GetRequiredService<IDbContextFactory<InterviewDb>>(), file));
@@ -306,9 +311,8 @@ public static class DataServices
             var server = PostgreSqlServer.Of(options.ConnectionString);
             services.AddPooledDbContextFactory<PostgreSqlDb>(database => ContextOptions.Use(database, server));
             services.AddSingleton<IDbContextFactory<InterviewDb>, ContextFactory<PostgreSqlDb>>();
-            services.AddSingleton<ITransactions>(provider => new CountedTransactions(
-                new RetriedTransactions(provider.GetRequiredService<IDbContextFactory<InterviewDb>>()),
-                provider.GetRequiredService<PendingWrites>()));
+            services.AddSingleton<ITransactions>(provider => Observed(
+                new RetriedTransactions(provider.GetRequiredService<IDbContextFactory<InterviewDb>>()), provider));
             services.AddSingleton<Preparation>(provider =>
                 new PostgreSqlPreparation(provider.GetRequiredService<IDbContextFactory<InterviewDb>>(), server));
             services.AddHostedService(provider => new PostgreSqlChanges(

@@ -153,8 +153,7 @@ internal static class LearnerTables
         await OwnQuestions.ForgetAsked(db, learner);
         await AssessmentSeats.Forget(db, learner);
         await TeamEnds.LeaveAll(db, learner);
-        await LearnerMocks.LeaveInterviewed(db, learner);
-        await LearnerMocks.LeaveAssessed(db, learner);
+        await LearnerMocks.Leave(db, learner);
         await DeleteRows(db, learner);
     }
 

@@ -26,21 +26,22 @@ internal static class LearnerMocks
         select one;
 
     /// <summary>
-    /// Takes a person and their private notes out of the interviews that they held for others; the others keep theirs.
+    /// Takes a person and their private notes out of the interviews that others keep: those that they held for a
+    /// partner, and those that a hiring team held with them. Whoever is in one of their rooms is told.
     /// </summary>
-    public static async Task LeaveInterviewed(InterviewDb db, Guid learner)
+    public static async Task Leave(InterviewDb db, Guid learner)
     {
         var held = db.MockSessions.Where(row => row.InterviewerId == learner);
+        await MockSeats.Announce(db, held);
+        await MockSeats.Announce(db, HeldBy(db, learner));
         await db.MockPapers
             .Where(row => row.Paper == MockPaper.Private && held.Select(one => one.Id).Contains(row.SessionId))
             .ExecuteDeleteAsync();
         await held.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.InterviewerId, (Guid?)null));
+        await HeldBy(db, learner)
+            .Where(row => row.IsAssessed)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.CandidateId, (Guid?)null));
     }
-
-    /// <summary>Takes a candidate out of interviews that hiring teams held; the teams keep what was said.</summary>
-    public static Task LeaveAssessed(InterviewDb db, Guid learner) => HeldBy(db, learner)
-        .Where(row => row.IsAssessed)
-        .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.CandidateId, (Guid?)null));
 
     /// <summary>Makes the interviews that a visitor held those of an account.</summary>
     public static Task MoveInterviewed(InterviewDb db, Guid visitor, Guid account) => db.MockSessions

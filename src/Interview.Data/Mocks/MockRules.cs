@@ -36,7 +36,7 @@ internal static class MockRules
     public static bool CanSee(MockSession session, MockEvent one) =>
         one.Kind != MockEventKind.Marked
         || one.By == session.Role
-        || (session.IsEnded && !(session.IsAssessed && session.Role == MockRole.Candidate));
+        || (session.IsEnded && !session.IsApplicant);
 
     private static bool IsText(NewMockEvent next) => next.Kind switch
     {
@@ -58,7 +58,7 @@ internal static class MockRules
     private static bool IsTime(MockSession session, NewMockEvent next) => next.Kind switch
     {
         MockEventKind.Started => !session.IsStarted && (session.IsAlone || session.HasPartner),
-        MockEventKind.Marked => session.IsStarted,
+        MockEventKind.Marked => session.IsStarted && !session.IsApplicant,
         MockEventKind.Swapped => session is { IsEnded: true, HasPartner: true, IsAssessed: false, NextRound: null },
         _ when !session.IsStarted || session.IsEnded => false,
         MockEventKind.Paused => !session.IsPaused,

@@ -10,7 +10,7 @@ namespace Interview.Data.Mocks;
 /// <param name="Minutes">How long it lasts.</param>
 /// <param name="Role">Who the person is that sees it.</param>
 /// <param name="InviteKey">What a partner's link names; null for an interview alone.</param>
-/// <param name="HasPartner">Whether a partner has joined.</param>
+/// <param name="HasPartner">Whether a partner has joined, and hasn't left.</param>
 /// <param name="ScheduledFor">When it is to be held, where that was agreed.</param>
 /// <param name="CreatedAt">When it was set up.</param>
 /// <param name="ShareKey">What a link to the report names; null where there is none.</param>
@@ -28,8 +28,17 @@ public sealed record MockSession(
     string? ShareKey,
     ImmutableArray<MockEvent> Events)
 {
-    /// <summary>Whether it is held for a hiring team, which keeps the interviewer's marks to itself.</summary>
-    public bool IsAssessed { get; init; }
+    /// <summary>The hiring team that holds it; null for a rehearsal.</summary>
+    public MockHost? Host { get; init; }
+
+    /// <summary>Whether it is held for a hiring team.</summary>
+    public bool IsAssessed => Host is not null;
+
+    /// <summary>Whether the person is a hiring team's candidate, who gets no marks, rubric, or model answers.</summary>
+    public bool IsApplicant => IsAssessed && Role == MockRole.Candidate;
+
+    /// <summary>Whether the person may read the report, which has the rubric and the model answers.</summary>
+    public bool ShowsReport => IsAlone || Role == MockRole.Interviewer || (IsEnded && !IsApplicant);
 
     /// <summary>Whether the app asks the questions.</summary>
     public bool IsAlone => InviteKey is null;

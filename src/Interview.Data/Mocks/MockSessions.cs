@@ -5,6 +5,7 @@ using System.Security.Cryptography;
 using Interview.Data.Live;
 using Interview.Data.Model;
 using Interview.Data.Settings;
+using Interview.Data.Teams;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 
@@ -68,46 +69,36 @@ public sealed class MockSessions
 
     /// <summary>Takes the free seat of an interview; who has one already keeps it.</summary>
     /// <returns>The interview's id, or null where there is none or both seats are taken.</returns>
-    public async Task<Guid?> Join(Guid user, string inviteKey, CancellationToken cancel = default)
-    {
-        var joined = await _transactions.Run<Guid?>(async db =>
+    public Task<Guid?> Join(Guid user, string inviteKey, CancellationToken cancel = default) =>
+        _transactions.Run(async db =>
         {
-            var invited = db.MockSessions.Where(row => row.InviteKey == inviteKey);
-            var open = invited.Where(
-                row => !db.MockEvents.Any(one => one.SessionId == row.Id && one.Kind == MockEventKind.Ended));
             // A row that changes is locked until the transaction ends, so a seat is taken once.
+            var open = MockSeats.Free(db, inviteKey);
             _ = await open.Where(row => row.InterviewerId == null && row.CandidateId != user)
-                    .ExecuteUpdateAsync(rows => rows
-                        .SetProperty(row => row.InterviewerId, user)
-                        .SetProperty(row => row.LastChange, row => row.LastChange + 1)) == 1
+                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.InterviewerId, user)) == 1
                 || await open.Where(row => row.CandidateId == null && row.InterviewerId != user)
-                    .ExecuteUpdateAsync(rows => rows
-                        .SetProperty(row => row.CandidateId, user)
-                        .SetProperty(row => row.LastChange, row => row.LastChange + 1)) == 1;
-            var id = await invited.Where(row => row.CandidateId == user || row.InterviewerId == user)
-                .Select(row => (Guid?)row.Id)
-                .SingleOrDefaultAsync();
-            if (id is { } session)
-            {
-                await db.Announce(session);
-            }
-
-            return id;
+                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.CandidateId, user)) == 1;
+            var own = MockSeats.Of(db, user).Where(row => row.InviteKey == inviteKey);
+            await MockSeats.Announce(db, own);
+            return await own.Select(row => (Guid?)row.Id).SingleOrDefaultAsync();
         }, cancel);
-        Announce(joined);
-        return joined;
-    }
 
     /// <summary>Whether a person has a seat in an interview, or can take one.</summary>
     public async Task<bool> CanJoin(Guid? user, string inviteKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        return await db.MockSessions.AnyAsync(
-            row => row.InviteKey == inviteKey
-                && (row.CandidateId == user || row.InterviewerId == user
-                    || ((row.CandidateId == null || row.InterviewerId == null)
-                        && !db.MockEvents.Any(one => one.SessionId == row.Id && one.Kind == MockEventKind.Ended))),
-            cancel);
+        return await MockSeats.Free(db, inviteKey).AnyAsync(cancel)
+            || (user is { } person
+                && await MockSeats.Of(db, person).AnyAsync(row => row.InviteKey == inviteKey, cancel));
+    }
+
+    /// <summary>The hiring team that holds the interview to which a link invites; null where none does.</summary>
+    public async Task<MockHost?> Host(string inviteKey, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel) is { } invited
+            ? await CandidateInterviews.HostOf(db, invited, cancel)
+            : null;
     }
 
     /// <summary>When an interview to which a link invites is to be held; null where that was not agreed.</summary>
@@ -132,13 +123,14 @@ public sealed class MockSessions
         return await Read(db, person, id, cancel);
     }
 
-    /// <summary>The interview whose report was shared under a key, as its candidate sees it; else null.</summary>
+    /// <summary>The interview whose report was shared under a key, if its candidate may read it.</summary>
     public async Task<MockSession?> Shared(string shareKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await db.MockSessions.SingleOrDefaultAsync(row => row.ShareKey == shareKey, cancel)
             is { CandidateId: { } candidate } row
-            ? await Read(db, candidate, row.Id, cancel)
+            && await Read(db, candidate, row.Id, cancel) is { ShowsReport: true } session
+            ? session
             : null;
     }
 
@@ -151,7 +143,7 @@ public sealed class MockSessions
         }
 
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var rows = await SeatsOf(db, person)
+        var rows = await MockSeats.Of(db, person)
             .OrderByDescending(row => row.Id)
             .Select(row => new MockSummary(
                 row.Id,
@@ -162,7 +154,8 @@ public sealed class MockSessions
                 row.ScheduledFor,
                 row.CreatedAt,
                 db.MockEvents.Any(one => one.SessionId == row.Id && one.Kind == MockEventKind.Started),
-                db.MockEvents.Any(one => one.SessionId == row.Id && one.Kind == MockEventKind.Ended)))
+                db.MockEvents.Any(one => one.SessionId == row.Id && one.Kind == MockEventKind.Ended),
+                row.IsAssessed))
             .ToListAsync(cancel);
         return [.. rows];
     }
@@ -171,7 +164,7 @@ public sealed class MockSessions
     public async Task<ILookup<Guid, MockEvent>> Marks(Guid person, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var marks = await SeatsOf(db, person)
+        var marks = await MockSeats.Of(db, person)
             .Where(row => !row.IsAssessed || row.InterviewerId == person)
             .Where(row => db.MockEvents.Any(one => one.SessionId == row.Id && one.Kind == MockEventKind.Ended))
             .Join(db.MockEvents, row => row.Id, one => one.SessionId, (_, one) => one)
@@ -195,7 +188,7 @@ public sealed class MockSessions
         Guid user, Guid id, Func<MockSession, IEnumerable<NewMockEvent>> next, CancellationToken cancel = default)
     {
         var now = _time.Now();
-        var isAllowed = await _transactions.Run(async db =>
+        return await _transactions.Run(async db =>
         {
             if (!await Lock(db, user, id) || await Read(db, user, id, CancellationToken.None) is not { } session)
             {
@@ -204,8 +197,6 @@ public sealed class MockSessions
 
             return await Append(db, session, [.. next(session)], now);
         }, cancel);
-        Announce(isAllowed ? id : null);
-        return isAllowed;
     }
 
     /// <summary>Writes a paper.</summary>
@@ -227,7 +218,7 @@ public sealed class MockSessions
             return null;
         }
 
-        var written = await _transactions.Run(async db =>
+        return await _transactions.Run(async db =>
         {
             if (!await Lock(db, user, id) || !MockRules.CanWrite(await RoleOf(db, user, id), paper))
             {
@@ -257,8 +248,6 @@ public sealed class MockSessions
             await SetLastChange(db, id, next);
             return new PaperText(text, next);
         }, cancel);
-        Announce(written is null ? null : id);
-        return written;
     }
 
     /// <summary>What stands on the papers that a person can read; an empty one is left out.</summary>
@@ -303,7 +292,7 @@ public sealed class MockSessions
     public async Task<Guid?> Swap(Guid user, Guid id, string mock, CancellationToken cancel = default)
     {
         var now = _time.Now();
-        var next = await _transactions.Run<Guid?>(async db =>
+        return await _transactions.Run<Guid?>(async db =>
         {
             if (!await Lock(db, user, id)
                 || await Read(db, user, id, CancellationToken.None) is not { HasPartner: true } session)
@@ -332,8 +321,6 @@ public sealed class MockSessions
             await db.SaveChangesAsync();
             return row.Id;
         }, cancel);
-        Announce(next is null ? null : id);
-        return next;
     }
 
     /// <summary>Makes a link to the report, or withdraws it.</summary>
@@ -343,7 +330,8 @@ public sealed class MockSessions
         var key = isShared ? NewKey() : null;
         return _transactions.Run(async db =>
         {
-            var changed = await db.MockSessions.Where(row => row.Id == id && row.CandidateId == candidate)
+            var changed = await db.MockSessions
+                .Where(row => row.Id == id && row.CandidateId == candidate && !row.IsAssessed)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ShareKey, key));
             return changed == 1 ? key : null;
         }, cancel);
@@ -354,13 +342,12 @@ public sealed class MockSessions
     /// its own with what else it has about the candidate.
     /// </summary>
     /// <returns>Whether there was one, and it was theirs to delete.</returns>
-    public async Task<bool> Delete(Guid user, Guid id, CancellationToken cancel = default)
-    {
-        var isDeleted = await _transactions.Run(async db =>
+    public Task<bool> Delete(Guid user, Guid id, CancellationToken cancel = default) =>
+        _transactions.Run(async db =>
         {
-            var own = db.MockSessions.Where(row => row.Id == id
+            var own = MockSeats.Of(db, user).Where(row => row.Id == id
                 && ((row.CandidateId == user && !row.IsAssessed)
-                    || (row.CandidateId == null && row.InterviewerId == user
+                    || (row.CandidateId == null
                         && !(row.IsAssessed && db.MockEvents.Any(one => one.SessionId == row.Id)))));
             if (await own.ExecuteDeleteAsync() == 0)
             {
@@ -370,24 +357,18 @@ public sealed class MockSessions
             await db.Announce(id);
             return true;
         }, cancel);
-        Announce(isDeleted ? id : null);
-        return isDeleted;
-    }
 
     /// <summary>The number of the latest change; null for who has no seat.</summary>
     private async Task<int?> SeenBy(Guid user, Guid id, CancellationToken cancel)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        return await SeatsOf(db, user).Where(row => row.Id == id).Select(row => (int?)row.LastChange)
+        return await MockSeats.Of(db, user).Where(row => row.Id == id).Select(row => (int?)row.LastChange)
             .SingleOrDefaultAsync(cancel);
     }
 
-    private static IQueryable<MockSessionRow> SeatsOf(InterviewDb db, Guid user) =>
-        db.MockSessions.Where(row => row.CandidateId == user || row.InterviewerId == user);
-
     private static async Task<MockSession?> Read(InterviewDb db, Guid user, Guid id, CancellationToken cancel)
     {
-        if (await SeatsOf(db, user).SingleOrDefaultAsync(row => row.Id == id, cancel) is not { } row)
+        if (await MockSeats.Of(db, user).SingleOrDefaultAsync(row => row.Id == id, cancel) is not { } row)
         {
             return null;
         }
@@ -413,13 +394,14 @@ public sealed class MockSessions
             row.Minutes,
             role,
             row.InviteKey,
-            row is { CandidateId: not null, InterviewerId: not null },
+            row is { CandidateId: not null, InterviewerId: not null }
+                && !(row.IsAssessed && await TeamEnds.ClosedRooms(db).ContainsAsync(row.Id, cancel)),
             row.ScheduledFor,
             row.CreatedAt,
             row.ShareKey,
             [.. events])
         {
-            IsAssessed = row.IsAssessed,
+            Host = await CandidateInterviews.HostOf(db, row, cancel),
         };
     }
 
@@ -462,7 +444,7 @@ public sealed class MockSessions
             : MockRole.Interviewer;
 
     /// <summary>Lets nobody else change the interview until the transaction ends; false without a seat.</summary>
-    private static async Task<bool> Lock(InterviewDb db, Guid user, Guid id) => await SeatsOf(db, user)
+    private static async Task<bool> Lock(InterviewDb db, Guid user, Guid id) => await MockSeats.Of(db, user)
         .Where(row => row.Id == id)
         .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LastChange, row => row.LastChange)) == 1;
 
@@ -479,12 +461,4 @@ public sealed class MockSessions
     /// <summary>22 characters that stand for 128 random bits.</summary>
     internal static string NewKey() =>
         Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(16));
-
-    private void Announce(Guid? session)
-    {
-        if (session is { } changed)
-        {
-            _changes.Announce(changed);
-        }
-    }
 }

@@ -12,6 +12,7 @@ namespace Interview.Data.Mocks;
 /// <param name="CreatedAt">When it was set up.</param>
 /// <param name="IsStarted">Whether its clock was started.</param>
 /// <param name="IsEnded">Whether it is over.</param>
+/// <param name="IsAssessed">Whether it is held for a hiring team.</param>
 public sealed record MockSummary(
     Guid Id,
     string Mock,
@@ -21,4 +22,5 @@ public sealed record MockSummary(
     DateTimeOffset? ScheduledFor,
     DateTimeOffset CreatedAt,
     bool IsStarted,
-    bool IsEnded);
+    bool IsEnded,
+    bool IsAssessed);

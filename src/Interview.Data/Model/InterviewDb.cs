@@ -87,14 +87,21 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
     /// <summary>The keys that protect cookies: a restart or another server logs no one out.</summary>
     public DbSet<DataProtectionKey> DataProtectionKeys => Set<DataProtectionKey>();
 
+    /// <summary>Collects what the present transaction announces.</summary>
+    public List<Guid>? Announced { get; set; }
+
     /// <summary>Lets nobody else change a session until the transaction ends.</summary>
     public abstract Task LockSession(Guid session);
 
     /// <summary>Lets nobody else add to what a learner has until the transaction ends.</summary>
     public abstract Task LockUser(Guid user);
 
-    /// <summary>Tells other servers, once the transaction is committed, that something has changed.</summary>
-    public abstract Task Announce(Guid id);
+    /// <summary>Tells those who follow something, once the transaction is committed, that it has changed.</summary>
+    public Task Announce(Guid id)
+    {
+        Announced?.Add(id);
+        return TellOtherServers(id);
+    }
 
     /// <summary>How many bytes the database takes.</summary>
     public abstract Task<long> Bytes(CancellationToken cancel);
@@ -110,6 +117,9 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
 
     /// <summary>A time as a statement written by hand gives it.</summary>
     public abstract DateTimeOffset ReadTime(DbDataReader reader, int column);
+
+    /// <summary>Tells other servers, once the transaction is committed, that something has changed.</summary>
+    protected abstract Task TellOtherServers(Guid id);
 
     /// <inheritdoc/>
     protected override void ConfigureConventions(ModelConfigurationBuilder configurationBuilder) =>

@@ -25,7 +25,7 @@ internal sealed class PostgreSqlDb(DbContextOptions<PostgreSqlDb> options) : Int
         Database.ExecuteSqlAsync($"SELECT 1 FROM users WHERE id = {user} FOR UPDATE");
 
     /// <inheritdoc/>
-    public override Task Announce(Guid id) =>
+    protected override Task TellOtherServers(Guid id) =>
         Database.ExecuteSqlAsync($"SELECT pg_notify({PostgreSqlChanges.Channel}, {id.ToString()})");
 
     /// <inheritdoc/>

@@ -39,7 +39,7 @@ internal sealed class SqliteDb(DbContextOptions<SqliteDb> options) : InterviewDb
 
     /// <inheritdoc/>
     /// <remarks>There is one server, which knows already.</remarks>
-    public override Task Announce(Guid id) => Task.CompletedTask;
+    protected override Task TellOtherServers(Guid id) => Task.CompletedTask;
 
     /// <inheritdoc/>
     public override Task<long> Bytes(CancellationToken cancel) => Database

@@ -28,7 +28,7 @@ public sealed record AssessmentTerms
     public bool RecordsPastes { get; init; }
 
     /// <summary>Whether the terms make sense together.</summary>
-    internal bool AreGood => !string.IsNullOrWhiteSpace(Title)
+    internal bool AreGood => EmailedNames.IsPlain(Title)
         && Title.Length <= QuestionSets.TitleMost
         && OpensAt < ClosesAt
         && ClosesAt < KeepUntil

@@ -155,10 +155,31 @@ public sealed class CandidateInterviews
     /// Deletes the interviews that were held for a team with some candidates. One that was added later stays with the
     /// two people who held it.
     /// </summary>
-    internal static Task DeleteHeld(InterviewDb db, IQueryable<CandidateRow> candidates) => db.MockSessions
-        .Where(session => session.IsAssessed && db.CandidateInterviews.Any(
-            row => row.SessionId == session.Id && candidates.Any(one => one.Id == row.CandidateId)))
-        .ExecuteDeleteAsync();
+    internal static async Task DeleteHeld(InterviewDb db, IQueryable<CandidateRow> candidates)
+    {
+        var held = db.MockSessions.Where(session => session.IsAssessed && db.CandidateInterviews.Any(
+            row => row.SessionId == session.Id && candidates.Any(one => one.Id == row.CandidateId)));
+        await MockSeats.Announce(db, held);
+        await held.ExecuteDeleteAsync();
+    }
+
+    /// <summary>The team that holds an interview; null for a rehearsal, also one that was added to a report.</summary>
+    internal static async Task<MockHost?> HostOf(InterviewDb db, MockSessionRow session, CancellationToken cancel)
+    {
+        if (!session.IsAssessed)
+        {
+            return null;
+        }
+
+        var hosts =
+            from interview in db.CandidateInterviews
+            where interview.SessionId == session.Id
+            join candidate in db.Candidates on interview.CandidateId equals candidate.Id
+            join assessment in db.Assessments on candidate.AssessmentId equals assessment.Id
+            join team in db.Organizations on assessment.OrganizationId equals team.Id
+            select new MockHost(team.Name, assessment.Terms.Title, assessment.Terms.KeepUntil);
+        return await hosts.SingleOrDefaultAsync(cancel);
+    }
 
     /// <summary>
     /// An interview with the interviewer's marks: what candidates find in their own answers doesn't count.

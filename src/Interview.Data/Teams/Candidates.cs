@@ -118,7 +118,7 @@ public sealed class Candidates
 
     /// <summary>Whether a person can be invited.</summary>
     internal static bool IsGood(NewCandidate person) =>
-        !string.IsNullOrWhiteSpace(person.Name)
+        EmailedNames.IsPlain(person.Name)
         && person.Name.Length <= NameMost
         && person.Email.Length <= EmailMost
         && person.ExtraMinutes is >= 0 and <= ExtraMost;

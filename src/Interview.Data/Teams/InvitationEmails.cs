@@ -1,9 +1,12 @@
 using System.Globalization;
+using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams;
 
-/// <summary>How many invitations an organization can email: the mail server is there for all of the site.</summary>
+/// <summary>
+/// How many invitations the organizations of an owner can email together: the mail server is there for all of the site.
+/// </summary>
 /// <remarks>The audit log counts them, so no restart and no second server starts again from zero.</remarks>
 public sealed class InvitationEmails
 {
@@ -25,22 +28,40 @@ public sealed class InvitationEmails
     public Task<bool> Claim(Guid user, Guid organization, int count, CancellationToken cancel = default) =>
         _door.Write(user, organization, TeamRight.Curate, async work =>
         {
-            // Two who send at the same moment count one after the other.
-            await work.Lock();
-            var since = work.Now.AddDays(-1);
+            var owners = await Owners(work.Db).Where(row => row.OrganizationId == organization)
+                .Select(row => row.UserId).OrderBy(owner => owner).ToListAsync();
+            foreach (var owner in owners)
+            {
+                // Two who send at the same moment count one after the other.
+                await work.Db.LockUser(owner);
+                if (count > PerDay - await Sent(work, owner))
+                {
+                    return false;
+                }
+            }
 
-            // An id begins with its time, and the log is kept by id: what is older isn't read.
-            var first = Guid.CreateVersion7(since);
-            var sent = await work.Db.AuditEntries
-                .Where(row => row.OrganizationId == organization
-                    && row.Id > first
-                    && row.Act == TeamAct.EmailedInvitations
-                    && row.At > since)
-                .Select(row => row.Detail)
-                .ToListAsync();
             return count >= 1
-                && count <= PerDay - sent.Sum(one => int.Parse(one, CultureInfo.InvariantCulture))
                 && await work.Done(
                     TeamAct.EmailedInvitations, organization, count.ToString(CultureInfo.InvariantCulture));
         }, cancel);
+
+    private static IQueryable<MemberRow> Owners(InterviewDb db) => db.Members.Where(row => row.Role == TeamRole.Owner);
+
+    /// <summary>How many the organizations of an owner have emailed within 24 hours.</summary>
+    private static async Task<int> Sent(TeamWork work, Guid owner)
+    {
+        var owned = Owners(work.Db).Where(row => row.UserId == owner).Select(row => row.OrganizationId);
+        var since = work.Now.AddDays(-1);
+
+        // An id begins with its time, and the log is kept by id: what is older isn't read.
+        var first = Guid.CreateVersion7(since);
+        var sent = await work.Db.AuditEntries
+            .Where(row => owned.Contains(row.OrganizationId)
+                && row.Id > first
+                && row.Act == TeamAct.EmailedInvitations
+                && row.At > since)
+            .Select(row => row.Detail)
+            .ToListAsync();
+        return sent.Sum(one => int.Parse(one, CultureInfo.InvariantCulture));
+    }
 }

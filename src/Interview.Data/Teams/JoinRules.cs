@@ -82,13 +82,7 @@ public sealed class JoinRules
 
     /// <summary>Removes a rule; those who have joined by it stay.</summary>
     public Task<bool> Remove(Guid user, Guid organization, Guid rule, CancellationToken cancel = default) =>
-        _door.Write(user, organization, TeamRight.Manage, async work =>
-        {
-            var domain = await Own(work).Where(row => row.Id == rule).Select(row => row.Domain).SingleOrDefaultAsync();
-            return domain is not null
-                && await Own(work).Where(row => row.Id == rule).ExecuteDeleteAsync() == 1
-                && await work.Done(TeamAct.RemovedJoinRule, rule, domain);
-        }, cancel);
+        _door.Write(user, organization, TeamRight.Manage, work => Remove(work, rule), cancel);
 
     /// <summary>Notes with which company somebody has signed in, and lets them join where a rule says so.</summary>
     /// <param name="signIn">The sign-in, as <see cref="Accounts.SignIns.Begin"/> gives it.</param>
@@ -144,6 +138,14 @@ public sealed class JoinRules
         return await new TeamWork(db, user, organization, rule.Role, now).Done(TeamAct.Joined, user, rule.Domain);
     }
 
-    private static IQueryable<JoinRuleRow> Own(TeamWork work) =>
+    internal static async Task<bool> Remove(TeamWork work, Guid rule)
+    {
+        var domain = await Own(work).Where(row => row.Id == rule).Select(row => row.Domain).SingleOrDefaultAsync();
+        return domain is not null
+            && await Own(work).Where(row => row.Id == rule).ExecuteDeleteAsync() == 1
+            && await work.Done(TeamAct.RemovedJoinRule, rule, domain);
+    }
+
+    internal static IQueryable<JoinRuleRow> Own(TeamWork work) =>
         work.Db.JoinRules.Where(row => row.OrganizationId == work.Organization);
 }

@@ -10,6 +10,9 @@ public sealed class Organizations
     /// <summary>The longest name, in characters.</summary>
     public const int NameMost = 100;
 
+    /// <summary>Who owns this many organizations can't create another one.</summary>
+    public const int OwnedMost = 10;
+
     private static readonly TimeSpan InvitationLife = TimeSpan.FromDays(7);
 
     private readonly ITransactions _transactions;
@@ -23,11 +26,15 @@ public sealed class Organizations
         (_transactions, _contexts, _time, _door) = (transactions, contexts, time, door);
     }
 
-    /// <summary>Creates an organization with its first owner; null without an account or a good name.</summary>
+    /// <summary>Creates an organization with its first owner.</summary>
+    /// <returns>Null without an account or a good name, and for the owner of <see cref="OwnedMost"/>.</returns>
     public Task<Guid?> Create(Guid user, string name, CancellationToken cancel = default) => _transactions.Run(
         async db =>
         {
-            if (!IsName(name) || !await db.Accounts.AnyAsync(account => account.Id == user))
+            await db.LockUser(user);
+            if (!IsName(name)
+                || !await db.Accounts.AnyAsync(account => account.Id == user)
+                || await db.Members.CountAsync(row => row.UserId == user && row.Role == TeamRole.Owner) >= OwnedMost)
             {
                 return (Guid?)null;
             }
@@ -121,11 +128,14 @@ public sealed class Organizations
     public Task<IReadOnlyList<MemberInvitation>?> Invitations(
         Guid user, Guid organization, CancellationToken cancel = default) =>
         _door.Read<IReadOnlyList<MemberInvitation>>(user, organization, TeamRight.Manage, async work =>
-            await work.Db.MemberInvitations
+        {
+            var rows = await TeamEnds.BackedInvitations(work.Db)
                 .Where(row => row.OrganizationId == organization && row.ExpiresAt > work.Now)
                 .OrderBy(row => row.Id)
-                .Select(row => new MemberInvitation(row.Id, row.Role, row.ExpiresAt))
-                .ToListAsync(cancel), cancel);
+                .ToListAsync(cancel);
+            var makers = await Makers.Read(work, cancel);
+            return rows.ConvertAll(row => new MemberInvitation(row.Id, row.Role, row.ExpiresAt, makers.Of(row.Id)));
+        }, cancel);
 
     /// <summary>Withdraws a link for a new member.</summary>
     public Task<bool> Withdraw(Guid user, Guid organization, Guid invitation, CancellationToken cancel = default) =>
@@ -186,8 +196,7 @@ public sealed class Organizations
             await work.Lock();
             return Enum.IsDefined(role)
                 && (role == TeamRole.Owner || await HasOwnerWithout(work.Db, organization, member))
-                && await Row(work.Db, organization, member)
-                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Role, role)) == 1
+                && await TeamEnds.ChangeRole(work.Db, organization, member, role)
                 && await work.Done(TeamAct.ChangedRole, member, $"{role}");
         }, cancel);
 
@@ -197,25 +206,22 @@ public sealed class Organizations
         {
             await work.Lock();
             return await HasOwnerWithout(work.Db, organization, member)
-                && await Row(work.Db, organization, member).ExecuteDeleteAsync() == 1
+                && await TeamEnds.Leave(work.Db, organization, member)
                 && await work.Done(TeamAct.RemovedMember, member);
         }, cancel);
 
     internal static MemberRow NewMember(Guid organization, Guid user, TeamRole role, DateTimeOffset now) =>
         new() { OrganizationId = organization, UserId = user, Role = role, JoinedAt = now };
 
-    private static IQueryable<MemberRow> Row(InterviewDb db, Guid organization, Guid member) =>
-        db.Members.Where(row => row.OrganizationId == organization && row.UserId == member);
-
     private static Task<bool> HasOwnerWithout(InterviewDb db, Guid organization, Guid member) =>
         db.Members.AnyAsync(row =>
             row.OrganizationId == organization && row.UserId != member && row.Role == TeamRole.Owner);
 
-    private static bool IsName(string name) => !string.IsNullOrWhiteSpace(name) && name.Length <= NameMost;
+    private static bool IsName(string name) => EmailedNames.IsPlain(name) && name.Length <= NameMost;
 
     private IQueryable<MemberInvitationRow> Open(InterviewDb db, string key)
     {
         var (hash, now) = (LinkKey.HashOf(key), _time.Now());
-        return db.MemberInvitations.Where(row => row.KeyHash == hash && row.ExpiresAt > now);
+        return TeamEnds.BackedInvitations(db).Where(row => row.KeyHash == hash && row.ExpiresAt > now);
     }
 }

@@ -52,24 +52,23 @@ public sealed class ReportLinks
     public Task<IReadOnlyList<ReportLink>?> Of(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _door.Read<IReadOnlyList<ReportLink>?>(user, organization, TeamRight.Curate, async work =>
-            await work.Assessment(assessment).AnyAsync(cancel)
-                ? await work.Db.ReportLinks
-                    .Where(row => row.AssessmentId == assessment && row.ExpiresAt > work.Now)
-                    .OrderBy(row => row.Id)
-                    .Select(row => new ReportLink(row.Id, row.ExpiresAt))
-                    .ToListAsync(cancel)
-                : null, cancel);
+        {
+            if (!await work.Assessment(assessment).AnyAsync(cancel))
+            {
+                return null;
+            }
+
+            var rows = await work.Db.ReportLinks
+                .Where(row => row.AssessmentId == assessment && row.ExpiresAt > work.Now)
+                .OrderBy(row => row.Id)
+                .ToListAsync(cancel);
+            var makers = await Makers.Read(work, cancel);
+            return rows.ConvertAll(row => new ReportLink(row.Id, row.ExpiresAt, makers.Of(row)));
+        }, cancel);
 
     /// <summary>Withdraws a link.</summary>
     public Task<bool> Withdraw(Guid user, Guid organization, Guid link, CancellationToken cancel = default) =>
-        _door.Write(user, organization, TeamRight.Curate, async work =>
-        {
-            var own = work.Db.Assessments.Where(row => row.OrganizationId == organization).Select(row => row.Id);
-            return await work.Db.ReportLinks
-                .Where(row => row.Id == link && own.Contains(row.AssessmentId))
-                .ExecuteDeleteAsync() == 1
-                && await work.Done(TeamAct.WithdrewReport, link);
-        }, cancel);
+        _door.Write(user, organization, TeamRight.Curate, work => Withdraw(work, link), cancel);
 
     /// <summary>What a link shows; null where it does not work (any more).</summary>
     /// <param name="key">The secret part of the link.</param>
@@ -102,9 +101,20 @@ public sealed class ReportLinks
             [.. await _reports.Rank(work, assessment, cancel)],
             [.. await CandidateInterviews.Show(work, candidates, cancel)]);
     }
+
+    internal static async Task<bool> Withdraw(TeamWork work, Guid link) =>
+        await Own(work).Where(row => row.Id == link).ExecuteDeleteAsync() == 1
+        && await work.Done(TeamAct.WithdrewReport, link);
+
+    internal static IQueryable<ReportLinkRow> Own(TeamWork work)
+    {
+        var own = work.Db.Assessments.Where(row => row.OrganizationId == work.Organization).Select(row => row.Id);
+        return work.Db.ReportLinks.Where(row => own.Contains(row.AssessmentId));
+    }
 }
 
 /// <summary>A link to the results of an assessment.</summary>
 /// <param name="Id">Its id.</param>
 /// <param name="ExpiresAt">Until when it works.</param>
-public sealed record ReportLink(Guid Id, DateTimeOffset ExpiresAt);
+/// <param name="Maker">Who made it.</param>
+public sealed record ReportLink(Guid Id, DateTimeOffset ExpiresAt, Maker Maker);

@@ -101,4 +101,7 @@ public enum TeamAct
 
     /// <summary>Said whether a second person has to approve question sets.</summary>
     ChangedSetReviews,
+
+    /// <summary>Kept something whose maker has left, or could no longer make it.</summary>
+    KeptLeftover,
 }

@@ -18,6 +18,8 @@ public abstract class AfterwardsTests(Database database)
         Assert.Null(await Sessions.Share(round.Interviewer, round.Id, isShared: true, Learner.Cancel));
         var key = await Sessions.Share(round.Candidate, round.Id, isShared: true, Learner.Cancel);
 
+        Assert.Null(await Sessions.Shared(key!, Learner.Cancel));
+        await round.Clock(MockEventKind.Started, MockEventKind.Ended);
         var shared = await Sessions.Shared(key!, Learner.Cancel);
         Assert.Equal((round.Id, MockRole.Candidate), (shared!.Id, shared.Role));
 

@@ -35,12 +35,14 @@ public abstract class CandidateInterviewTests(Database database)
     {
         var (team, attempt) = await Applied();
         var (session, guest) = await Held(team, attempt.Candidate);
-        Assert.True(await database.Mocks.Add(
+        Assert.False(await database.Mocks.Add(
             guest, session, _ => [new(MockRole.Candidate, MockEventKind.Marked, "0.1 met")], Learner.Cancel));
 
         var seen = (await database.Mocks.Find(guest, session, Learner.Cancel))!;
 
-        Assert.Equal(["0.1 met"], Marks(seen));
+        Assert.Empty(Marks(seen));
+        Assert.Equal(("Payments", false), (seen.Host!.Team, seen.ShowsReport));
+        Assert.Null(await database.Mocks.Share(guest, session, isShared: true, Learner.Cancel));
         Assert.Empty((await database.Mocks.Marks(guest, Learner.Cancel))[session]);
         Assert.False(await database.Mocks.Delete(guest, session, Learner.Cancel));
         Assert.Null(await database.Mocks.Swap(guest, session, "payments", Learner.Cancel));
@@ -97,6 +99,52 @@ public abstract class CandidateInterviewTests(Database database)
         var seen = Assert.Single(await Of(team, team.Viewer, attempt)).Session;
         Assert.Equal((session, true), (seen.Id, seen.IsEnded));
         Assert.Equal(["0.0 met"], Marks(seen));
+    }
+
+    [Fact]
+    public async Task A_removed_reviewer_loses_the_interviews_that_they_held_or_added_and_the_marks_stay()
+    {
+        var (team, attempt) = await Applied();
+        var (session, _) = await Held(team, attempt.Candidate);
+        var added = await Round.Between(database, attempt.Browser, team.Reviewer);
+        await added.Clock(MockEventKind.Started, MockEventKind.Ended);
+        Assert.True(await Interviews.Attach(team.Reviewer, team.Id, attempt.Candidate, added.Id, Learner.Cancel));
+        var rehearsal = await Round.Between(database, attempt.Browser, team.Reviewer);
+
+        Assert.True(await database.Organizations.Remove(team.Owner, team.Id, team.Reviewer, Learner.Cancel));
+
+        Assert.Equal(rehearsal.Id, Assert.Single(await database.Mocks.Of(team.Reviewer, Learner.Cancel)).Id);
+        Assert.False(await added.Note(MockRole.Interviewer, MockEventKind.Marked, "0.0 met"));
+        Assert.Null(await database.Mocks.Find(team.Reviewer, session, Learner.Cancel));
+        Assert.Equal(["0.0 met"], (await Of(team, team.Viewer, attempt)).SelectMany(one => Marks(one.Session)));
+    }
+
+    [Fact]
+    public async Task No_guest_takes_the_seat_of_an_interviewer_whose_account_is_gone()
+    {
+        var (team, attempt) = await Applied();
+        var session = (await Interviews.Create(
+            team.Reviewer, team.Id, attempt.Candidate, "chat", InterviewLevel.Senior, 45, null, Learner.Cancel))!.Value;
+        var key = (await database.Mocks.Find(team.Reviewer, session, Learner.Cancel))!.InviteKey!;
+
+        await database.Data.Delete(team.Reviewer, Learner.Cancel);
+
+        Assert.Null(await database.Mocks.Join(attempt.Browser, key, Learner.Cancel));
+    }
+
+    [Fact]
+    public async Task An_open_room_hears_that_the_team_deletes_the_candidate()
+    {
+        var (team, attempt) = await Applied();
+        var (session, guest) = await Held(team, attempt.Candidate);
+        await using var changes = database.Mocks.Follow(guest, session, Learner.Cancel)
+            .GetAsyncEnumerator(Learner.Cancel);
+        Assert.True(await changes.MoveNextAsync());
+        var next = changes.MoveNextAsync().AsTask();
+
+        Assert.True(await database.CandidateData.Delete(team.Curator, team.Id, attempt.Candidate, Learner.Cancel));
+
+        Assert.False(await next.WaitAsync(Follower.Patience, Learner.Cancel));
     }
 
     [Fact]

@@ -27,6 +27,17 @@ public abstract class InvitationEmailTests(Database database)
     }
 
     [Fact]
+    public async Task The_teams_of_one_owner_share_the_limit_also_at_the_same_moment()
+    {
+        var team = await Team.Create(database);
+        Team[] teams = [team, await team.Again(), await team.Again()];
+
+        var claimed = await Task.WhenAll(teams.Select(one => Claim(one, PerDay / 2)));
+
+        Assert.Equal(2, claimed.Count(isClaimed => isClaimed));
+    }
+
+    [Fact]
     public async Task Of_many_who_send_at_the_same_moment_only_as_many_can_as_there_are_emails_left()
     {
         var team = await Team.Create(database);

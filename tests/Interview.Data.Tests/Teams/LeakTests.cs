@@ -50,6 +50,9 @@ public abstract class LeakTests(Database database)
         JoinRules.Offers: Owner
         JoinRules.Remove: Owner
         JoinRules.Set: Owner
+        Leftovers.Keep: Owner
+        Leftovers.Of: Owner
+        Leftovers.Withdraw: Owner
         Organizations.ChangeRole: Owner
         Organizations.Find: Viewer
         Organizations.Invitations: Owner
@@ -122,12 +125,13 @@ public abstract class LeakTests(Database database)
     [Fact]
     public async Task Each_role_does_what_it_may_and_no_more()
     {
-        var team = await Team.Create(database);
-        var things = await TeamThings.Of(team);
         var lowest = new List<string>();
 
         foreach (var method in Methods)
         {
+            // Each method finds everything as it is at first.
+            var team = await Team.Create(database);
+            var things = await TeamThings.Of(team);
             foreach (var role in Enum.GetValues<TeamRole>())
             {
                 var before = await Rows();
@@ -139,9 +143,6 @@ public abstract class LeakTests(Database database)
 
                 Assert.Equal(before, await Rows());
             }
-
-            // The next method finds everything as it was.
-            things = await TeamThings.Of(await team.Again());
         }
 
         Assert.Equal(Lowest.Split('\n'), lowest);

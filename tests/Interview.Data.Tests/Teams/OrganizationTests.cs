@@ -1,6 +1,10 @@
+using Interview.Data.Crash;
+using Interview.Data.Sessions;
 using Interview.Data.Teams;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
+using Interview.Questions;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams;
 
@@ -30,6 +34,96 @@ public abstract class OrganizationTests(Database database)
         Assert.Null(await Organizations.Create(visitor, "Payments", Learner.Cancel));
         Assert.Null(await Organizations.Create(user, " ", Learner.Cancel));
         Assert.Null(await Organizations.Create(user, new string('x', Organizations.NameMost + 1), Learner.Cancel));
+    }
+
+    [Fact]
+    public async Task An_account_creates_only_so_many_organizations_also_at_the_same_moment()
+    {
+        var user = await Team.Account(database);
+
+        var created = await Task.WhenAll(Enumerable.Range(0, Organizations.OwnedMost + 3)
+            .Select(_ => Organizations.Create(user, "Payments", Learner.Cancel)));
+
+        Assert.Equal(Organizations.OwnedMost, created.Count(id => id is not null));
+    }
+
+    [Theory]
+    [InlineData("Payments\n\nYour account is locked.")]
+    [InlineData("Payments\u2028Your account is locked.")]
+    [InlineData("Open https://example.org/login")]
+    public async Task What_emails_repeat_is_one_line_without_a_link(string text)
+    {
+        var team = await Team.Create(database);
+        var set = await team.Publishes(new FixedPart(database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id));
+        var terms = Team.Terms(database) with { Title = text };
+
+        Assert.Null(await Organizations.Create(team.Owner, text, Learner.Cancel));
+        Assert.False(await Organizations.Rename(team.Owner, team.Id, text, Learner.Cancel));
+        Assert.Null(await database.Assessments.Create(team.Owner, team.Id, set, 1, terms, Learner.Cancel));
+        Assert.Null(await database.Candidates.Invite(
+            team.Owner, team.Id, await team.Assesses(set), [new NewCandidate(text, "a@example.org")], Learner.Cancel));
+    }
+
+    [Fact]
+    public async Task An_invitation_that_ended_with_its_makers_role_does_not_come_back_with_it()
+    {
+        var team = await Team.Create(database);
+        Assert.True(await Makes(TeamRole.Owner));
+        var key = (await Organizations.Invite(team.Curator, team.Id, TeamRole.Owner, Learner.Cancel))!;
+
+        Assert.True(await Makes(TeamRole.Curator));
+        Assert.True(await Makes(TeamRole.Owner));
+
+        Assert.Null(await Organizations.Offer(key, Learner.Cancel));
+
+        Task<bool> Makes(TeamRole role) =>
+            Organizations.ChangeRole(team.Owner, team.Id, team.Curator, role, Learner.Cancel);
+    }
+
+    [Fact]
+    public async Task Who_leaves_loses_the_answers_of_this_organizations_trial_runs_and_no_others()
+    {
+        var team = await Team.Create(database);
+        var (ours, other) = (await Tries(team), await Tries(await team.Again()));
+
+        Assert.True(await Organizations.Remove(team.Curator, team.Id, team.Curator, Learner.Cancel));
+
+        Assert.Null(await database.Sessions.Find(team.Curator, ours, Learner.Cancel));
+        Assert.NotNull(await database.Sessions.Find(team.Curator, other, Learner.Cancel));
+
+        async Task<Guid> Tries(Team one)
+        {
+            var set = await one.Publishes(new FixedPart(database.Bank.Put(SelfGraded.Ask($"{one.Id:n}/a")).Id));
+            var sections = (await database.Sets.Draw(one.Curator, one.Id, set, Learner.Cancel))!;
+            var quiz = new Quiz(
+                TrialRuns.QuizOf(one.Id, set), "Senior", new RichText("", ""), TimeSpan.FromHours(1), [.. sections]);
+            var run = await database.Sessions.Start(one.Curator, quiz, QuizMode.Exam, false, Learner.Cancel);
+            var answer = new Submission(one.Curator, run, 0, 1, "1", Certainty: null);
+            Assert.Equal(AnswerOutcome.Saved, (await database.Sessions.Answer(answer, Learner.Cancel)).Outcome);
+            return run;
+        }
+    }
+
+    [Fact]
+    public async Task Leftovers_include_webhooks_and_rules_and_come_up_again_when_their_keeper_goes()
+    {
+        var (team, leftovers) = (await Team.Create(database), database.Services.GetRequiredService<Leftovers>());
+        await TeamThings.Of(team);
+        await Organizations.ChangeRole(team.Owner, team.Id, team.Curator, TeamRole.Owner, Learner.Cancel);
+        await Organizations.ChangeRole(team.Owner, team.Id, team.Reviewer, TeamRole.Owner, Learner.Cancel);
+        await Organizations.Remove(team.Curator, team.Id, team.Owner, Learner.Cancel);
+        Assert.True(await leftovers.Keep(team.Reviewer, team.Id, team.Owner, Learner.Cancel));
+        Assert.Empty(await Kinds());
+
+        await Organizations.Remove(team.Curator, team.Id, team.Reviewer, Learner.Cancel);
+
+        Assert.Equal([LeftoverKind.Key, LeftoverKind.Webhook, LeftoverKind.JoinRule], await Kinds());
+        Assert.True(await leftovers.Withdraw(team.Curator, team.Id, team.Owner, Learner.Cancel));
+        Assert.Empty((await database.Webhooks.Of(team.Curator, team.Id, Learner.Cancel))!);
+        Assert.Empty((await database.JoinRules.Of(team.Curator, team.Id, Learner.Cancel))!);
+
+        async Task<IEnumerable<LeftoverKind>> Kinds() => (await leftovers.Of(team.Curator, team.Id, Learner.Cancel))!
+            .Where(one => one.Maker.Id == team.Owner).Select(one => one.Kind);
     }
 
     [Fact]

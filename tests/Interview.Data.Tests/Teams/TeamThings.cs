@@ -55,9 +55,7 @@ internal sealed class TeamThings
         await database.Organizations.Invite(team.Owner, team.Id, TeamRole.Viewer, Learner.Cancel);
         var invitations = (await database.Organizations.Invitations(team.Owner, team.Id, Learner.Cancel))!;
 
-        var reports = database.Services.GetRequiredService<ReportLinks>();
-        await reports.Share(team.Curator, team.Id, assessment, days: 1, Learner.Cancel);
-        var links = (await reports.Of(team.Curator, team.Id, assessment, Learner.Cancel))!;
+        var link = await Link(team, assessment);
 
         // Own questions are ordered by the clock.
         database.Clock.Advance(TimeSpan.FromMilliseconds(1));
@@ -67,7 +65,7 @@ internal sealed class TeamThings
             ["assessment"] = assessment,
             ["candidate"] = attempt.Candidate,
             ["invitation"] = invitations[0].Id,
-            ["link"] = links[0].Id,
+            ["link"] = link,
             ["rule"] = await Rule(team),
             ["member"] = team.Viewer,
             ["key"] = keys[0].Id,
@@ -110,6 +108,16 @@ internal sealed class TeamThings
         await database.TeamItems.Take(
             team.Curator, team.Id, id, item.ContentHash, ItemStep.SentToReview, "", Learner.Cancel);
         return item;
+    }
+
+    /// <summary>A link to results, which the viewer has made as a curator.</summary>
+    private static async Task<Guid> Link(Team team, Guid assessment)
+    {
+        var (teams, reports) = (team.Database.Organizations, team.Database.Services.GetRequiredService<ReportLinks>());
+        await teams.ChangeRole(team.Owner, team.Id, team.Viewer, TeamRole.Curator, Learner.Cancel);
+        await reports.Share(team.Viewer, team.Id, assessment, days: 1, Learner.Cancel);
+        await teams.ChangeRole(team.Owner, team.Id, team.Viewer, TeamRole.Viewer, Learner.Cancel);
+        return (await reports.Of(team.Curator, team.Id, assessment, Learner.Cancel))![0].Id;
     }
 
     private static async Task<Guid> Rule(Team team)

@@ -65,6 +65,20 @@ public sealed class ApiTests(SmallApp app) : IClassFixture<SmallApp>
         await client.Sends(HttpMethod.Put, candidates, HttpStatusCode.MethodNotAllowed, Three);
     }
 
+    [Theory]
+    [InlineData("Some Name,\n\nyour account is locked.")]
+    [InlineData("Open https://example.org/login")]
+    public async Task A_name_is_one_line_without_a_link(string name)
+    {
+        var (client, assessment) = await Assessment("ManageCandidates");
+        var people = new { candidates = new[] { new { name, email = "a@example.org" } } };
+
+        var problem = await client.Sends(
+            HttpMethod.Post, $"/assessments/{assessment}/candidates", HttpStatusCode.BadRequest, people);
+
+        Assert.Contains("one line, no link", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_withdrawn_key_opens_nothing()
     {

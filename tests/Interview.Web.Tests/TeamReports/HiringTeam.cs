@@ -104,7 +104,8 @@ internal sealed class HiringTeam
         return $"{assessment}/candidates/{candidate}/report";
     }
 
-    private async Task<(HttpClient Browser, Guid User)> Joins(TeamRole role)
+    /// <summary>A new member.</summary>
+    public async Task<(HttpClient Browser, Guid User)> Joins(TeamRole role)
     {
         var member = await Register(_app);
         var organizations = _app.Services.GetRequiredService<Organizations>();

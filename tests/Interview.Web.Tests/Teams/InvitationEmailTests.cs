@@ -16,8 +16,8 @@ public sealed class InvitationEmailTests(SmallApp app) : IClassFixture<SmallApp>
         using var outbox = new Outbox(new Nowhere(), NullLogger<Outbox>.Instance);
         var invitations = new Invitations(
             outbox, new SiteAddress(Address: null), app.Services.GetRequiredService<InvitationEmails>());
-        var owner = await Member.Register(app);
-        var (team, other) = (await Team(owner), await Team(owner));
+        var (owner, stranger) = (await Member.Register(app), await Member.Register(app));
+        var (team, other) = (await Team(owner), await Team(stranger));
         var invitation = new Invitation("Some Name", "name@example.org", "https://example.org/", "Hi");
         var all = Enumerable.Repeat(invitation, InvitationEmails.PerDay).ToList();
 
@@ -25,7 +25,7 @@ public sealed class InvitationEmailTests(SmallApp app) : IClassFixture<SmallApp>
 
         var limited = await invitations.Send(owner.Id, team, "Payments", [invitation]);
         Assert.Contains("a day", limited, StringComparison.Ordinal);
-        var dropped = await invitations.Send(owner.Id, other, "Billing", [invitation]);
+        var dropped = await invitations.Send(stranger.Id, other, "Billing", [invitation]);
         Assert.Contains("name@example.org", dropped, StringComparison.Ordinal);
     }
 

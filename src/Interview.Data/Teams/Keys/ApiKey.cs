@@ -5,7 +5,8 @@ namespace Interview.Data.Teams.Keys;
 /// <param name="Name">What it's for.</param>
 /// <param name="Scopes">What it lets a program do.</param>
 /// <param name="CreatedAt">Since when it works.</param>
-public sealed record ApiKey(Guid Id, string Name, ApiScopes Scopes, DateTimeOffset CreatedAt);
+/// <param name="Maker">Who made it.</param>
+public sealed record ApiKey(Guid Id, string Name, ApiScopes Scopes, DateTimeOffset CreatedAt, Maker Maker);
 
 /// <summary>A program that shows a key.</summary>
 /// <param name="Key">The id of the key; services take it in the place of a member's.</param>

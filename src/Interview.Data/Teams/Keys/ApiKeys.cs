@@ -58,18 +58,15 @@ public sealed class ApiKeys
     /// <summary>The keys that work, the oldest first.</summary>
     public Task<IReadOnlyList<ApiKey>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
         _door.Read<IReadOnlyList<ApiKey>>(user, organization, TeamRight.Manage, async work =>
-            await Working(work)
-                .OrderBy(row => row.Id)
-                .Select(row => new ApiKey(row.Id, row.Name, row.Scopes, row.CreatedAt))
-                .ToListAsync(cancel), cancel);
+        {
+            var rows = await Working(work).OrderBy(row => row.Id).ToListAsync(cancel);
+            var makers = await Makers.Read(work, cancel);
+            return rows.ConvertAll(row => new ApiKey(row.Id, row.Name, row.Scopes, row.CreatedAt, makers.Of(row.Id)));
+        }, cancel);
 
     /// <summary>Withdraws a key: from now on it opens nothing.</summary>
     public Task<bool> Withdraw(Guid user, Guid organization, Guid key, CancellationToken cancel = default) =>
-        _door.Write(user, organization, TeamRight.Manage, async work =>
-            await Working(work)
-                .Where(row => row.Id == key)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, (string?)null)) == 1
-            && await work.Done(TeamAct.WithdrewKey, key), cancel);
+        _door.Write(user, organization, TeamRight.Manage, work => Withdraw(work, key), cancel);
 
     /// <summary>Who shows a key; null where it does not work (any more).</summary>
     public async Task<ApiCaller?> Find(string key, CancellationToken cancel = default)
@@ -82,6 +79,12 @@ public sealed class ApiKeys
             .SingleOrDefaultAsync(cancel);
     }
 
-    private static IQueryable<ApiKeyRow> Working(TeamWork work) =>
+    internal static async Task<bool> Withdraw(TeamWork work, Guid key) =>
+        await Working(work)
+            .Where(row => row.Id == key)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, (string?)null)) == 1
+        && await work.Done(TeamAct.WithdrewKey, key);
+
+    internal static IQueryable<ApiKeyRow> Working(TeamWork work) =>
         work.Db.ApiKeys.Where(row => row.OrganizationId == work.Organization && row.KeyHash != null);
 }

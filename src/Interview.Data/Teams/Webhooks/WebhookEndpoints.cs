@@ -62,9 +62,7 @@ public sealed class WebhookEndpoints
 
     /// <summary>Removes an address with all that was, or will be, sent there.</summary>
     public Task<bool> Remove(Guid user, Guid organization, Guid webhook, CancellationToken cancel = default) =>
-        _door.Write(user, organization, TeamRight.Manage, async work =>
-            await Own(work).Where(row => row.Id == webhook).ExecuteDeleteAsync() == 1
-            && await work.Done(TeamAct.RemovedWebhook, webhook), cancel);
+        _door.Write(user, organization, TeamRight.Manage, work => Remove(work, webhook), cancel);
 
     /// <summary>The last events that were sent to any of the addresses, the newest first.</summary>
     public Task<IReadOnlyList<Delivery>?> Deliveries(
@@ -98,6 +96,10 @@ public sealed class WebhookEndpoints
                     .SetProperty(row => row.DeliveredAt, (DateTimeOffset?)null)) == 1;
         }, cancel);
 
-    private static IQueryable<WebhookRow> Own(TeamWork work) =>
+    internal static async Task<bool> Remove(TeamWork work, Guid webhook) =>
+        await Own(work).Where(row => row.Id == webhook).ExecuteDeleteAsync() == 1
+        && await work.Done(TeamAct.RemovedWebhook, webhook);
+
+    internal static IQueryable<WebhookRow> Own(TeamWork work) =>
         work.Db.Webhooks.Where(row => row.OrganizationId == work.Organization);
 }

@@ -22,7 +22,7 @@ internal sealed class CandidateInviting(
 
     private static readonly string Wrong =
         $"Send 1 to {Candidates.InvitedMost} candidates. Each needs a name of up to {AssessmentActions.NameMost} "
-        + "characters and an email address, and can have up to 1440 extraMinutes.";
+        + "characters (one line, no link) and an email address, and can have up to 1440 extraMinutes.";
 
     public async Task<Results<Created<InvitedCandidates>, ProblemHttpResult>> Invite(
         Caller caller, Guid assessment, CandidatesToInvite body, string? requestKey, HttpContext context)
@@ -68,7 +68,7 @@ internal sealed class CandidateInviting(
     {
         var people = (body.Candidates ?? []).Select(person =>
             person is { Name: { Length: <= AssessmentActions.NameMost } name, ExtraMinutes: >= 0 and <= 24 * 60 }
-            && !string.IsNullOrWhiteSpace(name)
+            && EmailedNames.IsPlain(name)
             && EmailAddress.Read(person.Email) is { } email
                 ? new NewCandidate(name, email, person.ExtraMinutes)
                 : null).ToList();

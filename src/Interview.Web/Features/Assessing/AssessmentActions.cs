@@ -43,7 +43,7 @@ internal static class AssessmentActions
         VisitorAccounts visitors,
         HttpContext context)
     {
-        if (string.IsNullOrWhiteSpace(name) || name.Length > NameMost || EmailAddress.Read(email) is not { } address)
+        if (!EmailedNames.IsPlain(name) || name.Length > NameMost || EmailAddress.Read(email) is not { } address)
         {
             return TypedResults.LocalRedirect($"{AddressOf(key)}?problem={NoPerson}");
         }

@@ -65,11 +65,10 @@ public sealed class ReportTests(DesignTests.DesignedApp app) : IClassFixture<Des
         using var joined = await _partner.Submit($"/mock/room/{key}", "main form");
         var interviewer = await Person(id, "interviewer_id");
         await Note(interviewer, id, MockEventKind.Started);
-        using var own = await Mark(_candidate, report, "clarify", "met");
         using var other = await Mark(_partner, report, "clarify", "missed");
-        Assert.Equal("1 of 1 marked points", Headline(await _candidate.Page(report)));
 
         await Note(interviewer, id, MockEventKind.Ended);
+        using var own = await Mark(_candidate, report, "clarify", "met");
 
         var page = await _candidate.Page(report);
         Assert.Equal("0 of 1 marked points", Headline(page));

@@ -67,6 +67,34 @@ public sealed class AccessTests(App app) : IClassFixture<App>
     }
 
     [Fact]
+    public async Task A_candidate_with_a_partner_gets_the_report_only_after_the_end()
+    {
+        var room = await _owner.StartMock(("partner", "interviewer"));
+        using var joined = await _other.Submit(await _owner.Invitation(room), "main form");
+        await _owner.Act(room, "start");
+
+        var early = await _other.Page($"{room}/report", HttpStatusCode.Redirect);
+        using var share = await _other.Send($"{room}/share", ("shared", "on"));
+        using var ended = await _owner.Send($"{room}/act", ("act", "end"));
+
+        Assert.Null(early.QuerySelector(".mock-report"));
+        Assert.Equal(HttpStatusCode.NotFound, share.StatusCode);
+        Assert.NotNull((await _other.Page($"{room}/report")).QuerySelector(".mock-report"));
+    }
+
+    [Fact]
+    public async Task A_partners_open_room_closes_when_the_candidate_deletes_their_data()
+    {
+        var room = await _owner.StartMock(("partner", "interviewer"));
+        using var joined = await _other.Submit(await _owner.Invitation(room), "main form");
+        using var open = await OpenRoom.Follow(_owner, room);
+
+        using var deleted = await _other.Submit("/account/data", "main form", ("sure", "on"));
+
+        Assert.False(await open.GoesOn());
+    }
+
+    [Fact]
     public async Task The_interviewer_has_the_clock_and_the_rubric_and_the_candidate_has_neither()
     {
         var room = await _owner.StartMock(("partner", "interviewer"));

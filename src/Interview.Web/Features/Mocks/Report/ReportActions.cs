@@ -46,7 +46,8 @@ internal static class ReportActions
         Guid id, IFormCollection form, MockSessions sessions, HttpContext context)
     {
         if (context.User.VisitorId() is not { } user
-            || await sessions.Find(user, id, context.RequestAborted) is not { Role: MockRole.Candidate })
+            || await sessions.Find(user, id, context.RequestAborted)
+                is not { Role: MockRole.Candidate, ShowsReport: true })
         {
             return TypedResults.NotFound();
         }

@@ -22,17 +22,18 @@ internal static class MockCalendar
         }
 
         var room = new Uri(site.To($"/mock/room/{key}", context.Request).ToString());
-        return TypedResults.Text(Text(appointment, room), "text/calendar; charset=utf-8");
+        var host = await sessions.Host(key, context.RequestAborted);
+        return TypedResults.Text(Text(appointment, room, host), "text/calendar; charset=utf-8");
     }
 
     /// <summary>The file. It names no system to design: the candidate would see it.</summary>
-    internal static string Text(MockAppointment appointment, Uri room)
+    internal static string Text(MockAppointment appointment, Uri room, MockHost? host = null)
     {
         var calendar = new Calendar { ProductId = "-//Interview//Mock interview//EN", Method = "PUBLISH" };
         calendar.Events.Add(new CalendarEvent
         {
             Uid = $"{appointment.Id:n}@interview",
-            Summary = "Mock interview",
+            Summary = HostWords.Title(host),
             Description = $"{room}",
             Url = room,
             Start = new CalDateTime(appointment.At.UtcDateTime, "UTC"),

@@ -52,6 +52,8 @@ public sealed partial class CandidatesPage
         _problem = !read.Unclear.IsEmpty
             ? $"No one was invited. Add an email address to: {string.Join("; ", read.Unclear.Take(5))}."
             : read.People.IsEmpty ? "Enter a name and an email address."
+            : read.People.FirstOrDefault(person => !EmailedNames.IsPlain(person.Name)) is { } linked
+                ? $"No one was invited. Use a name without a link for {linked.Email}."
             : null;
         if (_problem is not null)
         {

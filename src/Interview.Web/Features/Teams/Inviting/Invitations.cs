@@ -53,8 +53,8 @@ internal sealed class Invitations(Outbox outbox, SiteAddress site, InvitationEma
 
         if (!await emails.Claim(user, team, invitations.Count))
         {
-            return $"A team can email up to {Numbers.Count(InvitationEmails.PerDay)} invitations a day. "
-                + "Send these links yourself.";
+            return $"The teams of one owner can email up to {Numbers.Count(InvitationEmails.PerDay)} invitations "
+                + "a day. Send these links yourself.";
         }
 
         var dropped = new List<string>();

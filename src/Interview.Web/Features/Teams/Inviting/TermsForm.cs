@@ -40,6 +40,7 @@ internal static class TermsForm
     public static string Problem(AssessmentTerms terms) => terms switch
     {
         { Title: "" } => "Enter a title.",
+        _ when !EmailedNames.IsPlain(terms.Title) => "Use a title without a link.",
         { Minutes: < 1 or > 24 * 60 } => "Set a time limit from 1 minute to 24 hours.",
         _ when terms.OpensAt >= terms.ClosesAt => "The last start has to be after the first one.",
         _ when terms.ClosesAt >= terms.KeepUntil => "Keep the answers until some time after the last start.",

@@ -24,6 +24,8 @@ internal static class ActWords
         TeamAct.ChangedSetReviews => "Let question sets be published without a second person's approval",
         TeamAct.SetJoinRule => $"Let people with an address at {entry.Detail} join",
         TeamAct.RemovedJoinRule => $"Turned off joining with an address at {entry.Detail}",
+        TeamAct.KeptLeftover when Enum.TryParse<LeftoverKind>(entry.Detail, out var kind) =>
+            $"Kept {MakerWords.Count(kind, 1)} whose maker has left or has a lower role",
         _ => OfWork(entry),
     };
 

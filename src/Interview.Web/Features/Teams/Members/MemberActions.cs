@@ -9,6 +9,8 @@ internal static class MemberActions
     {
         team.MapPost("/members/{member:guid}/role", ChangeRole);
         team.MapPost("/members/{member:guid}/remove", Remove);
+        team.MapPost("/members/{member:guid}/leftovers/withdraw", WithdrawLeftovers);
+        team.MapPost("/members/{member:guid}/leftovers/keep", KeepLeftovers);
         team.MapPost("/members/invitations/{invitation:guid}/withdraw", Withdraw);
         team.MapPost("/members/rules", SetRule);
         team.MapPost("/members/rules/{rule:guid}/remove", RemoveRule);
@@ -29,6 +31,14 @@ internal static class MemberActions
         var isDone = await organizations.Remove(user, organization, member);
         return isDone.Then(member == user ? "/teams" : $"/teams/{organization}/members");
     }
+
+    private static async Task<IResult> WithdrawLeftovers(
+        Guid organization, Guid member, IFormCollection _, Leftovers leftovers, HttpContext context) =>
+        (await leftovers.Withdraw(context.Member(), organization, member)).Then($"/teams/{organization}/members");
+
+    private static async Task<IResult> KeepLeftovers(
+        Guid organization, Guid member, IFormCollection _, Leftovers leftovers, HttpContext context) =>
+        (await leftovers.Keep(context.Member(), organization, member)).Then($"/teams/{organization}/members");
 
     private static async Task<IResult> Withdraw(
         Guid organization, Guid invitation, IFormCollection _, Organizations organizations, HttpContext context)

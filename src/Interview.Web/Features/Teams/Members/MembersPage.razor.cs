@@ -8,6 +8,7 @@ namespace Interview.Web.Features.Teams.Members;
 public sealed partial class MembersPage
 {
     private IReadOnlyList<MemberInvitation> _invitations = [];
+    private IReadOnlyList<Leftover> _leftovers = [];
     private IReadOnlyList<JoinRule> _rules = [];
     private IReadOnlyList<CompanySignIn> _offers = [];
     private TeamRole _role = TeamRole.Curator;
@@ -16,6 +17,9 @@ public sealed partial class MembersPage
 
     [Inject]
     private JoinRules Joining { get; set; } = null!;
+
+    [Inject]
+    private Leftovers Leftovers { get; set; } = null!;
 
     [Inject]
     private SiteAddress Site { get; set; } = null!;
@@ -27,6 +31,7 @@ public sealed partial class MembersPage
     protected override async Task Read()
     {
         _invitations = await Teams.Invitations(User, Id) ?? [];
+        _leftovers = await Leftovers.Of(User, Id) ?? [];
         _rules = await Joining.Of(User, Id) ?? [];
         _offers = await Joining.Offers(User, Id) ?? [];
     }
@@ -48,6 +53,6 @@ public sealed partial class MembersPage
             Navigation.NavigateTo($"{Start}/members");
         }
 
-        _problem = $"Use a name of up to {Organizations.NameMost} characters.";
+        _problem = $"Use a name of up to {Organizations.NameMost} characters, without a link.";
     }
 }

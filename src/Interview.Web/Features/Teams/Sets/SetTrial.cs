@@ -8,7 +8,7 @@ namespace Interview.Web.Features.Teams.Sets;
 internal sealed class SetTrial(QuestionSets sets, QuizSessions sessions)
 {
     /// <summary>Begins the name of these sessions, which stands in the place of a quiz's slug.</summary>
-    public const string Slug = "set";
+    public const string Slug = TrialRuns.Slug;
 
     /// <summary>The address behind the name of a session: it leads back to the set.</summary>
     public const string Route = $"/quiz/{Slug}-{{team:guid}}-{{set:guid}}";
@@ -27,7 +27,7 @@ internal sealed class SetTrial(QuestionSets sets, QuizSessions sessions)
         }
 
         var quiz = new Interview.Questions.Quiz(
-            $"{Slug}-{team:n}-{set:n}",
+            TrialRuns.QuizOf(team, set),
             found.Title,
             new RichText("", ""),
             TimeSpan.FromMinutes(found.Draft.Minutes),
