@@ -60,8 +60,9 @@ internal sealed class ImportCommand
             arguments.GetValue(_topic), arguments.GetValue(_level), arguments.GetValue(_source));
         using var input = File.OpenRead(path);
         var error = arguments.InvocationConfiguration.Error;
-        var import = Importing.Read(
+        var read = Importing.Read(
             format, input, folder.Module, defaults, ReadingProgress.Of(input, error, TimeProvider.System));
+        var import = read.Among(folder.Module, folder.Questions());
         if (import.Problem is { } problem)
         {
             foreach (var note in import.Notes.Where(note => note != problem))
@@ -78,11 +79,15 @@ internal sealed class ImportCommand
             folder.Write(import);
         }
 
-        Report(arguments, import, folder, path);
+        var renamed = read.Files.Zip(import.Files)
+            .Where(file => file.First.Name != file.Second.Name)
+            .Select(file => $"{file.First.Name}.md is another question, so this one is {file.Second.Name}.md.");
+        Report(arguments, import, folder, path, renamed);
         return import.Notes.IsEmpty ? ExitCode.Done : ExitCode.DoneWithLosses;
     }
 
-    private void Report(ParseResult arguments, Import import, ModuleFolder folder, string path)
+    private void Report(
+        ParseResult arguments, Import import, ModuleFolder folder, string path, IEnumerable<string> renamed)
     {
         var output = arguments.InvocationConfiguration.Output;
         var isDryRun = arguments.GetValue(_dryRun);
@@ -96,7 +101,7 @@ internal sealed class ImportCommand
 
         var notes = import.Notes.Select(note => $"{path}:{note.Line}: {note.What}");
         var lines = isDryRun ? files.Select(file => $"{file} would be written.") : gaps.Select(gap => gap.ToString());
-        foreach (var line in notes.Concat(lines))
+        foreach (var line in notes.Concat(renamed).Concat(lines))
         {
             output.WriteLine(line);
         }

@@ -17,6 +17,10 @@ internal sealed class ModuleFolder(string path)
     /// <summary>Where a question of a module stands, relative to the content folder.</summary>
     public static string PathOf(string module, ImportedFile file) => $"questions/{module}/{file.Name}.md";
 
+    /// <summary>The texts of the questions that are there, by the names of their files.</summary>
+    public Dictionary<string, string> Questions() => (Directory.Exists(_path) ? Directory.GetFiles(_path, "*.md") : [])
+        .ToDictionary(file => Path.GetFileNameWithoutExtension(file), File.ReadAllText, StringComparer.Ordinal);
+
     /// <summary>Looks whether files can be written.</summary>
     /// <exception cref="IOException">
     /// This is no folder of a module, or a file is there and may not be replaced.

@@ -31,6 +31,7 @@ public static class ExchangeFormats
     public static string? OfFileToRead(string path) => OfFile(path) ?? Path.GetExtension(path).ToUpperInvariant() switch
     {
         ".TSV" => "csv",
+        ".IMSCC" or ".QTI" => "qti",
         ".COLPKG" => "anki",
         _ => null,
     };

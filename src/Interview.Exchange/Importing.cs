@@ -35,13 +35,15 @@ public static class Importing
         try
         {
             source.Read(input, intake);
-            var files = Files(intake, module, defaults);
+            var identified = new HashSet<string>(StringComparer.Ordinal);
+            var files = Files(intake, module, defaults, identified);
             var problem = files.IsEmpty
                 ? intake.FirstLeftOut ?? new Note(1, $"No question of the format {source.Title} is in this file.")
                 : null;
             return new Import(files, [.. intake.Notes], problem)
             {
                 Pictures = intake.Album.Of(files.SelectMany(file => PictureLinks.In(file.Text))),
+                Identified = [.. identified],
             };
         }
         catch (UnreadableException e)
@@ -64,7 +66,8 @@ public static class Importing
         return isEmpty;
     }
 
-    private static ImmutableArray<ImportedFile> Files(Intake intake, string module, ImportDefaults defaults)
+    private static ImmutableArray<ImportedFile> Files(
+        Intake intake, string module, ImportDefaults defaults, HashSet<string> identified)
     {
         var names = new FileNames();
         var files = ImmutableArray.CreateBuilder<ImportedFile>();
@@ -74,9 +77,12 @@ public static class Importing
             {
                 var name = names.Next(item);
                 var id = $"{module}/{name}";
-                files.Add(new ImportedFile(
-                    name,
-                    item.File is { } file ? MarkdownFormat.Renamed(file, id) : BankText.Of(item, id, defaults)));
+                var text = item.File is { } file ? MarkdownFormat.Renamed(file, id) : BankText.Of(item, id, defaults);
+                files.Add(new ImportedFile(name, text));
+                if (FileNames.IsIdentified(item))
+                {
+                    identified.Add(name);
+                }
             });
         }
 
@@ -93,6 +99,18 @@ public sealed record Import(ImmutableArray<ImportedFile> Files, ImmutableArray<N
     /// <summary>The pictures that the questions show, by the names of their files; they lie beside them.</summary>
     public ImmutableSortedDictionary<string, ReadOnlyMemory<byte>> Pictures { get; init; } =
         ImmutableSortedDictionary<string, ReadOnlyMemory<byte>>.Empty;
+
+    /// <summary>The names of the files whose questions have an id that says which they are.</summary>
+    internal ImmutableHashSet<string> Identified { get; init; } = [];
+
+    /// <summary>The same with names that fit a folder: only the same question has the name of a file.</summary>
+    /// <param name="module">The module that the questions join.</param>
+    /// <param name="there">The texts of the questions that it has, by the names of their files.</param>
+    public Import Among(string module, IReadOnlyDictionary<string, string> there)
+    {
+        var namesakes = new Namesakes(there, Files.Select(file => file.Name), Identified);
+        return this with { Files = [.. Files.Select(file => file.WithId($"{module}/{namesakes.NameOf(file)}"))] };
+    }
 
     /// <summary>The same without some of the pictures: words stand for them, and a note for each says why.</summary>
     /// <param name="why">Says of a name and a file why it can't stay, as a sentence, or null where it can.</param>

@@ -62,16 +62,18 @@ internal sealed class Intake(IProgress<int>? progress = null, string module = "m
     /// <param name="line">The line, from 1.</param>
     /// <param name="name">What people know it by.</param>
     /// <param name="why">The reason, as a sentence.</param>
-    public void LeaveOut(int line, string name, string why)
+    public void LeaveOut(int line, string name, string why) => LeaveOut(line, $"{Known(name)} was left out. {why}");
+
+    /// <summary>How a note begins that is about the question with a title or a text.</summary>
+    public static string Known(string name)
     {
         var words = string.Join(' ', name.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
-        var known = words.Length == 0 ? "A question"
+        return words.Length == 0 ? "A question"
             : words.Length <= LongestName ? $"\"{words}\""
             : $"\"{words[..LongestName].TrimEnd()}…\"";
-        LeaveOut(line, $"{known} was left out. {why}");
     }
 
-    /// <summary>The same in words of its own.</summary>
+    /// <summary>Notes that a whole question is left out, in words of its own.</summary>
     public void LeaveOut(int line, string what)
     {
         Note(line, what);

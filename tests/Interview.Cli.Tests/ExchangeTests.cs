@@ -93,6 +93,28 @@ public sealed class ExchangeTests : IDisposable
             await File.ReadAllTextAsync(Path.Combine(Module, "overlap.md"), TestContext.Current.CancellationToken));
     }
 
+    [Theory]
+    [InlineData("::Question 1::What ends? {=A lease ~A lock}", "::Question 1::What grows? {=A token ~A lock}")]
+    [InlineData("Which is true? {=Leases end ~Locks end}", "Which is true? {=Tokens grow ~Tokens shrink}")]
+    [InlineData("什么是租约? {}", "什么是锁? {}")]
+    public async Task Another_question_with_the_same_title_gets_a_file_of_its_own(string first, string second)
+    {
+        _folder.Write("first.gift", first).Write("second.gift", second);
+        var module = Path.Combine(_folder.Path, "questions", "clocks");
+        await Cli.Run(_folder.Path, "import", "first.gift", "--to", module);
+
+        var added = await Cli.Run(_folder.Path, "import", "second.gift", "--to", module);
+        var refused = await Cli.Run(_folder.Path, "import", "second.gift", "--to", module);
+        var replaced = await Cli.Run(_folder.Path, "import", "second.gift", "--to", module, "--replace");
+
+        Assert.Equal((0, 1, 0), (added.ExitCode, refused.ExitCode, replaced.ExitCode));
+        Assert.Contains(".md is another question, so this one is ", added.Output, StringComparison.Ordinal);
+        Assert.Contains("-2.md is there already.", refused.Error, StringComparison.Ordinal);
+        var texts = Directory.GetFiles(module).Select(file => File.ReadAllText(file).Split("---\n")[^1]);
+        Assert.Equal(2, texts.Distinct(StringComparer.Ordinal).Count());
+        Assert.Equal(2, Directory.GetFiles(module).Length);
+    }
+
     [Fact]
     public async Task A_picture_is_written_beside_its_question()
     {

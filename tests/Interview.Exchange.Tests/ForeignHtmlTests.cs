@@ -66,6 +66,7 @@ public sealed class ForeignHtmlTests
     [Theory]
     [InlineData("see <a href=\"@@PLUGINFILE@@/a.pdf\">this</a>", "A link to an attached file was left out.")]
     [InlineData("see <a href=\"javascript:x()\">this</a>", "A link was left out.")]
+    [InlineData(@"\(\binom{n}{k}\)", "A formula stays in TeX, which isn't drawn here. Rewrite it as text.")]
     [InlineData("an <del>old</del> leader", "Words that were struck out are plain words now.")]
     [InlineData("a <video src=\"a.mp4\"></video> film", "A video, a sound or a frame was left out.")]
     public void What_has_no_form_is_reported(string html, string note)
@@ -76,6 +77,31 @@ public sealed class ForeignHtmlTests
 
         Assert.Equal([note], lost);
     }
+
+    [Theory]
+    [InlineData(@"Of \(n\), \(\frac{n}{2}+1\)", "Of n, n/2+1")]
+    [InlineData(@"Is $$\frac{a+b}{2n}x \le 2^{10}$$", "Is ((a+b)/(2n))x ≤ 2¹⁰")]
+    [InlineData(@"\[O(n\log_2 n)\] or [$]\sqrt{n}[/$]", "O(n log₂ n) or √n")]
+    [InlineData(@"<img src='a' data-equation-content='\lfloor n/2\rfloor'>", "⌊ n/2⌋")]
+    [InlineData(@"<code>\(a\)</code> costs $5 or $6", @"`\(a\)` costs $5 or $6")]
+    public void A_formula_in_TeX_becomes_text(string html, string text) =>
+        Assert.Equal(text, Markdown.OfHtml(html, Assert.Fail));
+
+    [Theory]
+    [InlineData("if ready:<br>&nbsp; &nbsp; <b>send</b>()", "if ready:\\\n____**send**()")]
+    [InlineData("<div>if ready:</div><div><b>&nbsp;&nbsp;send</b>()</div>", "if ready:\n\n__**send**()")]
+    [InlineData("&nbsp;&nbsp;one&nbsp; two<br>\n   &nbsp;three", "one two\\\nthree")]
+    public void Lines_stay_indented(string html, string text)
+    {
+        var read = Markdown.OfHtml(html, Assert.Fail);
+
+        Assert.Equal(text, read.Replace('\u00A0', '_'));
+        Assert.Equal(read, Markdown.Of(read));
+    }
+
+    [Fact]
+    public void Plain_text_stays_indented() =>
+        Assert.Equal("if ready:\\\n\u00A0\u00A0send()", Markdown.OfPlain("if ready:\n  send()"));
 
     [Fact]
     public void A_list_written_between_two_items_belongs_to_the_first() => Assert.Equal(

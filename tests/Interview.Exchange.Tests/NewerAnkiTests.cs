@@ -16,10 +16,15 @@ public sealed class NewerAnkiTests : IDisposable
         CREATE TABLE fields (
             ntid integer NOT NULL, ord integer NOT NULL, name text NOT NULL, config blob NOT NULL,
             PRIMARY KEY (ntid, ord)) WITHOUT ROWID;
-        INSERT INTO fields VALUES (5, 0, 'Front', x''), (5, 1, 'Back', x''), (6, 0, 'Text', x'');
+        INSERT INTO fields VALUES (5, 0, 'Front', x''), (5, 1, 'Back', x''), (5, 2, 'R', x''), (6, 0, 'Text', x'');
+        CREATE TABLE templates (ntid integer NOT NULL, ord integer NOT NULL, config blob NOT NULL);
+        INSERT INTO templates VALUES
+            (5, 0, CAST(char(10, 9) || '{{Front}}' || char(18, 8) || '{{Back}}' AS blob)),
+            (5, 1, CAST(char(10, 20) || '{{#R}}{{Back}}{{/R}}' AS blob));
         CREATE TABLE notes (id integer PRIMARY KEY, mid integer NOT NULL, tags text NOT NULL, flds text NOT NULL);
         INSERT INTO notes VALUES
-            (1, 5, ' raft ', 'Who leads? <img src="a ring.png" alt="Three nodes">' || char(31) || 'The leader.'),
+            (1, 5, ' raft ', 'Who leads? <img src="a ring.png" alt="Three nodes">' || char(31) || 'The leader.'
+                || char(31) || 'y'),
             (2, 6, '', 'The {{c1::leader}} sends heartbeats.');
         """;
 
@@ -45,7 +50,7 @@ public sealed class NewerAnkiTests : IDisposable
         Assert.Equal(Ring, bytes.ToArray());
         Assert.Equal(2, import.Files.Length);
         Assert.Contains(
-            $"Who leads? ![Three nodes](/pictures/replication/{file})\n\n## Model answer\n\nThe leader.\n",
+            $"Who leads? ![Three nodes](/pictures/replication/{file})\n\n## Model answer\n\nThe leader.\n\n## Rubric",
             import.Files[0].Text,
             StringComparison.Ordinal);
         Assert.Contains("kind: cloze\n", import.Files[1].Text, StringComparison.Ordinal);

@@ -5,6 +5,11 @@ namespace Interview.Exchange.Tests;
 /// <summary>QTI 2 has other names for the same things.</summary>
 public sealed class OlderQtiTests
 {
+    private const string Entry = "<textEntryInteraction responseIdentifier='R'/>";
+    private const string Answer = "<variable identifier='R'/><correct identifier='R'/>";
+    private const string Third = "<responseDeclaration identifier='R' cardinality='single' baseType='float'>"
+        + "<correctResponse><value>33.3333</value></correctResponse></responseDeclaration>";
+
     private static readonly byte[] Ring = [0x89, .. "PNG: three nodes"u8];
 
     [Theory]
@@ -83,7 +88,86 @@ public sealed class OlderQtiTests
             StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("If a < b & <c>", "If a < b & \\<c>")]
+    [InlineData("<p>If <b>a</b></p>", "If **a**")]
+    public void Cdata_is_text_or_the_paragraphs_of_an_editor(string data, string text) => Assert.Contains(
+        $"\n{text}\n",
+        Reading.Question("qti", Item("", $"<![CDATA[{data}]]><extendedTextInteraction/>")),
+        StringComparison.Ordinal);
+
     [Fact]
-    public void QTI_1_is_named() => Assert.Contains(
-        "This is QTI 1.", Reading.Of("qti", "<questestinterop/>").Problem?.What, StringComparison.Ordinal);
+    public void Rows_with_several_partners_are_categories() => Assert.Contains(
+        "| 3 | odd |\n| 4 | even |\n| 5 | odd |\n",
+        Reading.Question("qti", Match("odd 3", "odd 5", "even 4")),
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void Several_partners_on_both_sides_are_named() => Assert.EndsWith(
+        "A row of it has several partners. Here, each row has one.",
+        Reading.Of("qti", Match("odd 3", "odd 5", "even 5")).Problem?.What,
+        StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("<textEntryInteraction responseIdentifier='R'/>", "{{a}}")]
+    [InlineData(
+        "<choiceInteraction responseIdentifier='R'><simpleChoice identifier='a'>a</simpleChoice>"
+            + "<simpleChoice identifier='b'>b</simpleChoice></choiceInteraction>",
+        "- [x] a\n- [ ] b\n")]
+    public void Half_a_mark_is_not_right(string interaction, string text)
+    {
+        var import = Reading.Of("qti", Item(
+            "<responseDeclaration identifier='R' cardinality='single'><mapping><mapEntry mapKey='b' mappedValue='0.5'/>"
+                + "<mapEntry mapKey='a' mappedValue='1'/></mapping></responseDeclaration>",
+            $"What? {interaction}"));
+
+        Assert.Contains(text, Assert.Single(import.Files).Text, StringComparison.Ordinal);
+        Assert.Contains("a part of the mark", Assert.Single(import.Notes).What, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("roundingMode='decimalPlaces' figures='2'", "answer: 33.33\ntolerance: 0.005\n")]
+    [InlineData("roundingMode='significantFigures' figures='2'", "answer: 33\ntolerance: 0.5\n")]
+    public void A_rounded_number_has_the_tolerance_of_its_last_digit(string rounding, string text) => Assert.Contains(
+        text,
+        Reading.Question("qti", Item(Third, $"A third? {Entry}", $"<equalRounded {rounding}>{Answer}</equalRounded>")),
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void The_tolerance_of_a_number_in_a_gap_is_reported_as_left_out()
+    {
+        var import = Reading.Of("qti", Item(
+            Third, $"{Entry} or {Entry}", $"<equal toleranceMode='absolute' tolerance='0.1'>{Answer}</equal>"));
+
+        Assert.Contains("The tolerance of a number", Assert.Single(import.Notes).What, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_place_of_a_number_in_its_sentence_stays_visible() => Assert.Contains(
+        "\nA third is … percent.\n",
+        Reading.Question("qti", Item(Third, $"<p>A third is {Entry} percent.</p>")),
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void Two_questions_in_one_item_are_called_so() => Assert.Contains(
+        "It has 2 questions in one.",
+        Reading.Of("qti", Item("", "<choiceInteraction/><choiceInteraction/>")).Problem?.What,
+        StringComparison.Ordinal);
+
+    private static string Match(params string[] pairs)
+    {
+        var right = string.Concat(pairs.Select(pair => $"<value>{pair}</value>"));
+        var sets = Set("odd", "even") + Set("3", "4", "5");
+        return Item(
+            $"<responseDeclaration identifier='R'><correctResponse>{right}</correctResponse></responseDeclaration>",
+            $"Sort. <matchInteraction responseIdentifier='R'>{sets}</matchInteraction>");
+
+        static string Set(params string[] words) => "<simpleMatchSet>" + string.Concat(words.Select(word =>
+            $"<simpleAssociableChoice identifier='{word}'>{word}</simpleAssociableChoice>")) + "</simpleMatchSet>";
+    }
+
+    private static string Item(string declaration, string body, string rules = "") => $"""
+        <assessmentItem xmlns="http://www.imsglobal.org/xsd/imsqti_v2p1" identifier="i" title="Title">{declaration}
+        <itemBody>{body}</itemBody><responseProcessing>{rules}</responseProcessing></assessmentItem>
+        """;
 }

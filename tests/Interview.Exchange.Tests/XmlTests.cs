@@ -113,7 +113,9 @@ public sealed class XmlTests
     }
 
     [Theory]
-    [InlineData("<!DOCTYPE quiz [<!ENTITY x SYSTEM \"file:///etc/passwd\">]>\n<quiz>&x;</quiz>", 1)]
+    [InlineData("<!DOCTYPE quiz [<!ENTITY x SYSTEM \"other.txt\">]>\n<quiz>&x;</quiz>", 2)]
+    [InlineData("<!DOCTYPE quiz [<!ENTITY x \"many letters\">]>\n<quiz>&x;</quiz>", 2)]
+    [InlineData("\n\n<?xml version='1.0'?>\n<rss/>", 4)]
     [InlineData("<quiz>\n<question>\n</quiz>", 3)]
     [InlineData("<rss/>", 1)]
     public void Bad_xml_says_its_line(string xml, int line)
@@ -122,6 +124,26 @@ public sealed class XmlTests
 
         Assert.Equal(line, import.Problem?.Line);
         Assert.Empty(import.Files);
+    }
+
+    [Theory]
+    [InlineData("essay", "Why?", "<graderinfo><text>Names clocks.</text></graderinfo>", "Rubric\n\n* Names clocks.")]
+    [InlineData("numerical", "Of 9?", "<answer fraction='100'><text>5</text><tolerance/></answer>", "answer: 5\n")]
+    [InlineData("multianswer", "The {1:SA:=leader} sends.", "", "The {{leader}} sends.")]
+    [InlineData(
+        "match", "Who?", "<subquestion><text>a</text><answer><text>b</text></answer></subquestion>", "| a | b |")]
+    [InlineData(
+        "truefalse",
+        "It ends.",
+        "<answer fraction='0'><text>Wahr</text></answer><answer fraction='100'><text>Falsch</text></answer>",
+        "answer: false\n")]
+    public void A_question_is_read_as_Moodle_reads_it(string type, string prompt, string more, string text)
+    {
+        var import = Reading.Of("moodle", $"""
+            <quiz><question type="{type}"><questiontext><text>{prompt}</text></questiontext>{more}</question></quiz>
+            """);
+
+        Assert.Contains(text, Assert.Single(import.Files).Text, StringComparison.Ordinal);
     }
 
     [Fact]

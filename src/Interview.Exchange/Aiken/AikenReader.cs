@@ -4,7 +4,7 @@ using Interview.Exchange.Markup;
 
 namespace Interview.Exchange.Aiken;
 
-/// <summary>Reads Aiken: blanks around a line mean nothing, and of the answer its first letter counts.</summary>
+/// <summary>Reads Aiken: blanks around a line mean nothing, and the answer may name several options.</summary>
 internal sealed partial class AikenReader(Intake intake)
 {
     private readonly List<string> _prompt = [];
@@ -14,12 +14,15 @@ internal sealed partial class AikenReader(Intake intake)
     /// <summary>Reads a file.</summary>
     public void Read(string text)
     {
-        foreach (var (place, raw) in text.Split('\n').Index())
+        var lines = text.Split('\n', StringSplitOptions.TrimEntries);
+        for (var place = 0; place < lines.Length; place++)
         {
-            var (number, line) = (place + 1, raw.Trim());
+            var (number, line) = (place + 1, lines[place]);
             if (Answer().Match(line) is { Success: true } answer && IsAnswer(line))
             {
-                End(answer.Groups["letter"].Value, number);
+                var remarks = AikenRemarks.After(lines, place);
+                End(answer.Groups["letter"].Value, number, remarks);
+                place += remarks.Length;
             }
             else if (_prompt.Count > 0 && Option().Match(line) is { Success: true } option && IsNext(option))
             {
@@ -61,30 +64,35 @@ internal sealed partial class AikenReader(Intake intake)
         _prompt.Add(line);
     }
 
-    private void End(string answer, int number)
+    private void End(string answer, int number, string[] remarks)
     {
-        var name = _prompt.FirstOrDefault("");
-        intake.Take(_first, name, () =>
+        intake.Take(_first, _prompt.FirstOrDefault(""), () =>
         {
-            var right = answer.Length == 0
-                ? -1
-                : _options.FindIndex(option => option.Letter == char.ToUpperInvariant(answer[0]));
-            return right < 0
+            var letters = Letters(answer).Distinct();
+            var right = letters.Select(letter => _options.FindIndex(option => option.Letter == letter)).ToHashSet();
+            return right.Count == 0 || right.Contains(-1)
                 ? throw new UnreadableException($"The answer \"{answer}\" is not the letter of an option.", number)
                 : new Item
                 {
-                    Kind = ItemKind.SingleChoice,
+                    Kind = right.Count == 1 ? ItemKind.SingleChoice : ItemKind.MultipleChoice,
                     Line = _first,
                     Prompt = Markdown.OfPlain(string.Join(' ', _prompt)),
+                    Explanation = AikenRemarks.Explanation(remarks, number + 1, intake),
                     Parts =
                     [
                         .. _options.Select((option, place) =>
-                            new ItemPart(Markdown.OfPlain(option.Text), place == right)),
+                            new ItemPart(Markdown.OfPlain(option.Text), right.Contains(place))),
                     ],
                 };
         });
         Clear();
     }
+
+    // "A, C" and "AC" are two letters. In "B. 2" the first letter counts.
+    private static IEnumerable<char> Letters(string answer) =>
+        Listed().IsMatch(answer) || (answer.All(char.IsAsciiLetterUpper) && answer.Order().SequenceEqual(answer))
+            ? answer.ToUpperInvariant().Replace("AND", "", StringComparison.Ordinal).Where(char.IsAsciiLetter)
+            : [char.ToUpperInvariant(answer[0])];
 
     private void Clear()
     {
@@ -95,6 +103,11 @@ internal sealed partial class AikenReader(Intake intake)
     [GeneratedRegex(
         @"^(?i:answer)\s*[:：]\s*(?<letter>.*)$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex Answer();
+
+    [GeneratedRegex(
+        @"^[A-Za-z]([\s,;/&+]+((?i:and)\s+)?[A-Za-z])+\.?$",
+        RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex Listed();
 
     [GeneratedRegex(
         @"^[A-Za-z][.)](?<blank>\s*)(?<text>\S.*)$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]

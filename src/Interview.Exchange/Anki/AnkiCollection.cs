@@ -54,12 +54,12 @@ internal static partial class AnkiCollection
             }
 
             var types = tables.Contains("notetypes") && tables.Contains("fields")
-                ? TypesOfTables(database)
+                ? TypesOfTables(database, tables)
                 : Types(Rows(database, "SELECT models FROM col")[0][0]);
             return
             [
                 .. from row in Rows(database, "SELECT flds, mid, tags FROM notes ORDER BY id")
-                   let type = types.GetValueOrDefault(row[1], ([], false))
+                   let type = types.GetValueOrDefault(row[1], new NoteType([], IsCloze: false, Cards: null))
                    select new AnkiNote(
                        [.. Sound().Replace(row[0], "").Split(BetweenFields)],
                        type.Names,
@@ -67,6 +67,7 @@ internal static partial class AnkiCollection
                        type.IsCloze)
                    {
                        HasSound = Sound().IsMatch(row[0]),
+                       Cards = type.Cards,
                    },
             ];
         }
@@ -103,38 +104,53 @@ internal static partial class AnkiCollection
             ("$place", place + 1));
     }
 
-    /// <summary>The names of the fields of each sort of note, and whether it hides words of a text.</summary>
-    private static Dictionary<string, (ImmutableArray<string> Names, bool IsCloze)> Types(string models)
+    /// <summary>The sorts of notes by their ids.</summary>
+    private static Dictionary<string, NoteType> Types(string models)
     {
         const int Cloze = 1;
         using var json = JsonDocument.Parse(models);
         return json.RootElement.EnumerateObject().ToDictionary(
             model => model.Name,
-            model => (
-                model.Value.GetProperty("flds").EnumerateArray()
-                    .Select(field => field.GetProperty("name").GetString() ?? "")
-                    .ToImmutableArray(),
-                model.Value.TryGetProperty("type", out var type) && type.GetInt32() == Cloze),
+            model => new NoteType(
+                [.. model.Value.GetProperty("flds").EnumerateArray().Select(field => Text(field, "name"))],
+                model.Value.TryGetProperty("type", out var type) && type.GetInt32() == Cloze,
+                model.Value.TryGetProperty("tmpls", out var cards)
+                    ? AnkiCards.Of([.. cards.EnumerateArray().Select(card => (Text(card, "qfmt"), Text(card, "afmt")))])
+                    : null),
             StringComparer.Ordinal);
+
+        static string Text(JsonElement parent, string name) => parent.GetProperty(name).GetString() ?? "";
     }
 
     // Since schema 15 each sort of note has rows of its own, and a message says the rest of it.
-    private static Dictionary<string, (ImmutableArray<string> Names, bool IsCloze)> TypesOfTables(
-        SqliteConnection database)
+    private static Dictionary<string, NoteType> TypesOfTables(SqliteConnection database, HashSet<string> tables)
     {
         const string Fields = """
             SELECT notetypes.id, hex(notetypes.config), fields.name
             FROM notetypes JOIN fields ON fields.ntid = notetypes.id ORDER BY fields.ntid, fields.ord
             """;
+        const string Templates = "SELECT ntid, hex(config) FROM templates ORDER BY ntid, ord";
         const int Kind = 1;
         const int Cloze = 1;
+        var cards = (tables.Contains("templates") ? Rows(database, Templates) : [])
+            .ToLookup(row => row[0], row => Sides(row[1]), StringComparer.Ordinal);
         return Rows(database, Fields).GroupBy(row => row[0], StringComparer.Ordinal).ToDictionary(
             type => type.Key,
-            type => (
-                type.Select(row => row[2]).ToImmutableArray(),
+            type => new NoteType(
+                [.. type.Select(row => row[2])],
                 Protobuf.Fields(Convert.FromHexString(type.First()[1]))
-                    .Any(field => field is { Name: Kind, Value: Cloze })),
+                    .Any(field => field is { Name: Kind, Value: Cloze }),
+                AnkiCards.Of([.. cards[type.Key]])),
             StringComparer.Ordinal);
+    }
+
+    private static (string Front, string Back) Sides(string template)
+    {
+        var fields = Protobuf.Fields(Convert.FromHexString(template));
+        return (Text(1), Text(2));
+
+        string Text(int name) =>
+            Encoding.UTF8.GetString(fields.FirstOrDefault(field => field.Name == name)?.Bytes ?? []);
     }
 
     private static SqliteConnection Open(string file, SqliteOpenMode mode)
@@ -142,6 +158,9 @@ internal static partial class AnkiCollection
         var connection = new SqliteConnection(
             new SqliteConnectionStringBuilder { DataSource = file, Mode = mode, Pooling = false }.ToString());
         connection.Open();
+
+        // The newer tables of Anki sort their names so.
+        connection.CreateCollation("unicase", StringComparer.OrdinalIgnoreCase.Compare);
         return connection;
     }
 
@@ -195,4 +214,6 @@ internal static partial class AnkiCollection
     // A player stands there on the card.
     [GeneratedRegex(@"\[sound:[^\]]*\]", RegexOptions.NonBacktracking)]
     private static partial Regex Sound();
+
+    private sealed record NoteType(ImmutableArray<string> Names, bool IsCloze, AnkiCards? Cards);
 }

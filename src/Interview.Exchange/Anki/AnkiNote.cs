@@ -29,6 +29,9 @@ internal sealed partial record AnkiNote(
     /// <summary>Whether a player stood on its cards, which a question does not have.</summary>
     public bool HasSound { get; init; }
 
+    /// <summary>Which fields its cards show; null where that isn't known.</summary>
+    public AnkiCards? Cards { get; init; }
+
     /// <summary>What is the same for the same question, so that a later import updates the note.</summary>
     public string Guid
     {
@@ -72,10 +75,10 @@ internal sealed partial record AnkiNote(
 
     /// <summary>What people know the note by: the first words that it has.</summary>
     public string Name => Fields
-        .Select(text => WebUtility.HtmlDecode(Tag().Replace(AnkiCloze.Shown(text), " ")).Trim())
+        .Select(text => Markdown.WithoutTags(AnkiCloze.Shown(text)))
         .FirstOrDefault(words => words.Length > 0, "");
 
-    /// <summary>The note as a question: one of another deck is its first field, answered by the others.</summary>
+    /// <summary>The note as a question: one of another deck is its front, answered by its back.</summary>
     /// <param name="place">Which note of the deck it is, from 1.</param>
     /// <param name="lose">Hears what is left out, as a sentence.</param>
     /// <param name="keep">Takes the picture of an address, as in <see cref="ForeignHtml"/>.</param>
@@ -84,20 +87,7 @@ internal sealed partial record AnkiNote(
         var item = new Item { Kind = ItemKind.Open, Line = place, Tags = Tags };
         if (Fields.Length != OwnNames.Length || !Names.SequenceEqual(OwnNames, StringComparer.Ordinal))
         {
-            var texts = Fields.Skip(1).Select(field => Markdown.OfHtml(field, lose, keep));
-            var rest = string.Join("\n\n", texts.Where(text => text.Length > 0));
-            return IsCloze
-                ? item with
-                {
-                    Kind = ItemKind.Cloze,
-                    Prompt = Markdown.OfHtml(AnkiCloze.Read(Fields[0], lose), lose, keep),
-                    Explanation = rest,
-                }
-                : item with
-                {
-                    Prompt = Markdown.OfHtml(Fields[0], lose, keep),
-                    Explanation = Sections.Join((Sections.ModelAnswer, rest)),
-                };
+            return Foreign(item, lose, keep);
         }
 
         return item with
@@ -114,6 +104,24 @@ internal sealed partial record AnkiNote(
             Title = WebUtility.HtmlDecode(Fields[5]),
             Id = WebUtility.HtmlDecode(Fields[6]),
         };
+    }
+
+    private Item Foreign(Item item, Action<string> lose, Func<string, string?>? keep)
+    {
+        if (!IsCloze && AnkiChoice.Read(item, Names.Zip(Fields), Text) is { } choice)
+        {
+            return choice;
+        }
+
+        var (front, back) = Cards is not null && Names.Length == Fields.Length
+            ? Cards.Sides(Names.Zip(Fields), lose)
+            : (Fields[0], Fields.Skip(1));
+        var rest = string.Join("\n\n", back.Select(Text).Where(text => text.Length > 0));
+        return IsCloze
+            ? item with { Kind = ItemKind.Cloze, Prompt = Text(AnkiCloze.Read(front, lose)), Explanation = rest }
+            : item with { Prompt = Text(front), Explanation = Sections.Join((Sections.ModelAnswer, rest)) };
+
+        string Text(string field) => Markdown.OfHtml(field, lose, keep);
     }
 
     private static string Listed(IEnumerable<string> entries)
@@ -133,9 +141,6 @@ internal sealed partial record AnkiNote(
         return new ItemPart(
             Markdown.OfHtml(text, lose: null, keep), isRight, Markdown.OfHtml(feedback, lose: null, keep));
     }
-
-    [GeneratedRegex("<[^>]*>", RegexOptions.NonBacktracking)]
-    private static partial Regex Tag();
 
     [GeneratedRegex(@"\s+", RegexOptions.NonBacktracking)]
     private static partial Regex Blank();

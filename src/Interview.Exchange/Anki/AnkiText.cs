@@ -1,117 +1,73 @@
-using System.Collections.Frozen;
-using System.Globalization;
-using System.Net;
 using CsvHelper;
+using Interview.Exchange.Csv;
+using Interview.Exchange.Markup;
 
 namespace Interview.Exchange.Anki;
 
-/// <summary>
-/// Notes that Anki exported as plain text: lines such as <c>#separator:tab</c>, then a row for each note (Anki manual,
-/// "Text files").
-/// </summary>
+/// <summary>Notes as text, as Anki and Quizlet export them: perhaps settings, then a row for each note.</summary>
 internal sealed class AnkiText(Intake intake)
 {
-    private static readonly FrozenDictionary<string, char> Separators = FrozenDictionary.ToFrozenDictionary(
-        [
-            KeyValuePair.Create("comma", ','), KeyValuePair.Create("semicolon", ';'), KeyValuePair.Create("tab", '\t'),
-            KeyValuePair.Create("space", ' '), KeyValuePair.Create("pipe", '|'), KeyValuePair.Create("colon", ':'),
-        ],
-        StringComparer.OrdinalIgnoreCase);
-
-    private readonly Dictionary<string, string> _settings = new(StringComparer.OrdinalIgnoreCase);
-
-    private bool IsHtml =>
-        !"false".Equals(_settings.GetValueOrDefault("html")?.Trim(), StringComparison.OrdinalIgnoreCase);
-
-    // Null where the file does not say it.
-    private char? Separator => _settings.GetValueOrDefault("separator") is { Length: > 0 } name
-        ? Separators.GetValueOrDefault(name.Trim(), name[0])
-        : null;
-
     /// <summary>Reads a file.</summary>
     /// <exception cref="UnreadableException">It is no such export.</exception>
     public void Read(string text)
     {
-        var (start, lines) = Settings(text);
-        if (lines == 0 && !text.Split('\n', 2)[0].Contains('\t', StringComparison.Ordinal))
+        var settings = AnkiSettings.Of(text);
+        if (!settings.AreGiven && (settings.Separator is null || CsvDialect.Of(text) is not null))
         {
             throw new UnreadableException(
-                "This is neither a package of Anki nor its export of notes as text, which begins with #separator.");
+                "This is neither a package of Anki nor notes as text: a line for each, with a tab before its answer.");
         }
 
-        using var table = CsvReader.FromText(text[start..], Options());
+        using var table = CsvCells.Open(text[settings.Start..], settings.Separator ?? '\t', comment: '#');
         try
         {
             while (table.Read())
             {
-                var (line, note) = (lines + (int)table.LineNumber, Note(table));
-                if (!note.Fields.All(string.IsNullOrWhiteSpace))
-                {
-                    intake.Take(line, note.Name, () => note.ToItem(
-                        line, what => intake.Note(line, what), intake.Album.KeepEmbedded));
-                }
+                Take(Note(table, settings), settings.Lines + (int)table.LineNumber);
             }
         }
         catch (CsvFormatException e)
         {
             intake.LeaveOut(
-                lines + (int)e.LineNumber,
+                settings.Lines + (int)e.LineNumber,
                 "This note cannot be read: a quotation mark is missing or stands in the wrong place. "
                 + "The file ends here.");
         }
     }
 
-    // Where the notes begin, and how many lines come before them.
-    private (int Start, int Lines) Settings(string text)
+    private void Take(AnkiNote note, int line)
     {
-        var (start, lines) = (0, 0);
-        while (start < text.Length && text[start] == '#')
+        if (note.Fields.All(string.IsNullOrWhiteSpace) || (intake.Items.Count == 0 && NamesColumns(note)))
         {
-            var end = text.IndexOf('\n', start) is >= 0 and var found ? found : text.Length;
-            if (text[(start + 1)..end].Split(':', 2) is [var name, var value])
-            {
-                _settings[name.Trim()] = value;
-            }
-
-            (start, lines) = (Math.Min(end + 1, text.Length), lines + 1);
+            return;
         }
 
-        return (start, lines);
+        intake.Take(line, note.Name, () => note is { Fields.Length: 1, IsCloze: false }
+            ? throw new UnreadableException("It has no answer.")
+            : note.ToItem(line, what => intake.Note(line, what), intake.Album.KeepEmbedded));
     }
 
-    private CsvReaderOptions Options() => new()
-    {
-        Separator = Separator,
-        HasHeader = false,
-        CommentPrefix = '#',
-        MalformedData = CsvMalformedDataHandling.Throw,
-        TrackLineNumbers = true,
-    };
+    private static bool NamesColumns(AnkiNote note) =>
+        note.Fields.Take(2).Select(CsvDialect.NameOf).ToList()
+            is ["front", "back"] or ["question", "answer"] or ["term", "definition"];
 
-    private AnkiNote Note(CsvReader table)
+    private static AnkiNote Note(CsvReader table, AnkiSettings settings)
     {
-        var (type, tags) = (Column("notetype"), Column("tags"));
-        var others = new[] { type, tags, Column("deck"), Column("guid") };
-        var fields = Enumerable.Range(0, table.FieldCount).Except(others)
-            .Select(column => Html(table.GetString(column)))
+        var (typeColumn, tags) = (settings.Column("notetype"), settings.Column("tags"));
+        var type = typeColumn >= 0 ? Cell(typeColumn) : settings["notetype"];
+
+        // The third field of this type only switches a second card on.
+        var fields = Enumerable.Range(0, table.FieldCount)
+            .Except([typeColumn, tags, settings.Column("deck"), settings.Column("guid")])
+            .Take(type == "Basic (optional reversed card)" ? 2 : table.FieldCount)
+            .Select(column => settings.IsHtml ? Cell(column) : Markdown.Encoded(Cell(column)))
             .ToList();
         return new AnkiNote(
             [.. fields],
-            IsHtml && Cell(type) == AnkiSchema.ModelName ? AnkiNote.OwnNames : [],
-            AnkiNote.TagsOf(Cell(tags)),
+            settings.IsHtml && type == AnkiSchema.ModelName ? AnkiNote.OwnNames : AnkiChoice.NamesOf(type),
+            [.. AnkiNote.TagsOf($"{settings["tags"]} {Cell(tags)}").Distinct(StringComparer.Ordinal)],
             IsCloze: fields.Count > 0 && AnkiCloze.Hides(fields[0]));
 
         string Cell(int column) => column >= 0 && column < table.FieldCount ? table.GetString(column) : "";
     }
-
-    // A line gives the number of such a column, or the line with all names has it.
-    private int Column(string name) =>
-        int.TryParse(_settings.GetValueOrDefault($"{name} column"), CultureInfo.InvariantCulture, out var column)
-            ? column - 1
-            : Array.FindIndex(
-                (_settings.GetValueOrDefault("columns") ?? "").Split(Separator ?? '\t'),
-                label => label.Trim().Equals(name, StringComparison.OrdinalIgnoreCase));
-
-    private string Html(string field) =>
-        IsHtml ? field : WebUtility.HtmlEncode(field).Replace("\n", "<br>", StringComparison.Ordinal);
 }

@@ -1,4 +1,5 @@
 using CsvHelper;
+using Interview.Exchange.Anki;
 using Interview.Exchange.Items;
 using Interview.Exchange.Limits;
 
@@ -55,6 +56,13 @@ internal sealed class CsvFormat : IExchangeFormat
             return;
         }
 
+        // Spreadsheets save the notes of Anki under their own ending.
+        if (CsvDialect.Of(text) is null && AnkiSettings.Of(text).AreGiven)
+        {
+            new AnkiText(intake).Read(text);
+            return;
+        }
+
         var dialect = CsvDialect.Of(text) ?? throw new UnreadableException(
             $"No row names the columns: \"{CsvRow.Kind}\" and \"{CsvRow.Text}\" have to be among them.", 1);
         if (dialect.HasTitle)
@@ -62,14 +70,7 @@ internal sealed class CsvFormat : IExchangeFormat
             intake.Note(1, "What stands above the names of the columns was left out.");
         }
 
-        var options = new CsvReaderOptions
-        {
-            Separator = dialect.Separator,
-            HasHeader = false,
-            MalformedData = CsvMalformedDataHandling.Throw,
-            TrackLineNumbers = true,
-        };
-        using var table = CsvReader.FromText(text[dialect.Start..], options);
+        using var table = CsvCells.Open(text[dialect.Start..], dialect.Separator);
         new CsvItems(table, dialect, intake).Read();
     }
 }

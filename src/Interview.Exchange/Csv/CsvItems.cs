@@ -95,7 +95,11 @@ internal sealed class CsvItems(CsvReader table, CsvDialect dialect, Intake intak
             }
         }
 
-        return item with { Parts = parts.ToImmutable() };
+        return parts.Count > 0 && item.Kind is ItemKind.SingleChoice or ItemKind.MultipleChoice
+            && !parts.Any(part => part.IsRight)
+            ? throw new UnreadableException(
+                $"None of its options is right. Write {CsvRow.Yes} under \"{CsvRow.Right}\".", item.Line)
+            : item with { Parts = parts.ToImmutable() };
     }
 
     private Item Question()
@@ -122,17 +126,26 @@ internal sealed class CsvItems(CsvReader table, CsvDialect dialect, Intake intak
 
     private ItemPart Part(string kind)
     {
+        // People mark only what is right.
+        var isJudged = kind is not (ItemKind.Order or ItemKind.Match);
         var right = CsvRow.Judgement(Cell(CsvRow.Right));
-        var text = Cell(CsvRow.Text);
-        return kind is not (ItemKind.Order or ItemKind.Match) && right is not (CsvRow.Yes or CsvRow.No)
+        return isJudged && right is not (CsvRow.Yes or CsvRow.No or "")
             ? throw new UnreadableException(
                 $"Under \"{CsvRow.Right}\" stands \"{right}\". Write {CsvRow.Yes} or {CsvRow.No}.", Line)
             : new ItemPart(
-                kind == ItemKind.Numeric ? BankItem.Number(Number(text)) : Markdown.Of(text),
-                right != CsvRow.No,
+                Text(kind, Cell(CsvRow.Text)),
+                isJudged ? right == CsvRow.Yes : right != CsvRow.No,
                 Markdown.Of(Cell(CsvRow.Feedback)),
                 Markdown.Of(Cell(CsvRow.Partner)));
     }
+
+    private string Text(string kind, string cell) => (kind, CsvRow.Judgement(cell)) switch
+    {
+        (ItemKind.Numeric, _) => BankItem.Number(Number(cell)),
+        (ItemKind.TrueFalse, CsvRow.Yes) => "True",
+        (ItemKind.TrueFalse, CsvRow.No) => "False",
+        _ => Markdown.Of(cell),
+    };
 
     private string Cell(string column) =>
         _columns.TryGetValue(column, out var index) && index < table.FieldCount

@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using Interview.Exchange.Items;
 
 namespace Interview.Exchange.Csv;
@@ -22,17 +23,22 @@ internal static class CsvRow
     public const string Yes = "yes";
     public const string No = "no";
 
+    // Spreadsheets save TRUE and FALSE in their own language.
+    private static readonly FrozenSet<string> YesWords = Set(
+        "yes y true 1 x ✓ ✔ right correct ja oui sí sì sim WAHR VRAI VERDADERO VERDADEIRO VERO WAAR SANT SANN SAND "
+        + "TOSI PRAWDA PRAVDA IGAZ DOĞRU ИСТИНА ІСТИНА ΑΛΗΘΕΣ");
+
+    private static readonly FrozenSet<string> NoWords = Set(
+        "no n false 0 - wrong incorrect nein nee non não FALSCH FAUX FALSO ONWAAR FALSKT USANN FALSK EPÄTOSI FAŁSZ "
+        + "NEPRAVDA HAMIS YANLIŞ ЛОЖЬ ХИБНІСТЬ ΨΕΥΔΕΣ");
+
     /// <summary>The names of the columns.</summary>
     public static IReadOnlyList<string> Header { get; } =
         [Id, Kind, Title, Text, Right, Partner, Feedback, Explanation, Tags, Unit, Tolerance, Words, Before];
 
     /// <summary>Yes or no as people and spreadsheets write it; anything else stays as it is.</summary>
-    public static string Judgement(string cell) => cell.ToLowerInvariant() switch
-    {
-        "yes" or "y" or "true" or "1" or "x" => Yes,
-        "no" or "n" or "false" or "0" => No,
-        var other => other,
-    };
+    public static string Judgement(string cell) =>
+        YesWords.Contains(cell) ? Yes : NoWords.Contains(cell) ? No : cell.ToLowerInvariant();
 
     /// <summary>The row of a question and those of its parts.</summary>
     public static IEnumerable<IReadOnlyList<string>> Of(Item item)
@@ -48,6 +54,9 @@ internal static class CsvRow
                 ["", "", "", part.Text, part.IsRight ? Yes : No, part.Partner, part.Feedback, "", "", "", "", "", ""];
         }
     }
+
+    private static FrozenSet<string> Set(string words) =>
+        words.Split(' ').ToFrozenSet(StringComparer.OrdinalIgnoreCase);
 
     private static string Lines(IEnumerable<string> values) => string.Join('\n', values);
 }

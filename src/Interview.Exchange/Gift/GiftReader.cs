@@ -6,15 +6,22 @@ namespace Interview.Exchange.Gift;
 /// <summary>Reads GIFT: questions with an empty line between them.</summary>
 internal sealed partial class GiftReader(Intake intake)
 {
+    private readonly List<string> _lines = [];
+    private readonly List<string> _comments = [];
+    private int _first;
+    private bool _isAnswered;
+
+    // How many of the comments stand above the last line of the question.
+    private int _ownComments;
+
     /// <summary>Reads a file.</summary>
     public void Read(string text)
     {
-        var (lines, comments, first) = (new List<string>(), new List<string>(), 0);
         foreach (var (number, line) in text.Split('\n').Append("").Index())
         {
             if (line.TrimStart().StartsWith("//", StringComparison.Ordinal))
             {
-                comments.Add(line);
+                _comments.Add(line);
             }
             else if (line.StartsWith("$CATEGORY:", StringComparison.Ordinal))
             {
@@ -22,16 +29,36 @@ internal sealed partial class GiftReader(Intake intake)
             }
             else if (line.Trim().Length > 0)
             {
-                first = lines.Count == 0 ? number + 1 : first;
-                lines.Add(line);
+                Add(line, number + 1);
             }
-            else if (lines.Count > 0)
+            else if (_lines.Count > 0)
             {
-                Question(string.Join('\n', lines), string.Join(' ', comments), first);
-                lines.Clear();
-                comments.Clear();
+                End(_comments.Count);
             }
         }
+    }
+
+    // After the answers, a title begins the next question, even without an empty line.
+    private void Add(string line, int number)
+    {
+        var text = GiftText.Protect(line).TrimStart();
+        if (_isAnswered && Title().IsMatch(text))
+        {
+            End(_ownComments);
+        }
+
+        _first = _lines.Count == 0 ? number : _first;
+        _lines.Add(line);
+        _ownComments = _comments.Count;
+        _isAnswered |= text.Contains('}', StringComparison.Ordinal);
+    }
+
+    private void End(int comments)
+    {
+        Question(string.Join('\n', _lines), string.Join(' ', _comments.Take(comments)), _first);
+        _lines.Clear();
+        _comments.RemoveRange(0, comments);
+        _isAnswered = false;
     }
 
     private static IEnumerable<string> Labels(string comment, string name) =>
@@ -77,8 +104,14 @@ internal sealed partial class GiftReader(Intake intake)
         return open >= 0 && close > open && !text.AsSpan(open + 1, close - open - 1).ContainsAny('{', '}')
             ? (text[..open], text[(open + 1)..close], text[(close + 1)..])
             : throw new UnreadableException(
-                "Its braces do not fit together. Write \\{ and \\} for braces in a text.");
+                (Several().IsMatch(text)
+                    ? "It has several sets of answers. Put an empty line between two questions."
+                    : "Its braces do not fit together.")
+                + " Write \\{ and \\} for braces in a text.");
     }
+
+    [GeneratedRegex(@"\{[^{}]*\}[^{}]*\n[^{}]*\{[^{}]*\}", RegexOptions.NonBacktracking)]
+    private static partial Regex Several();
 
     [GeneratedRegex(
         @"^::(?<name>.*?)::\s*",

@@ -4,20 +4,27 @@ using System.Text.RegularExpressions;
 namespace Interview.Exchange.Items;
 
 /// <summary>Names files after what their questions are called; no name is given twice.</summary>
-internal sealed partial class FileNames
+/// <param name="taken">The names that other files have.</param>
+internal sealed partial class FileNames(params IEnumerable<string> taken)
 {
     private const int Longest = 50;
 
-    private readonly HashSet<string> _taken = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _taken = new(taken, StringComparer.Ordinal);
     private readonly Dictionary<string, int> _last = new(StringComparer.Ordinal);
 
     /// <summary>A name in lower-case words with hyphens that no other file has.</summary>
-    public string Next(Item item)
-    {
-        var name = Words(item.Id[(item.Id.LastIndexOf('/') + 1)..]) is { Length: > 0 } id ? id
-            : Words(BankText.TitleOf(item)) is { Length: > 0 } title ? title
-            : "question";
+    public string Next(Item item) => Free(
+        OfId(item) is { Length: > 0 } id ? id
+        : Words(BankText.TitleOf(item)) is { Length: > 0 } title ? title
+        : "question");
 
+    /// <summary>Whether an id says which question it is in any file, unlike a number such as <c>q1</c>.</summary>
+    public static bool IsIdentified(Item item) => OfId(item).Length > 0
+        && (item.File is not null || item.Id.Contains('/', StringComparison.Ordinal) || !item.Id.Any(char.IsDigit));
+
+    /// <summary>A name, with a number where another file has it.</summary>
+    public string Free(string name)
+    {
         // Thousands of questions may have one title, so the numbers go on where they ended.
         var number = _last.GetValueOrDefault(name, 1);
         var free = number == 1 ? name : $"{name}-{number}";
@@ -39,6 +46,8 @@ internal sealed partial class FileNames
         return words.Length <= Longest ? words
             : words[..(words.LastIndexOf('-', Longest) is > 0 and var end ? end : Longest)];
     }
+
+    private static string OfId(Item item) => Words(item.Id[(item.Id.LastIndexOf('/') + 1)..]);
 
     [GeneratedRegex(@"\p{Mn}+", RegexOptions.NonBacktracking)]
     private static partial Regex Accents();

@@ -58,6 +58,14 @@ internal static class Sections
         return Join(Names.Select(name => (name, name == Why ? why : parts.GetValueOrDefault(name, ""))));
     }
 
+    /// <summary>A text with what those who give marks look for; each text of them is a point, or a list.</summary>
+    public static string WithRubric(string text, params IEnumerable<string> points)
+    {
+        var listed = points.Where(point => point.Length > 0).Select(point =>
+            point.StartsWith("* ", StringComparison.Ordinal) ? point : MarkdownWriter.Indented("* ", point));
+        return Join((Rubric, string.Join('\n', listed)), (Why, text));
+    }
+
     /// <summary>The sources that a text names, each as a key of the bank and a place.</summary>
     public static IEnumerable<string> Cited(string text) =>
         from line in Split(text).GetValueOrDefault(Sources, "").Split('\n')

@@ -5,7 +5,7 @@ using System.Xml.Linq;
 
 namespace Interview.Exchange.Limits;
 
-/// <summary>Reads XML that strangers hand in: no document type, no entity, nothing from elsewhere.</summary>
+/// <summary>Reads XML that strangers hand in: a document type is ignored, so no entity is known.</summary>
 internal static partial class SafeXml
 {
     private const int DeepestLevel = 100;
@@ -16,10 +16,10 @@ internal static partial class SafeXml
     /// <exception cref="UnreadableException">It is no XML, or more than one may hand in.</exception>
     public static XDocument Read(byte[] bytes, Action<int, string> guess)
     {
-        var text = SavedText.Read(bytes, guess, CodePage(bytes));
+        var text = DeclarationFirst(SavedText.Read(bytes, guess, CodePage(bytes)));
         var settings = new XmlReaderSettings
         {
-            DtdProcessing = DtdProcessing.Prohibit,
+            DtdProcessing = DtdProcessing.Ignore,
             XmlResolver = null,
             MaxCharactersInDocument = Capped.MostBytes,
         };
@@ -37,6 +37,16 @@ internal static partial class SafeXml
 
     /// <summary>The line of an element, from 1.</summary>
     public static int LineOf(XObject part) => Math.Max(1, ((IXmlLineInfo)part).LineNumber);
+
+    // Servers and editors put empty lines before the declaration. Behind it, they keep the numbers of the lines right.
+    private static string DeclarationFirst(string text)
+    {
+        var start = text.Length - text.AsSpan().TrimStart().Length;
+        var end = start > 0 && text.AsSpan(start).StartsWith("<?xml", StringComparison.Ordinal)
+            ? text.IndexOf('>', start) + 1
+            : 0;
+        return end == 0 ? text : string.Concat(text.AsSpan(start..end), text.AsSpan(..start), text.AsSpan(end));
+    }
 
     // Null for Unicode, whichever it is: programs also write "utf-16" into files that are UTF-8.
     private static Encoding? CodePage(byte[] bytes)
@@ -65,7 +75,7 @@ internal static partial class SafeXml
     }
 
     [GeneratedRegex(
-        """^(\u00EF\u00BB\u00BF)?<\?xml[^>]*encoding\s*=\s*["'](?<name>[A-Za-z0-9._-]+)""",
+        """^(\u00EF\u00BB\u00BF)?\s*<\?xml[^>]*encoding\s*=\s*["'](?<name>[A-Za-z0-9._-]+)""",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex Declared();
 }

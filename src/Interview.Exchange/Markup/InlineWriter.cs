@@ -6,20 +6,22 @@ namespace Interview.Exchange.Markup;
 /// <summary>Writes what stands in a line: words, emphasis, code, links.</summary>
 internal sealed class InlineWriter(Marks marks)
 {
+    /// <summary>A blank that neither HTML nor Markdown drops; editors indent lines with it.</summary>
+    public const char HardBlank = '\u00A0';
+
     private const string Break = "\\\n";
 
     /// <summary>Some nodes as a paragraph; empty where they say nothing.</summary>
     public string Paragraph(IEnumerable<INode> nodes)
     {
         var lines = Tidy(string.Concat(nodes.Select(Write))).Split(Break)
-            .Select(line => line.Trim())
-            .Where(line => line.Length > 0)
-            .Select(line => Escaping.LineStart(Emphasis.Write(line)));
+            .Where(line => !string.IsNullOrWhiteSpace(line))
+            .Select(line => Indent(line) + Escaping.LineStart(Emphasis.Write(Words(line))));
         return string.Join(Break, lines);
     }
 
     /// <summary>A cell of a table, in one line.</summary>
-    public string Cell(IElement cell) => OneLine(Paragraph([cell]));
+    public string Cell(IElement cell) => Words(OneLine(Paragraph([cell])));
 
     /// <summary>A text that stands in a cell of a table.</summary>
     public static string OneLine(string text) => text
@@ -29,6 +31,18 @@ internal sealed class InlineWriter(Marks marks)
 
     /// <summary>A text in bold.</summary>
     public static string Strong(string text) => text.StartsWith("**", StringComparison.Ordinal) ? text : $"**{text}**";
+
+    // Code means something else without it. A single blank is a slip.
+    private static string Indent(string line)
+    {
+        var width = line.AsSpan().TrimStart(' ').Length - line.AsSpan().TrimStart().Length;
+        return width > 1 ? new string(HardBlank, width) : "";
+    }
+
+    private static string Words(string line) => Tidy(line.Replace(HardBlank, ' ')).Trim();
+
+    private static char Blank(char letter) =>
+        letter is HardBlank or '\u2002' or '\u2003' ? HardBlank : char.IsWhiteSpace(letter) ? ' ' : letter;
 
     private static string Tidy(string text)
     {
@@ -46,7 +60,7 @@ internal sealed class InlineWriter(Marks marks)
 
     private string Write(INode node) => node switch
     {
-        IText text => Escaping.Words(string.Concat(Escaping.Readable(text.Data))),
+        IText text => Escaping.Words(string.Concat(Escaping.ReadableCode(text.Data).Select(Blank))),
         IElement element => Write(element),
         _ => "",
     };
@@ -73,7 +87,7 @@ internal sealed class InlineWriter(Marks marks)
             var words = line.Trim();
             return words.Length == 0
                 ? line
-                : $"{(line[0] == ' ' ? " " : "")}{mark(words)}{(line[^1] == ' ' ? " " : "")}";
+                : $"{line[..^line.TrimStart().Length]}{mark(words)}{line[line.TrimEnd().Length..]}";
         }));
 
     private static string Code(string text)

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using Interview.Questions;
@@ -10,7 +11,7 @@ namespace Interview.Exchange.Markup;
 /// In that form a text is the same after it was rendered and read again, so that no exchange changes it. Whatever comes
 /// from outside gets it by way of the bank's own rendering, which lets nothing through that may not stand in a page.
 /// </remarks>
-internal static class Markdown
+internal static partial class Markdown
 {
     /// <summary>What is said of a text that cannot be read.</summary>
     public const string TooMuch = "A text here is too long, or its parts lie too deep within each other.";
@@ -20,7 +21,7 @@ internal static class Markdown
     private const int LongestSimple = 1000;
 
     // They mean nothing behind the first letter of a line, neither in Markdown nor in HTML.
-    private const string Signs = " ,.?!:;'\"()-/%+=#@$";
+    private const string Signs = " ,.?!:;'\"()-/%+=#@";
 
     // A parser is costly to make and serves one thread at a time.
     private static readonly ThreadLocal<(HtmlParser Parser, HtmlDepth Depth)> Html = new(() =>
@@ -45,6 +46,12 @@ internal static class Markdown
         if (body.TextContent.Length > MostWords)
         {
             throw new UnreadableException(TooMuch);
+        }
+
+        // Where no one hears of losses, the text is the bank's own, which has no formulas.
+        if (lose is not null)
+        {
+            TexText.Adapt(body, lose);
         }
 
         new ForeignHtml(lose ?? (_ => { }), keep).Adapt(body);
@@ -72,7 +79,19 @@ internal static class Markdown
     /// <summary>The same for words without any marks; a line end stays one, a blank line begins a paragraph.</summary>
     public static string OfPlain(string words) => IsSimple(words) ? words : OfHtml(string.Concat(
         words.ReplaceLineEndings("\n").Split("\n\n").Select(part =>
-            $"<p>{WebUtility.HtmlEncode(part.Trim('\n')).Replace("\n", "<br>", StringComparison.Ordinal)}</p>")));
+            $"<p>{Encoded(part.Trim('\n'))}</p>")));
+
+    /// <summary>Words without any marks as HTML, with their lines and how far these are indented.</summary>
+    public static string Encoded(string words) => string.Join("<br>", words.Split('\n').Select(line =>
+    {
+        const int Tab = 4;
+        var text = line.TrimStart(' ', '\t');
+        var indent = line[..^text.Length].Sum(blank => blank == '\t' ? Tab : 1);
+        return new string(InlineWriter.HardBlank, indent) + WebUtility.HtmlEncode(text);
+    }));
+
+    /// <summary>Roughly the words of some HTML, however large or broken it is: enough to name a question.</summary>
+    public static string WithoutTags(string html) => WebUtility.HtmlDecode(Tag().Replace(html, " ")).Trim();
 
     /// <summary>Safe HTML; a single paragraph has no <c>p</c>.</summary>
     public static string ToHtml(string markdown) => Rendered(markdown).Html;
@@ -127,4 +146,7 @@ internal static class Markdown
 
     private static string Words(IElement body) => string.Concat(
         Escaping.Readable(body.TextContent).Where(letter => !char.IsWhiteSpace(letter)));
+
+    [GeneratedRegex("<[^>]*>", RegexOptions.NonBacktracking)]
+    private static partial Regex Tag();
 }

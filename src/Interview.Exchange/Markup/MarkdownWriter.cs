@@ -21,7 +21,7 @@ internal sealed class MarkdownWriter
     /// <param name="body">The element.</param>
     /// <param name="marks">What to keep within a line.</param>
     public static string Write(IElement body, Marks marks) =>
-        string.Join(Blank, new MarkdownWriter(marks).Blocks(body));
+        string.Join(Blank, new MarkdownWriter(marks).Blocks(body)).TrimStart();
 
     private List<string> Blocks(INode parent)
     {
@@ -75,7 +75,7 @@ internal sealed class MarkdownWriter
 
     // A heading of its own would end the prompt of a question.
     private IEnumerable<string> Heading(IElement element) =>
-        _inline.Paragraph([element]) is { Length: > 0 } words ? [InlineWriter.Strong(words)] : [];
+        _inline.Paragraph([element]).TrimStart() is { Length: > 0 } words ? [InlineWriter.Strong(words)] : [];
 
     private IEnumerable<string> List(IElement list, Func<int, string> mark)
     {

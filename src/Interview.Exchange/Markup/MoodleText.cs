@@ -13,7 +13,7 @@ internal static partial class MoodleText
     /// <param name="keep">Takes the picture of an address, as in <see cref="ForeignHtml"/>.</param>
     public static string Read(string text, string? form, Action<string> lose, Func<string, string?> keep) => form switch
     {
-        "markdown" => Markdown.Of(WithPictures(text, lose, keep)),
+        "markdown" => Markdown.OfHtml(Markdown.ToHtml(WithPictures(text, lose, keep)), lose),
         "plain" or "plain_text" => Markdown.OfPlain(text),
         "moodle" or "moodle_auto_format" => Markdown.OfHtml(WithBreaks(text.Trim()), lose, keep),
         _ => Markdown.OfHtml(text, lose, keep),

@@ -3,6 +3,7 @@ using System.Xml;
 using System.Xml.Linq;
 using Interview.Exchange.Items;
 using Interview.Exchange.Limits;
+using Interview.Exchange.Qti;
 
 namespace Interview.Exchange.MoodleXml;
 
@@ -39,13 +40,20 @@ internal sealed class MoodleFormat : IExchangeFormat
 
     public void Read(Stream input, Intake intake)
     {
-        var quiz = SafeXml.Read(Capped.Bytes(input), intake.Note).Root!;
+        var bytes = Capped.Bytes(input);
+        var quiz = SafeXml.Read(bytes, intake.Note).Root!;
+
+        // Files of QTI have the same ending.
+        if (quiz.Name.LocalName is "assessmentItem" or "qti-assessment-item" or Qti1Quiz.Root)
+        {
+            new QtiFormat().Read(new MemoryStream(bytes), intake);
+            return;
+        }
+
         if (quiz.Name != "quiz")
         {
             throw new UnreadableException(
-                quiz.Name.LocalName is "assessmentItem" or "qti-assessment-item"
-                    ? "This is QTI, not Moodle XML. Import it with the format \"qti\"."
-                    : $"The first element is \"{quiz.Name.LocalName}\"; that of Moodle XML is \"quiz\".",
+                $"The first element is \"{quiz.Name.LocalName}\"; that of Moodle XML is \"quiz\".",
                 SafeXml.LineOf(quiz));
         }
 

@@ -61,7 +61,8 @@ internal sealed class MoodleReader(XElement question, Intake intake)
         "multichoice" => question.Element("single")?.Value.Trim() is "false" or "0"
             ? ItemKind.MultipleChoice
             : ItemKind.SingleChoice,
-        "shortanswer" => ItemKind.Cloze,
+        "shortanswer" or "multianswer" => ItemKind.Cloze,
+        "match" => ItemKind.Match,
         _ => MoodleWriter.Types.Where(known => known.Value == type).Select(known => known.Key).FirstOrDefault(),
     };
 
@@ -82,22 +83,34 @@ internal sealed class MoodleReader(XElement question, Intake intake)
 
     private Item Answered(Item item) => item.Kind switch
     {
-        ItemKind.TrueFalse => item with { Parts = [Judgement("True"), Judgement("False")] },
+        ItemKind.TrueFalse => item with { Parts = [Judgement("True", 0), Judgement("False", 1)] },
         ItemKind.Numeric => Number(item),
-        ItemKind.Cloze => question.Attribute("type")!.Value == "cloze" ? Gapped(item) : Word(item),
+        ItemKind.Cloze => question.Attribute("type")!.Value == "shortanswer" ? Word(item) : Gapped(item),
         ItemKind.Match => item with
         {
             Parts = [.. question.Elements("subquestion").Select(pair => new ItemPart(
                 Text(pair), Partner: Markdown.OfHtml(pair.Element("answer")?.Element("text")?.Value ?? "", Lose)))],
         },
         ItemKind.Order => item with { Parts = [.. Answers().Select(answer => new ItemPart(Text(answer.Element)))] },
-        ItemKind.Open => item,
+        ItemKind.Open => item with
+        {
+            Explanation = Sections.WithRubric(item.Explanation, Text(question.Element("graderinfo"))),
+        },
         _ => Choice(item),
     };
 
-    private ItemPart Judgement(string word)
+    // Where the answers are in another language, Moodle takes the first for "true".
+    private ItemPart Judgement(string word, int place)
     {
-        var answer = Answers().FirstOrDefault(each => each.Words.Equals(word, StringComparison.OrdinalIgnoreCase));
+        var answers = Answers().ToList();
+        var answer = answers.Find(each => each.Words.Equals(word, StringComparison.OrdinalIgnoreCase));
+        if (answer is null && answers.ElementAtOrDefault(place) is { } local
+            && local.Words.ToUpperInvariant() is not ("TRUE" or "FALSE"))
+        {
+            Lose($"The answer \"{local.Words}\" was read as \"{word}\", as Moodle does. Check it.");
+            answer = local;
+        }
+
         return new ItemPart(word, answer?.Fraction == 100, answer?.Feedback ?? "");
     }
 
@@ -136,10 +149,11 @@ internal sealed class MoodleReader(XElement question, Intake intake)
             intake.Note(SafeXml.LineOf(units[1]), "Only the first unit was kept.");
         }
 
+        var tolerance = right.Element.Element("tolerance");
         return item with
         {
             Unit = units.FirstOrDefault()?.Element("unit_name")?.Value.Trim() ?? "",
-            Tolerance = right.Element.Element("tolerance") is { } tolerance ? Decimal(tolerance.Value, tolerance) : 0,
+            Tolerance = tolerance is null ? 0 : DecimalOrZero(tolerance.Value, tolerance),
             Parts =
             [
                 new ItemPart(Value(right), Feedback: right.Feedback),
@@ -155,7 +169,7 @@ internal sealed class MoodleReader(XElement question, Intake intake)
         from answer in question.Elements("answer")
         select new MoodleAnswer(
             answer,
-            Decimal(answer.Attribute("fraction")?.Value ?? "0", answer),
+            DecimalOrZero(answer.Attribute("fraction")?.Value, answer),
             answer.Element("text")?.Value.Trim() ?? "",
             Text(answer.Element("feedback")));
 
@@ -168,6 +182,9 @@ internal sealed class MoodleReader(XElement question, Intake intake)
             _files.Within(element));
 
     private void Lose(string what) => intake.Note(_line, what);
+
+    private static decimal DecimalOrZero(string? text, XElement element) =>
+        string.IsNullOrWhiteSpace(text) ? 0 : Decimal(text, element);
 
     private static decimal Decimal(string text, XElement element) =>
         decimal.TryParse(text.Trim(), NumberStyles.Float, CultureInfo.InvariantCulture, out var number)

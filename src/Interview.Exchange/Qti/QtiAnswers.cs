@@ -12,6 +12,12 @@ internal sealed class QtiAnswers(XElement root)
     private readonly ILookup<string, XElement> _declarations =
         All(root, "response-declaration").ToLookup(NameOf, StringComparer.Ordinal);
 
+    // By the answer that they compare.
+    private readonly ILookup<string, XElement> _comparisons = All(root, "response-processing").Descendants()
+        .Where(rule => rule.Name.LocalName
+            is "qti-equal" or "qti-equal-rounded" or "qti-gt" or "qti-gte" or "qti-lt" or "qti-lte")
+        .ToLookup(rule => Find(rule, "variable") is { } answer ? NameOf(answer) : "", StringComparer.Ordinal);
+
     /// <summary>A number as XML has it.</summary>
     public static decimal Decimal(string text) =>
         decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
@@ -24,50 +30,55 @@ internal sealed class QtiAnswers(XElement root)
     /// <summary>Whether a number has to be given.</summary>
     public bool IsNumber(XElement interaction) => Declared(interaction, "base-type") is "float" or "integer";
 
-    /// <summary>What is right: what is declared so, else what gives marks.</summary>
+    /// <summary>What is right: what is declared so, else what gives marks; of single answers, the most.</summary>
     /// <exception cref="UnreadableException">Nothing is: rules that only QTI knows would have to say it.</exception>
     public ImmutableArray<string> Needed(XElement interaction)
     {
         var right = Correct(interaction).ToImmutableArray();
-        var answers = right.IsEmpty ? [.. Mapped(interaction)] : right;
+        var answers = !right.IsEmpty ? right
+            : IsSingle(interaction) ? [.. Best(interaction)]
+            : [.. Mapped(interaction).Select(entry => entry.Key)];
         return answers.IsEmpty ? throw new UnreadableException("It declares no right answer.") : answers;
     }
+
+    /// <summary>Whether a single answer gives marks, but less than another.</summary>
+    public bool HasPartialCredit(XElement interaction) => IsSingle(interaction)
+        && Mapped(interaction).Select(entry => entry.Key)
+            .Except(Correct(interaction).Concat(Best(interaction)), StringComparer.Ordinal).Any();
 
     /// <summary>All words that fill a gap; a number is also taken without needless zeros.</summary>
     public IEnumerable<string> Written(XElement gap)
     {
-        var answers = Correct(gap).Concat(Mapped(gap));
+        var answers = Correct(gap).Concat(Best(gap));
         return (IsNumber(gap)
-            ? answers.SelectMany(answer => new[] { BankItem.Number(Decimal(answer)), answer })
+            ? answers.SelectMany(answer => new[] { BankItem.Number(Tolerance(gap, answer).Right), answer })
             : answers).Distinct(StringComparer.Ordinal);
     }
 
-    /// <summary>How far off a number may be; a relative tolerance is in percent.</summary>
-    public decimal Tolerance(decimal right)
-    {
-        var rule = Find(root, "equal");
-        var tolerance = rule?.Attribute("tolerance")?.Value.Trim().Split(' ')[0] ?? "0";
-        return rule?.Attribute("tolerance-mode")?.Value switch
-        {
-            "absolute" => Decimal(tolerance),
-            "relative" => Math.Abs(right) * Decimal(tolerance) / 100,
-            _ => 0,
-        };
-    }
+    /// <summary>The numbers that count as one that is right.</summary>
+    public QtiTolerance Tolerance(XElement gap, string right) =>
+        QtiTolerance.Of(_comparisons[ResponseOf(gap)].Concat(_comparisons[""]), Decimal(right));
+
+    private static string ResponseOf(XElement interaction) => interaction.Attribute("response-identifier")?.Value ?? "";
 
     private string? Declared(XElement interaction, string attribute) =>
         Declaration(interaction)?.Attribute(attribute)?.Value;
 
     private XElement? Declaration(XElement interaction) =>
-        _declarations[interaction.Attribute("response-identifier")?.Value ?? ""].FirstOrDefault();
+        _declarations[ResponseOf(interaction)].FirstOrDefault();
 
     private IEnumerable<string> Correct(XElement interaction) =>
         Declaration(interaction) is { } declaration && Find(declaration, "correct-response") is { } right
             ? All(right, "value").Select(value => value.Value.Trim())
             : [];
 
-    private IEnumerable<string> Mapped(XElement interaction) =>
+    private IEnumerable<string> Best(XElement interaction) => Mapped(interaction)
+        .GroupBy(entry => entry.Worth, entry => entry.Key)
+        .MaxBy(entries => entries.Key) ?? Enumerable.Empty<string>();
+
+    private IEnumerable<(string Key, decimal Worth)> Mapped(XElement interaction) =>
         from entry in All(Declaration(interaction) ?? interaction, "map-entry")
-        where Decimal(entry.Attribute("mapped-value")?.Value ?? "0") > 0
-        select entry.Attribute("map-key")?.Value ?? "";
+        let worth = Decimal(entry.Attribute("mapped-value")?.Value ?? "0")
+        where worth > 0
+        select (entry.Attribute("map-key")?.Value ?? "", worth);
 }

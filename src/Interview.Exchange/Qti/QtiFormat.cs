@@ -7,12 +7,10 @@ namespace Interview.Exchange.Qti;
 
 /// <summary>
 /// QTI 3.0: a zip file with an item a question and a manifest. A single item can be read as well, and so can both of
-/// QTI 2.
+/// QTI 2 and 1.2.
 /// </summary>
 internal sealed class QtiFormat : IExchangeFormat
 {
-    private const string ManifestFile = "imsmanifest.xml";
-
     public string Name => "qti";
 
     public string Title => "QTI 3";
@@ -36,7 +34,7 @@ internal sealed class QtiFormat : IExchangeFormat
     {
         using var archive = new ZipArchive(output, ZipArchiveMode.Create, leaveOpen: true);
         var files = items.Select((item, place) => (File: $"items/{place + 1:D4}.xml", Item: item)).ToList();
-        Add(archive, ManifestFile, QtiManifest.Write(files));
+        Add(archive, QtiPackage.Manifest, QtiManifest.Write(files));
         foreach (var (file, item) in files)
         {
             Add(archive, file, QtiWriter.Write(item, Path.GetFileNameWithoutExtension(file)));
@@ -50,44 +48,21 @@ internal sealed class QtiFormat : IExchangeFormat
         var bytes = Capped.Bytes(input);
         if (!bytes.AsSpan().StartsWith("PK"u8))
         {
-            Read("the file", bytes, [], QtiPackage.Empty(intake.Album), intake);
+            new QtiFiles(QtiPackage.Empty(intake.Album), "", intake).Read("the file", bytes, []);
             return;
         }
 
         var package = QtiPackage.Read(bytes, intake.Album);
-        var manifest = package.Find(ManifestFile)
-            ?? throw new UnreadableException($"The zip file has no {ManifestFile}.");
-        var others = new List<QtiResource>();
-        foreach (var resource in QtiManifest.Read(SafeXml.Read(manifest, intake.Note)))
+        if (!package.Manifests.Any())
         {
-            if (!resource.IsItem)
-            {
-                others.Add(resource);
-            }
-            else if (package.Find(resource.File) is { } item)
-            {
-                Read(resource.File, item, resource.Tags, package, intake);
-            }
-            else
-            {
-                intake.LeaveOut(resource.Line, $"{ManifestFile} names \"{resource.File}\", which is missing.");
-            }
+            throw new UnreadableException($"The zip file has no {QtiPackage.Manifest}.");
         }
 
-        foreach (var other in others.Where(other => !package.IsShown(other.File)))
+        foreach (var manifest in package.Manifests)
         {
-            intake.Note(other.Line, $"\"{other.File}\" is no question and was left out.");
+            new QtiFiles(package, manifest, intake).ReadAll();
         }
     }
-
-    private static void Read(
-        string file, byte[] bytes, IEnumerable<string> tags, QtiPackage package, Intake intake) =>
-        intake.Try(1, file, () =>
-        {
-            var root = SafeXml.Read(bytes, intake.Note).Root!;
-            QtiOlder.Rename(root);
-            new QtiReader(root, intake, package.Pictures(file)).Read([.. tags]);
-        });
 
     private static void Add(ZipArchive archive, string name, XElement root)
     {

@@ -1,10 +1,12 @@
+using System.Net;
+using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using Interview.Exchange.Markup;
 
 namespace Interview.Exchange.Qti;
 
 /// <summary>Brings texts into the elements of an item and back: QTI has HTML as XML, in its own namespace.</summary>
-internal static class QtiHtml
+internal static partial class QtiHtml
 {
     private const StringComparison Ignoring = StringComparison.OrdinalIgnoreCase;
 
@@ -20,7 +22,7 @@ internal static class QtiHtml
         var block = XElement.Parse($"<div xmlns=\"{QtiNames.Item}\">{html}</div>", LoadOptions.PreserveWhitespace);
 
         // Attributes for our own pages, which QTI does not know.
-        block.Descendants().Attributes().Where(each => each.Name.LocalName is "tabindex" or "rel").Remove();
+        block.Descendants().Attributes().Where(each => each.Name.LocalName is "tabindex" or "rel" or "role").Remove();
         return block;
     }
 
@@ -76,8 +78,13 @@ internal static class QtiHtml
             part.Attributes().Where(attribute => attribute.IsNamespaceDeclaration).Remove();
         }
 
-        return string.Concat(copy.Nodes().Select(node => node.ToString(SaveOptions.DisableFormatting)));
+        return CData().Replace(
+            string.Concat(copy.Nodes().Select(node => node.ToString(SaveOptions.DisableFormatting))),
+            data => Unwrapped(data.Groups["text"].Value));
     }
+
+    // HTML takes CDATA for a comment. It is text, unless a program wrapped the paragraphs of its editor in it.
+    private static string Unwrapped(string text) => Paragraphs().IsMatch(text) ? text : WebUtility.HtmlEncode(text);
 
     // Older items have pictures as objects.
     private static XElement Image(XElement picture) => new(
@@ -93,4 +100,14 @@ internal static class QtiHtml
     /// <summary>Whether an element is for those who give marks, or others who are no learners.</summary>
     public static bool IsForScorers(XElement element) => element.Name.LocalName == "qti-rubric-block"
         && !(element.Attribute("view")?.Value ?? "candidate").Contains("candidate", StringComparison.Ordinal);
+
+    [GeneratedRegex(
+        @"<!\[CDATA\[(?<text>.*?)\]\]>",
+        RegexOptions.Singleline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex CData();
+
+    [GeneratedRegex(
+        @"^\s*<(p|div)[\s>].*</\w+>\s*$",
+        RegexOptions.Singleline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex Paragraphs();
 }

@@ -8,6 +8,9 @@ namespace Interview.Exchange.Qti;
 /// <summary>The list of what is in a package, with the tags of the items.</summary>
 internal static class QtiManifest
 {
+    private static readonly ImmutableArray<string> QuestionTypes =
+        ["imsqti_item_", "imsqti_apipitem_", "imsqti_xmlv1p", "imsqti_assessment_xmlv1p", "imsqti_questestinterop_"];
+
     /// <summary>The manifest of some items.</summary>
     public static XElement Write(IEnumerable<(string File, Item Item)> items) => new(
         QtiNames.Manifest + "manifest",
@@ -32,11 +35,25 @@ internal static class QtiManifest
         let tags = resource.Descendants()
             .Where(element => element.Name.LocalName == "keyword")
             .Select(keyword => keyword.Value.Trim())
+        let type = resource.Attribute("type")?.Value ?? ""
+        let file = FileOf(resource)
         select new QtiResource(
-            resource.Attribute("href")?.Value ?? "",
-            resource.Attribute("type")?.Value.StartsWith("imsqti_item_", StringComparison.Ordinal) ?? false,
+            resource.Attribute("identifier")?.Value ?? "",
+            file,
+            QuestionTypes.Any(start => type.StartsWith(start, StringComparison.Ordinal))
+                || file.EndsWith(CanvasFiles.Ending, StringComparison.Ordinal),
             [.. tags],
             SafeXml.LineOf(resource));
+
+    // Each element around a resource can name a folder. Without an address of its own, it is its first file.
+    private static string FileOf(XElement resource)
+    {
+        var files = resource.Elements().Where(element => element.Name.LocalName == "file").Prepend(resource);
+        var folders = resource.AncestorsAndSelf().Reverse().Attributes(XNamespace.Xml + "base")
+            .Where(folder => folder.Value.Length > 0)
+            .Select(folder => $"{folder.Value.TrimEnd('/')}/");
+        return string.Concat(folders) + files.Attributes("href").FirstOrDefault(href => href.Value.Length > 0)?.Value;
+    }
 
     private static XElement Keywords(IEnumerable<string> tags) => new(
         QtiNames.Metadata + "lom",
@@ -45,4 +62,5 @@ internal static class QtiManifest
 }
 
 /// <summary>Something that a manifest lists.</summary>
-internal sealed record QtiResource(string File, bool IsItem, ImmutableArray<string> Tags, int Line);
+internal sealed record QtiResource(
+    string Identifier, string File, bool HasQuestions, ImmutableArray<string> Tags, int Line);

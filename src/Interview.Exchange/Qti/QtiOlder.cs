@@ -13,7 +13,10 @@ internal static class QtiOlder
 
     // Elements of one word. Any other without a capital letter is one of HTML.
     private static readonly FrozenSet<string> Words = FrozenSet.ToFrozenSet(
-        ["correct", "equal", "gap", "hottext", "mapping", "match", "prompt", "value", "variable"],
+        [
+            "correct", "equal", "gap", "gt", "gte", "hottext", "lt", "lte", "mapping", "match", "prompt", "value",
+            "variable",
+        ],
         StringComparer.Ordinal);
 
     /// <summary>Changes the names of an item; one of QTI 3 stays as it is.</summary>

@@ -7,9 +7,21 @@ namespace Interview.Exchange.Qti;
 /// <param name="album">Takes the pictures.</param>
 internal sealed class QtiPackage(Album album)
 {
+    /// <summary>The name of the list of what is in a package.</summary>
+    public const string Manifest = "imsmanifest.xml";
+
+    // Packages that were made on Windows don't mind capital letters.
+    private readonly Dictionary<string, string> _paths = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<string, byte[]> _files = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _shown = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _used = new(StringComparer.Ordinal);
     private Func<string, string?>? _keep;
+
+    /// <summary>The paths of the manifests: people zip a package with its folder, or several together.</summary>
+    public IEnumerable<string> Manifests => _files.Keys
+        .Where(path => $"/{path}".EndsWith($"/{Manifest}", StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>The bytes of a file whose path <see cref="Locate"/> gave.</summary>
+    public byte[] this[string path] => _files[path];
 
     /// <summary>A package of one item, which brings no other file.</summary>
     public static QtiPackage Empty(Album album) => new(album);
@@ -20,33 +32,65 @@ internal sealed class QtiPackage(Album album)
         var package = new QtiPackage(album);
         foreach (var (name, file) in Capped.Entries(new MemoryStream(bytes)))
         {
-            package._files.TryAdd(name, file);
+            var path = Joined("", name);
+            package._files.TryAdd(path, file);
+            package._paths.TryAdd(path, path);
         }
 
         return package;
     }
 
-    /// <summary>The bytes of a file, or null where there is none.</summary>
-    public byte[]? Find(string path) => _files.GetValueOrDefault(path);
+    /// <summary>The path of the file that an address leads to, or null where there is none.</summary>
+    /// <param name="from">The path of the file that has the address.</param>
+    /// <param name="address">The address; not every program encodes it.</param>
+    public string? Locate(string from, string address) =>
+        new[] { address, Uri.UnescapeDataString(address.Split('?')[0]) }
+            .Select(written => Joined(from, written))
+            .Select(path => _files.ContainsKey(path) ? path : _paths.GetValueOrDefault(path))
+            .FirstOrDefault(path => path is not null);
 
-    /// <summary>Whether a question shows a file.</summary>
-    public bool IsShown(string path) => _shown.Contains(path);
+    /// <summary>Notes that a file is read or shown, and says whether that is new.</summary>
+    public bool Use(string path) => _used.Add(path);
 
-    /// <summary>Takes the pictures of an item, whose addresses start at its own folder.</summary>
+    /// <summary>Whether a file was read or shown.</summary>
+    public bool IsUsed(string path) => _used.Contains(path);
+
+    /// <summary>Takes the pictures of an item, whose addresses start at its folder or at that of the package.</summary>
     /// <param name="item">The path of the item.</param>
-    public Func<string, string?> Pictures(string item)
+    /// <param name="manifest">The path of the manifest that lists it.</param>
+    public Func<string, string?> Pictures(string item, string manifest) => address =>
     {
-        var start = new Uri($"file:///{string.Join('/', item.Split('/').Select(Uri.EscapeDataString))}");
-        return address =>
+        if (album.KeepEmbedded(address) is { } embedded)
         {
-            if (!Uri.TryCreate(start, address, out var place) || !place.IsFile)
-            {
-                return album.KeepEmbedded(address);
-            }
+            return embedded;
+        }
 
-            var path = place.LocalPath.TrimStart('/');
-            _shown.Add(path);
-            return (_keep ??= album.Keeping(Find))(path);
-        };
+        var file = CanvasFiles.WithoutBase(address);
+        var path = Locate(item, file) ?? Locate(manifest, file) ?? Locate(manifest, $"{CanvasFiles.Uploads}/{file}");
+        if (path is null)
+        {
+            return null;
+        }
+
+        Use(path);
+        return (_keep ??= album.Keeping(_files.GetValueOrDefault))(path);
+    };
+
+    private static string Joined(string from, string address)
+    {
+        var parts = new List<string>(from.Split('/')[..^1]);
+        foreach (var part in address.Split(['/', '\\'], StringSplitOptions.RemoveEmptyEntries))
+        {
+            if (part is not ("." or ".."))
+            {
+                parts.Add(part);
+            }
+            else if (part == ".." && parts.Count > 0)
+            {
+                parts.RemoveAt(parts.Count - 1);
+            }
+        }
+
+        return string.Join('/', parts);
     }
 }

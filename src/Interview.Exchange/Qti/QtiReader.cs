@@ -13,6 +13,12 @@ namespace Interview.Exchange.Qti;
 /// <param name="keep">Takes the picture of an address, as in <see cref="ForeignHtml"/>.</param>
 internal sealed class QtiReader(XElement root, Intake intake, Func<string, string?> keep)
 {
+    private static readonly ImmutableArray<string> Known =
+    [
+        "qti-choice-interaction", "qti-order-interaction", "qti-match-interaction", "qti-extended-text-interaction",
+        "qti-text-entry-interaction", "qti-inline-choice-interaction",
+    ];
+
     private readonly int _line = SafeXml.LineOf(root);
     private readonly string _title = root.Attribute("title")?.Value.Trim() ?? "";
     private readonly QtiAnswers _answers = new(root);
@@ -24,11 +30,7 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
     {
         if (root.Name != QtiNames.Item + "qti-assessment-item" || Find(root, "item-body") is not { } body)
         {
-            throw new UnreadableException(
-                root.Name.LocalName == "questestinterop"
-                    ? "This is QTI 1. Export it as QTI 2.1, 2.2, or 3."
-                    : "This is no item of QTI 3 or 2: an assessment item with a body.",
-                _line);
+            throw new UnreadableException("This is no item of QTI 3 or 2, and no quiz of QTI 1.2.", _line);
         }
 
         intake.Take(_line, _title, () =>
@@ -36,7 +38,6 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
             var interactions = body.Descendants()
                 .Where(each => each.Name.LocalName.EndsWith("-interaction", StringComparison.Ordinal))
                 .ToList();
-            var names = interactions.Select(each => each.Name.LocalName).Distinct(StringComparer.Ordinal);
             var item = new Item
             {
                 Kind = "",
@@ -47,13 +48,24 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
                 Explanation = Said(Explanation),
                 Prompt = Prompt(body),
             };
-            var question = Answered(item, interactions) ?? throw new UnreadableException(interactions.Count == 0
-                ? "It asks nothing."
-                : $"The bank has nothing like {string.Join(" with ", names)}.");
+            var question = Answered(item, interactions) ?? throw new UnreadableException(Reason(interactions));
             NoteLosses(body, question);
+            if (interactions.Exists(_answers.HasPartialCredit))
+            {
+                Lose("An answer that is worth a part of the mark counts as wrong here.");
+            }
+
             return question;
         });
     }
+
+    private static string Reason(List<XElement> interactions) => interactions switch
+    {
+        [] => "It asks nothing.",
+        _ when interactions.Find(each => !Known.Contains(each.Name.LocalName)) is { } other =>
+            $"The bank has nothing like {other.Name.LocalName}.",
+        _ => $"It has {interactions.Count} questions in one. Make each an item of its own.",
+    };
 
     private string Prompt(XElement body) => string.Join(
         "\n\n", new[] { Text(body), Text(Find(body, "prompt")) }.Where(text => text.Length > 0));
@@ -82,16 +94,8 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
 
     private Item Open(Item item)
     {
-        var points = root.Descendants().Where(QtiHtml.IsForScorers)
-            .Select(Text)
-            .Where(text => text.Length > 0)
-            .Select(text => MarkdownWriter.Indented("* ", text));
-        return item with
-        {
-            Kind = ItemKind.Open,
-            Explanation = Sections.Join(
-                (Sections.Rubric, string.Join('\n', points)), (Sections.Why, item.Explanation)),
-        };
+        var points = root.Descendants().Where(QtiHtml.IsForScorers).Select(Text);
+        return item with { Kind = ItemKind.Open, Explanation = Sections.WithRubric(item.Explanation, points) };
     }
 
     private Item? Answered(Item item, List<XElement> interactions)
@@ -146,31 +150,33 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
             throw new UnreadableException("A match needs two sets of choices.", SafeXml.LineOf(match));
         }
 
-        var partners = Named(All(sets[1], "simple-associable-choice"), Text);
-        var pairs = _answers.Needed(match).Select(pair => pair.Split(' '))
-            .Where(pair => pair.Length == 2)
-            .DistinctBy(pair => pair[0], StringComparer.Ordinal)
-            .ToDictionary(pair => pair[0], pair => pair[1], StringComparer.Ordinal);
-        var rows =
-            from row in All(sets[0], "simple-associable-choice")
-            let partner = pairs.GetValueOrDefault(NameOf(row), "")
-            select new ItemPart(Text(row), Partner: partners.GetValueOrDefault(partner, ""));
-        var taken = pairs.Values.ToHashSet(StringComparer.Ordinal);
-        var extras = partners.Where(partner => !taken.Contains(partner.Key));
-        return item with
-        {
-            Kind = ItemKind.Match,
-            Parts = [.. rows, .. extras.Select(partner => new ItemPart("", Partner: partner.Value))],
-        };
+        var (rows, partners) = (Choices(sets[0]), Choices(sets[1]));
+        var right =
+            from pair in _answers.Needed(match)
+            let names = pair.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
+            where names.Length == 2
+            select rows.ContainsKey(names[0]) ? (names[0], names[1]) : (names[1], names[0]);
+        return item with { Kind = ItemKind.Match, Parts = Pairs.Of(rows, partners, right, Lose) };
+
+        Dictionary<string, ItemPart> Choices(XElement set) =>
+            Named(All(set, "simple-associable-choice"), choice => new ItemPart(Text(choice)));
     }
 
     private Item Number(Item item, XElement entry)
     {
-        var right = QtiAnswers.Decimal(_answers.Needed(entry)[0]);
+        var (right, below, above) = _answers.Tolerance(entry, _answers.Needed(entry)[0]);
+        if (below != above)
+        {
+            Lose("Its tolerance was smaller on one side. Now the larger one holds on both.");
+        }
+
+        // Within a sentence, the place of the number stays visible.
+        var shown = QtiHtml.Read(Find(root, "item-body"), Lose, keep, _ => "…");
         return item with
         {
             Kind = ItemKind.Numeric,
-            Tolerance = _answers.Tolerance(right),
+            Prompt = shown.EndsWith('…') ? item.Prompt : shown,
+            Tolerance = Math.Max(below, above),
             Parts = [new ItemPart(BankItem.Number(right))],
         };
     }
@@ -180,6 +186,11 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
         var words = new SortedSet<string>(StringComparer.OrdinalIgnoreCase);
         var prompt = QtiHtml.Read(Find(root, "item-body"), Lose, keep, gap =>
         {
+            if (_answers.IsNumber(gap) && _answers.Tolerance(gap, _answers.Needed(gap)[0]) is not (_, 0, 0))
+            {
+                Lose("The tolerance of a number in a gap was left out: numbers count as they stand.");
+            }
+
             var choices = Named(All(gap, "inline-choice"), choice => choice.Value.Trim());
             words.UnionWith(choices.Values);
             return Gaps.Of(_answers.Written(gap).Select(answer => choices.GetValueOrDefault(answer, answer)));
@@ -187,9 +198,9 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
         return item with { Kind = ItemKind.Cloze, Prompt = prompt, Words = [.. words] };
     }
 
-    private Dictionary<string, string> Named(IEnumerable<XElement> elements, Func<XElement, string> text)
+    private Dictionary<string, T> Named<T>(IEnumerable<XElement> elements, Func<XElement, T> text)
     {
-        var texts = new Dictionary<string, string>(StringComparer.Ordinal);
+        var texts = new Dictionary<string, T>(StringComparer.Ordinal);
         foreach (var element in elements)
         {
             if (!texts.TryAdd(NameOf(element), text(element)))

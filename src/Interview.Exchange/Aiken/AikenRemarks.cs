@@ -1,0 +1,79 @@
+using System.Text.RegularExpressions;
+using Interview.Exchange.Markup;
+
+namespace Interview.Exchange.Aiken;
+
+/// <summary>What programs and people write below an answer, such as <c>ANSWER_EXPLANATION:</c>.</summary>
+internal static partial class AikenRemarks
+{
+    /// <summary>The lines after an answer that belong to it, and not to the next question.</summary>
+    /// <param name="lines">The lines of the file, without blanks around them.</param>
+    /// <param name="answer">The place of the answer among them.</param>
+    public static string[] After(string[] lines, int answer)
+    {
+        var end = answer + 1;
+        while (Next(lines, end) is var start && start < lines.Length)
+        {
+            if (Remark().IsMatch(lines[start]))
+            {
+                end = start + 1;
+            }
+            else if (start == end && EndOfText(lines, start) is { } text)
+            {
+                end = text;
+            }
+            else
+            {
+                break;
+            }
+        }
+
+        return lines[(answer + 1)..end];
+    }
+
+    /// <summary>The explanation among some remarks. A score means nothing here, and anything else is noted.</summary>
+    /// <param name="remarks">The lines.</param>
+    /// <param name="first">The number of the first.</param>
+    /// <param name="intake">Hears what is left out.</param>
+    public static string Explanation(string[] remarks, int first, Intake intake)
+    {
+        var (words, isExplaining) = (new List<string>(), false);
+        foreach (var (place, line) in remarks.Index().Where(line => line.Item.Length > 0))
+        {
+            var remark = Remark().Match(line);
+            isExplaining = remark.Success ? remark.Groups["why"].Success : isExplaining;
+            if (isExplaining)
+            {
+                words.Add(line[remark.Length..]);
+            }
+            else if (!remark.Groups["score"].Success)
+            {
+                intake.Note(first + place, $"{Intake.Known(line)} follows the answer and was left out.");
+            }
+        }
+
+        return Markdown.OfPlain(string.Join(' ', words).Trim());
+    }
+
+    private static int Next(string[] lines, int start) =>
+        Array.FindIndex(lines, start, line => line.Length > 0) is >= 0 and var found ? found : lines.Length;
+
+    // Null where options follow the text, which makes it a question.
+    private static int? EndOfText(string[] lines, int start)
+    {
+        var end = Array.FindIndex(lines, start, line => line.Length == 0 || Part().IsMatch(line));
+        var next = end < 0 ? lines.Length : Next(lines, end);
+        return next < lines.Length && Part().IsMatch(lines[next]) ? null : end < 0 ? lines.Length : end;
+    }
+
+    [GeneratedRegex(
+        @"^((?<why>(answer[_ ])?explanation|(general[_ ])?feedback|rationale)|(?<score>score|points?|marks?)"
+            + @"|tags?|hint|reference|source|difficulty)\s*[:：]\s*",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+            | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex Remark();
+
+    // The first option, or an answer.
+    [GeneratedRegex(@"^([Aa][.)]|(?i:answer)\s*[:：])", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex Part();
+}

@@ -1,0 +1,60 @@
+using System.Text.RegularExpressions;
+
+namespace Interview.Exchange.Anki;
+
+/// <summary>Which fields the cards of a sort of note show (Anki manual, "Field Replacements").</summary>
+internal sealed partial class AnkiCards
+{
+    private readonly HashSet<string> _asked;
+    private readonly HashSet<string> _shown;
+    private readonly HashSet<string> _named;
+
+    private AnkiCards(IReadOnlyList<(string Front, string Back)> templates)
+    {
+        var all = templates.SelectMany(card => Field().Matches($"{card.Front}\n{card.Back}")).ToList();
+        _named = Names(all);
+        _shown = Names(all.Where(field => !field.Groups["switch"].Success));
+        _asked = Names(Field().Matches(Script().Replace(templates[0].Front, "")).Where(field =>
+            !field.Groups["switch"].Success && !Hidden().IsMatch(field.Groups["filters"].Value)));
+    }
+
+    /// <summary>Reads the templates of the cards; null where there is none.</summary>
+    public static AnkiCards? Of(IReadOnlyList<(string Front, string Back)> templates) =>
+        templates.Count > 0 ? new AnkiCards(templates) : null;
+
+    /// <summary>What the first card of a note asks, and the other fields that any card shows.</summary>
+    /// <param name="fields">The fields of the note as HTML, with their names.</param>
+    /// <param name="lose">Hears what is left out, as a sentence.</param>
+    public (string Front, IEnumerable<string> Back) Sides(
+        IEnumerable<(string Name, string Html)> fields, Action<string> lose)
+    {
+        var all = fields.ToList();
+        foreach (var field in all.Where(field => !_named.Contains(field.Name) && field.Html.Trim().Length > 0))
+        {
+            lose($"The field \"{field.Name}\" is on no card and was left out.");
+        }
+
+        // Some cards have their answer on the front, too, and hide it there.
+        var shown = all.FindAll(field => _shown.Contains(field.Name));
+        var asked = shown.FindAll(field => _asked.Contains(field.Name));
+        var front = asked.Count > 0 && asked.Count < shown.Count ? asked : [.. shown.Take(1)];
+        return (
+            string.Concat(front.Select(field => $"<div>{field.Html}</div>")),
+            shown.Except(front).Select(field => field.Html));
+    }
+
+    private static HashSet<string> Names(IEnumerable<Match> fields) =>
+        fields.Select(field => field.Groups["name"].Value.Trim()).ToHashSet(StringComparer.Ordinal);
+
+    [GeneratedRegex(
+        @"\{\{\s*(?<switch>[#^/])?(?<filters>[^{}]*:)?(?<name>[^{}:]+)\}\}",
+        RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex Field();
+
+    // A box to type the answer into, or a link that reveals a hint.
+    [GeneratedRegex("(type|hint):", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex Hidden();
+
+    [GeneratedRegex("<script.*?</script>", RegexOptions.Singleline | RegexOptions.NonBacktracking)]
+    private static partial Regex Script();
+}

@@ -1,0 +1,83 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+using Interview.Exchange.Items;
+using Interview.Exchange.Markup;
+
+namespace Interview.Exchange.Anki;
+
+/// <summary>Notes of add-ons for choices: a field for each option, and one that says which are right.</summary>
+internal static partial class AnkiChoice
+{
+    private const string Question = "Question";
+    private const string Title = "Title";
+    private const string Sort = "QType";
+
+    /// <summary>The fields of a type of note that a text names without them; empty where they aren't known.</summary>
+    public static ImmutableArray<string> NamesOf(string type) => type.StartsWith("AllInOne", StringComparison.Ordinal)
+        ? [Question, Title, Sort, "Q_1", "Q_2", "Q_3", "Q_4", "Q_5", "Answers", "Sources", "Extra 1"]
+        : [];
+
+    /// <summary>The question with its options, or null where the note is no choice.</summary>
+    /// <param name="item">What is known of it.</param>
+    /// <param name="fields">The fields as HTML, with their names.</param>
+    /// <param name="read">Turns HTML into Markdown.</param>
+    public static Item? Read(Item item, IEnumerable<(string Name, string Html)> fields, Func<string, string> read)
+    {
+        var all = fields.ToList();
+        var options = all.FindAll(field => Option().IsMatch(field.Name));
+        var (question, key) = (all.Find(field => Is(field, Question)), all.Find(field => Key().IsMatch(field.Name)));
+        if (options.Count < 2 || question.Html is null || key.Html is null
+            || Right(Markdown.WithoutTags(key.Html), options) is not { Count: > 0 } right)
+        {
+            return null;
+        }
+
+        // The add-on "Multiple Choice for Anki" has 2 for a single choice.
+        var (title, sort) = (all.Find(field => Is(field, Title)), all.Find(field => Is(field, Sort)));
+        var others = all.Except([question, key, title, sort, .. options]).Select(field => read(field.Html));
+        var parts = options.Select((option, place) => new ItemPart(read(option.Html), right.Contains(place)));
+        return item with
+        {
+            Kind = right.Count == 1 && Markdown.WithoutTags(sort.Html ?? "2") == "2"
+                ? ItemKind.SingleChoice
+                : ItemKind.MultipleChoice,
+            Title = Markdown.WithoutTags(title.Html ?? ""),
+            Prompt = read(question.Html),
+            Parts = [.. parts.Where(part => part.Text.Length > 0)],
+            Explanation = string.Join("\n\n", others.Where(text => text.Length > 0)),
+        };
+    }
+
+    private static bool Is((string Name, string Html) field, string name) =>
+        field.Name.Split(' ')[0].Equals(name, StringComparison.OrdinalIgnoreCase);
+
+    // "1 0 1", "A, C", "1, 3", or the words of an option. Empty where it is none of them, or could be two.
+    private static HashSet<int> Right(string key, List<(string Name, string Html)> options)
+    {
+        var signs = key.Where(sign => !char.IsWhiteSpace(sign) && sign is not (',' or ';')).ToList();
+        if (signs.Count > 1 && signs.TrueForAll(sign => sign is '0' or '1'))
+        {
+            return [.. signs.Index().Where(sign => sign.Item == '1').Select(sign => sign.Index)];
+        }
+
+        var named = signs.Select(sign => options.FindIndex(option => option.Name[^1] == sign)).ToHashSet();
+        var lettered = signs.Select(sign => sign - 'A').ToHashSet();
+        var same = key.Length == 0 ? -1 : options.FindIndex(option => Markdown.WithoutTags(option.Html) == key);
+        var places = !named.Contains(-1) ? named
+            : lettered.All(place => place >= 0 && place < options.Count) ? lettered
+            : [];
+        return same < 0 ? places : places.Count == 0 || places.SetEquals([same]) ? [same] : [];
+    }
+
+    [GeneratedRegex(
+        "^((q|option|choice)[ _-]?[1-9a-h]|[a-h])$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+            | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex Option();
+
+    [GeneratedRegex(
+        "^((correct|right)[ _-]?)?answers?$|^correct$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+            | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex Key();
+}

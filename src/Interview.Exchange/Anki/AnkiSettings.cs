@@ -1,0 +1,113 @@
+using System.Collections.Frozen;
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace Interview.Exchange.Anki;
+
+/// <summary>The lines above notes as text, such as <c>#separator:tab</c> (Anki manual, "Text files").</summary>
+internal sealed partial class AnkiSettings
+{
+    // In the order in which they are guessed: answers often have commas, and hardly ever tabs.
+    private const string Usual = "\t;|,";
+
+    private static readonly FrozenDictionary<string, char> Separators = FrozenDictionary.ToFrozenDictionary(
+        [
+            KeyValuePair.Create("comma", ','), KeyValuePair.Create("semicolon", ';'), KeyValuePair.Create("tab", '\t'),
+            KeyValuePair.Create("space", ' '), KeyValuePair.Create("pipe", '|'), KeyValuePair.Create("colon", ':'),
+        ],
+        StringComparer.OrdinalIgnoreCase);
+
+    private readonly Dictionary<string, string> _values = new(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Where the notes begin in the text.</summary>
+    public int Start { get; private set; }
+
+    /// <summary>How many lines come before them.</summary>
+    public int Lines { get; private set; }
+
+    /// <summary>The separator that the file names, else the one that its first rows have, or null.</summary>
+    public char? Separator { get; private set; }
+
+    /// <summary>Whether the file has any setting of Anki.</summary>
+    public bool AreGiven => _values.Count > 0;
+
+    /// <summary>Whether the fields are HTML.</summary>
+    public bool IsHtml => !this["html"].Equals("false", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>A setting without the empty cells that a spreadsheet added to it; empty where there is none.</summary>
+    public string this[string name] => _values.GetValueOrDefault(name, "").TrimEnd([.. Usual, ' ']).Trim();
+
+    /// <summary>Reads the beginning of a file.</summary>
+    public static AnkiSettings Of(string text)
+    {
+        var settings = new AnkiSettings();
+        while (settings.Start < text.Length)
+        {
+            var end = text.IndexOf('\n', settings.Start) is >= 0 and var found ? found : text.Length;
+            var line = text[settings.Start..end];
+            if (Setting().Match(line) is { Success: true } setting)
+            {
+                var value = setting.Groups["value"].Value;
+                settings._values[setting.Groups["name"].Value] =
+                    line[0] == '"' ? value.Replace("\"", "", StringComparison.Ordinal) : value;
+            }
+            else if (!line.StartsWith('#') && !string.IsNullOrWhiteSpace(line))
+            {
+                break;
+            }
+
+            (settings.Start, settings.Lines) = (Math.Min(end + 1, text.Length), settings.Lines + 1);
+        }
+
+        settings.Separator = settings.Named() ?? Guessed(text.AsSpan(settings.Start));
+        return settings;
+    }
+
+    /// <summary>The place of a column such as that of the tags, from 0; less where there is none.</summary>
+    public int Column(string name) =>
+        int.TryParse(this[$"{name} column"], CultureInfo.InvariantCulture, out var column)
+            ? column - 1
+            : Array.FindIndex(
+                _values.GetValueOrDefault("columns", "").Split(Separator ?? '\t'),
+                label => label.Trim().Equals(name, StringComparison.OrdinalIgnoreCase));
+
+    private char? Named() =>
+        Separators.TryGetValue(this["separator"], out var named) ? named
+        : _values.GetValueOrDefault("separator", "") is [var first, ..] value
+            && value.TrimStart(' ').FirstOrDefault(first) is var sign and not '"'
+            && char.IsAscii(sign) && !char.IsLetterOrDigit(sign) ? sign
+        : null;
+
+    // Every row has the separator outside of quotation marks. The first may be a title.
+    private static char? Guessed(ReadOnlySpan<char> notes)
+    {
+        const int MostLetters = 16 * 1024;
+        const int MostRows = 20;
+
+        // A spreadsheet with more is a table of something else, such as options.
+        const int MostCells = 3;
+        var start = notes[..Math.Min(notes.Length, MostLetters)].ToString();
+        var rows = Quoted().Replace(start, "x").Split('\n')
+            .SkipLast(notes.Length > MostLetters ? 1 : 0)
+            .Where(row => row.Any(char.IsLetterOrDigit))
+            .Take(MostRows)
+            .ToList();
+        var body = rows.Skip(rows.Count > 2 ? 1 : 0).Select(row => row.Trim()).ToList();
+        return start.Split('\n', 2)[0].Contains('\t', StringComparison.Ordinal)
+            ? '\t'
+            : Usual.Where(Fits).Cast<char?>().FirstOrDefault();
+
+        bool Fits(char sign) => body.TrueForAll(row => row.IndexOf(sign, StringComparison.Ordinal) > 0)
+            && body.Exists(row => sign == '\t' || row.Split(sign).Length <= MostCells);
+    }
+
+    [GeneratedRegex(
+        @"^""?#\s*(?<name>separator|html|tags|columns|notetype|deck|if matches|(notetype|deck|tags|guid) column)\s*:"
+            + "(?<value>.*)$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+            | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex Setting();
+
+    [GeneratedRegex("\"[^\"]*\"", RegexOptions.NonBacktracking)]
+    private static partial Regex Quoted();
+}

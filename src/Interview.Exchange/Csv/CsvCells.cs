@@ -1,0 +1,100 @@
+using System.Text;
+using CsvHelper;
+
+namespace Interview.Exchange.Csv;
+
+/// <summary>
+/// Opens tables whose programs don't quote a cell with a quotation mark in it, as Quizlet and Google Sheets. The
+/// reader's own recovery would drop marks, and take the rest of a file for one cell without a word.
+/// </summary>
+internal static class CsvCells
+{
+    private const char Quote = '"';
+
+    /// <summary>A reader that throws only where a quoted cell has no clear end.</summary>
+    /// <param name="text">The table.</param>
+    /// <param name="separator">Stands between two cells.</param>
+    /// <param name="comment">Begins the lines to skip, or null.</param>
+    public static CsvReader Open(string text, char separator, char? comment = null) => CsvReader.FromText(
+        text.Contains(Quote, StringComparison.Ordinal) ? Quoted(text, separator, comment) : text,
+        new CsvReaderOptions
+        {
+            Separator = separator,
+            HasHeader = false,
+            CommentPrefix = comment,
+            MalformedData = CsvMalformedDataHandling.Throw,
+            TrackLineNumbers = true,
+        });
+
+    private static string Quoted(ReadOnlySpan<char> rest, char separator, char? comment)
+    {
+        var table = new StringBuilder();
+        while (!rest.IsEmpty)
+        {
+            var isComment = rest[0] == comment && (table.Length == 0 || table[^1] == '\n');
+            rest = isComment ? Copy(rest, End(rest, '\n'), table) : Cell(rest, separator, table);
+            rest = Copy(rest, Math.Min(1, rest.Length), table);
+        }
+
+        return table.ToString();
+    }
+
+    // Writes the first cell of a text, and gives what follows it.
+    private static ReadOnlySpan<char> Cell(ReadOnlySpan<char> text, char separator, StringBuilder table)
+    {
+        var end = End(text, separator);
+        var start = separator == ' ' ? text : text.TrimStart(' ');
+        if (!text[..end].Contains(Quote))
+        {
+            return Copy(text, end, table);
+        }
+
+        if (start[0] == Quote)
+        {
+            var length = QuotedLength(start);
+            var after = length < 0 ? [] : separator == ' ' ? start[length..] : start[length..].TrimStart(' ');
+            if (length > 0 && End(after, separator) == 0)
+            {
+                table.Append(start[..length]);
+                return after;
+            }
+
+            // A tab is never part of a cell, but a comma after the first mark may be.
+            if (length < 0 || (separator != '\t' && End(start, separator) < length))
+            {
+                return Copy(start, start.Length, table);
+            }
+        }
+
+        table.Append(Quote).Append(text[..end].ToString().Replace("\"", "\"\"", StringComparison.Ordinal));
+        table.Append(Quote);
+        return text[end..];
+    }
+
+    // Up to the mark that closes the first; -1 where none does.
+    private static int QuotedLength(ReadOnlySpan<char> text)
+    {
+        var place = 1;
+        while (text[place..].IndexOf(Quote) is >= 0 and var next)
+        {
+            place += next + 1;
+            if (text[place..] is not [Quote, ..])
+            {
+                return place;
+            }
+
+            place++;
+        }
+
+        return -1;
+    }
+
+    private static int End(ReadOnlySpan<char> text, char separator) =>
+        text.IndexOfAny(separator, '\n') is >= 0 and var end ? end : text.Length;
+
+    private static ReadOnlySpan<char> Copy(ReadOnlySpan<char> text, int length, StringBuilder table)
+    {
+        table.Append(text[..length]);
+        return text[length..];
+    }
+}

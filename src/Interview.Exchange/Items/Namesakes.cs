@@ -1,0 +1,69 @@
+using System.Text.RegularExpressions;
+
+namespace Interview.Exchange.Items;
+
+/// <summary>Tells a question that a folder has already from another one with the same title.</summary>
+internal sealed partial class Namesakes
+{
+    private readonly IReadOnlyDictionary<string, string> _there;
+    private readonly IReadOnlySet<string> _identified;
+    private readonly FileNames _names;
+    private readonly Dictionary<(string Stem, string Prompt), List<(string Name, HashSet<string> Answers)>> _unclaimed;
+
+    /// <summary>Looks at a folder.</summary>
+    /// <param name="there">The texts of its questions by their names.</param>
+    /// <param name="coming">The names that the new questions would have in an empty folder.</param>
+    /// <param name="identified">Those of them that an id gave: these stay.</param>
+    public Namesakes(
+        IReadOnlyDictionary<string, string> there, IEnumerable<string> coming, IReadOnlySet<string> identified)
+    {
+        (_there, _identified, _names) = (there, identified, new FileNames(there.Keys.Concat(coming)));
+        _unclaimed = there.Where(file => !identified.Contains(file.Key))
+            .OrderBy(file => file.Key.Length).ThenBy(file => file.Key, StringComparer.Ordinal)
+            .Select(file => (Name: file.Key, Asked: Asked(file.Value)))
+            .GroupBy(file => (Stem(file.Name), file.Asked.Prompt), file => (file.Name, file.Asked.Answers))
+            .ToDictionary(files => files.Key, files => files.ToList());
+    }
+
+    /// <summary>The name of the file with the same prompt and mostly the same answers, else a free one.</summary>
+    public string NameOf(ImportedFile file)
+    {
+        if (_identified.Contains(file.Name))
+        {
+            return file.Name;
+        }
+
+        var (prompt, answers) = Asked(file.Text);
+        var similar = _unclaimed.GetValueOrDefault((Stem(file.Name), prompt), []);
+        var same = similar.FindIndex(other => answers.Count(other.Answers.Contains) * 2 >= answers.Count);
+        if (same < 0)
+        {
+            return _there.ContainsKey(file.Name) ? _names.Free(file.Name) : file.Name;
+        }
+
+        var name = similar[same].Name;
+        similar.RemoveAt(same);
+        return name;
+    }
+
+    private static string Stem(string name) => Numbers().Replace(name, "");
+
+    // What authors add after an import doesn't count: keys, feedback, and sections.
+    private static (string Prompt, HashSet<string> Answers) Asked(string file)
+    {
+        var lines = file.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+            .Skip(1).SkipWhile(line => line != "---").Skip(1)
+            .TakeWhile(line => !line.StartsWith("## ", StringComparison.Ordinal))
+            .ToList();
+        var prompt = lines.TakeWhile(line => !Answer().IsMatch(line)).Where(line => line[0] != '>');
+        var answers = lines.Where(line => Answer().IsMatch(line) && line.Any(char.IsLetterOrDigit))
+            .Select(line => Answer().Replace(line, ""));
+        return (string.Join(' ', prompt), answers.ToHashSet(StringComparer.Ordinal));
+    }
+
+    [GeneratedRegex("(-[0-9]+)+$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex Numbers();
+
+    [GeneratedRegex(@"^(- \[.\] |[0-9]+\. |\|)", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex Answer();
+}

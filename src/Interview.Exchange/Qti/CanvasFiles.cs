@@ -1,0 +1,26 @@
+using System.Text.RegularExpressions;
+
+namespace Interview.Exchange.Qti;
+
+/// <summary>Where Canvas puts what in its packages (canvas-lms, <c>lib/cc/qti/qti_generator.rb</c>).</summary>
+internal static partial class CanvasFiles
+{
+    /// <summary>The folder with the files of a course.</summary>
+    public const string Uploads = "web_resources";
+
+    /// <summary>The ending of a question bank, and of a whole quiz in the export of a course.</summary>
+    public const string Ending = ".xml.qti";
+
+    /// <summary>The file with the dates and settings of a quiz.</summary>
+    public const string Settings = "assessment_meta.xml";
+
+    /// <summary>The address of a bank or a quiz. The quiz that a course lists lacks most types of questions.</summary>
+    public static string Whole(string identifier) => $"non_cc_assessments/{identifier}{Ending}";
+
+    /// <summary>An address without the word that stands for the folder of the files.</summary>
+    public static string WithoutBase(string address) => FileBase().Replace(address, "");
+
+    [GeneratedRegex(
+        @"^(\$|%24)IMS[-_]CC[-_]FILE_?BASE(\$|%24)/?", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex FileBase();
+}

@@ -1,0 +1,86 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
+using Interview.Exchange.Items;
+using Interview.Exchange.Markup;
+
+namespace Interview.Exchange.Qti;
+
+/// <summary>The blanks and dropdowns of Canvas: <c>[name]</c> in the text, and a list of words for each name.</summary>
+/// <param name="rules">The rules of the item.</param>
+/// <param name="lose">Hears what is left out, as a sentence.</param>
+internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
+{
+    /// <summary>The type of a question in which learners write.</summary>
+    public const string Typed = "fill_in_multiple_blanks_question";
+
+    /// <summary>The type of a question in which they choose.</summary>
+    public const string Chosen = "multiple_dropdowns_question";
+
+    private const string Prefix = "response_";
+
+    /// <summary>A text with something else for the names in it.</summary>
+    /// <param name="html">The text.</param>
+    /// <param name="fill">Gives the HTML for a name; null leaves it as it is.</param>
+    public static string Fill(string html, Func<string, string?> fill) =>
+        Name().Replace(html, name => fill(WebUtility.HtmlDecode(name.Groups["name"].Value)) ?? name.Value);
+
+    /// <summary>The text with its gaps as the bank writes them, and the words to choose from.</summary>
+    public (string Html, IEnumerable<string> Words) Read(string html, IEnumerable<XElement> responses, string type)
+    {
+        var blanks = responses.Select(response => Read(response, type)).ToList();
+        var byName = blanks.ToLookup(blank => blank.Name, StringComparer.Ordinal);
+        var missing = blanks.Select(blank => blank.Name).ToHashSet(StringComparer.Ordinal);
+        var text = Fill(html, name =>
+        {
+            missing.Remove(name);
+            return byName[name].Select(blank => WebUtility.HtmlEncode(Gaps.Of(blank.Right))).FirstOrDefault();
+        });
+        if (missing.Count > 0)
+        {
+            throw new UnreadableException($"Its text has no place for the blank [{missing.First()}].");
+        }
+
+        var chosen = blanks.Count(blank => blank.IsChosen);
+        if (chosen > 0 && chosen < blanks.Count)
+        {
+            lose("Its blanks to write in are words to choose from now, like its other blanks.");
+        }
+
+        var words = chosen == 0 ? [] : blanks.SelectMany(blank => blank.Words);
+        return (text, new SortedSet<string>(words, StringComparer.OrdinalIgnoreCase));
+    }
+
+    // Where learners write, each word of the list is right, though the rules name only the first.
+    private Blank Read(XElement response, string type)
+    {
+        var labels = response.Descendants("response_label").ToList();
+        var comparisons = labels.Attributes("scoring_algorithm").Select(way => way.Value).ToList();
+        if (comparisons.Contains("TextRegex", StringComparer.Ordinal))
+        {
+            throw new UnreadableException("A blank of it is checked by a regular expression.");
+        }
+
+        if (comparisons.Exists(way => way is "TextContainsAnswer" or "TextCloseEnough"))
+        {
+            lose("A blank took similar answers, too. That was left out: words count as they stand.");
+        }
+
+        var isChosen = type == Chosen || labels.Attributes("answer_type").Any(way => way.Value != "openEntry");
+        var best = rules.Best(response).ToHashSet(StringComparer.Ordinal);
+        var name = Qti1Quiz.NameOf(response);
+        return new Blank(
+            name.StartsWith(Prefix, StringComparison.Ordinal) ? name[Prefix.Length..] : Words(response),
+            isChosen,
+            [.. labels.Select(Words)],
+            [.. labels.Where(label => !isChosen || best.Contains(Qti1Quiz.NameOf(label))).Select(Words)]);
+    }
+
+    private string Words(XElement element) => Markdown.ToPlain(Markdown.OfHtml(Qti1Text.Html(element), lose));
+
+    [GeneratedRegex(
+        @"\[(?<name>[^\[\]]+)\]|`(?<name>\w+)`", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex Name();
+
+    private sealed record Blank(string Name, bool IsChosen, List<string> Words, List<string> Right);
+}

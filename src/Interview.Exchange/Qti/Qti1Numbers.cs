@@ -1,0 +1,64 @@
+using System.Net;
+using System.Xml.Linq;
+using Interview.Exchange.Items;
+
+namespace Interview.Exchange.Qti;
+
+/// <summary>The right number of an item of QTI 1.2, and how far off it may be.</summary>
+internal static class Qti1Numbers
+{
+    /// <summary>Whether a response takes a number.</summary>
+    public static bool IsNumber(XElement response) => response.Name == "response_num"
+        || response.Descendants("render_fib").Attributes("fibtype")
+            .Any(type => type.Value is "Decimal" or "Integer" or "Scientific");
+
+    /// <summary>A question with the number that its rules take: one value, or all between two bounds.</summary>
+    public static Item OfRules(Item item, Qti1Rules rules, Action<string> lose)
+    {
+        var rule = rules.Scoring.FirstOrDefault() ?? throw new UnreadableException("It declares no right answer.");
+        if (rules.Scoring.Skip(1).Any() || rule.Tests("varequal").Skip(1).Any())
+        {
+            lose("A further number that gives marks was left out.");
+        }
+
+        return (First("varequal"), First("vargte", "vargt"), First("varlte", "varlt")) switch
+        {
+            (_, { } low, { } high) => With(item, (low + high) / 2, (high - low) / 2),
+            ({ } exact, null, null) => With(item, exact, 0),
+            _ => throw new UnreadableException("It takes every number above or below a limit."),
+        };
+
+        decimal? First(params string[] names) =>
+            rule.Tests(names).FirstOrDefault() is { } test ? QtiAnswers.Decimal(test.Value) : null;
+    }
+
+    /// <summary>A formula question of Canvas with the first set of numbers that was drawn for it.</summary>
+    /// <param name="item">What is known of it.</param>
+    /// <param name="formula">The element with its variables.</param>
+    /// <param name="html">Its text, with the names of the variables in brackets.</param>
+    /// <param name="read">Turns HTML into Markdown.</param>
+    public static Item OfFormula(Item item, XElement formula, string html, Func<string, string> read)
+    {
+        if (formula.Descendants("var_set").FirstOrDefault() is not { } set || set.Element("answer") is not { } answer)
+        {
+            throw new UnreadableException("Its answer comes from a formula, and no numbers were drawn for it.");
+        }
+
+        var values = set.Elements("var").ToLookup(
+            variable => variable.Attribute("name")?.Value ?? "", variable => variable.Value, StringComparer.Ordinal);
+        var text = Qti1Blanks.Fill(html, name => WebUtility.HtmlEncode(values[name].FirstOrDefault()));
+        var right = QtiAnswers.Decimal(answer.Value);
+        var margin = formula.Element("answer_tolerance");
+        var written = margin?.Value.Trim() ?? "";
+        var size = written.Length == 0 ? 0 : QtiAnswers.Decimal(written.TrimEnd('%'));
+        var isShare = written.EndsWith('%') || margin?.Attribute("margin_type")?.Value == "percent";
+        return With(item with { Prompt = read(text) }, right, isShare ? right * size / 100 : size);
+    }
+
+    private static Item With(Item item, decimal right, decimal tolerance) => item with
+    {
+        Kind = ItemKind.Numeric,
+        Tolerance = Math.Abs(tolerance),
+        Parts = [new ItemPart(BankItem.Number(right))],
+    };
+}

@@ -1,0 +1,200 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
+using Interview.Exchange.Items;
+using Interview.Exchange.Limits;
+using Interview.Exchange.Markup;
+using static Interview.Exchange.Qti.Qti1Quiz;
+
+namespace Interview.Exchange.Qti;
+
+/// <summary>Reads an item of QTI 1.2: by the type that Canvas gives it, else by how it is answered.</summary>
+/// <param name="root">The item, without namespaces.</param>
+/// <param name="passage">The item with the text that this one asks about, or null.</param>
+/// <param name="intake">Takes the question.</param>
+/// <param name="keep">Takes the picture of an address, as in <see cref="ForeignHtml"/>.</param>
+internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intake intake, Func<string, string?> keep)
+{
+    private readonly int _line = SafeXml.LineOf(root);
+    private readonly string _type = Field(root, "question_type");
+    private readonly Qti1Rules _rules = new(root);
+    private readonly ILookup<string, XElement> _feedback =
+        root.Elements("itemfeedback").ToLookup(NameOf, StringComparer.Ordinal);
+
+    private readonly HashSet<string> _said = new(StringComparer.Ordinal);
+    private string? _name;
+
+    // Canvas calls each question "Question" until its author renames it.
+    private string Title => root.Attribute("title")?.Value.Trim() is { } title && !Untitled().IsMatch(title)
+        ? title
+        : "";
+
+    private string Name => _name ??= Title.Length > 0 ? Title : Markdown.WithoutTags(Html());
+
+    /// <summary>Takes the question, or notes why it is left out.</summary>
+    public void Read() => intake.Take(_line, Name, () =>
+    {
+        var why = _rules.Scoring.SelectMany(rule => rule.Feedback).Prepend("correct_fb").Prepend("general_fb");
+        var item = new Item { Kind = "", Line = _line, Title = Title, Explanation = Said(why) };
+        var question = Answered(item, [.. root.Elements("presentation").Descendants().Where(Qti1Text.IsResponse)]);
+        if (_feedback.Any(said => !_said.Contains(said.Key) && !string.IsNullOrWhiteSpace(said.First().Value)))
+        {
+            Lose("Feedback that belongs to no option was left out.");
+        }
+
+        return question;
+    });
+
+    private Item Answered(Item item, List<XElement> responses) => (_type, responses) switch
+    {
+        ("file_upload_question", _) => throw new UnreadableException("It asks for a file to upload."),
+        _ when _type == "hot_spot_question" || root.Descendants("render_hotspot").Any() =>
+            throw new UnreadableException("It asks for a spot in a picture."),
+        (_, []) => throw new UnreadableException("It is a text without a question."),
+        _ when root.Descendants("calculated").FirstOrDefault() is { } formula => Formula(item, formula),
+        (Qti1Blanks.Typed or Qti1Blanks.Chosen, _) when responses.TrueForAll(IsPicked) => Blanks(item, responses),
+        (not ("matching_question" or "categorization_question"), [var only]) when IsPicked(only) => Picked(item, only),
+        _ when responses.TrueForAll(each => IsPicked(each) && each.Elements("material").Any()) =>
+            Match(item, responses),
+        (_, [var only]) when Qti1Numbers.IsNumber(only) =>
+            Qti1Numbers.OfRules(item with { Prompt = Text(Html(_ => "…")).TrimEnd('…').TrimEnd() }, _rules, Lose),
+        (_, [var only]) when IsWritten(only) && IsEssay(only) => Open(item),
+        _ when responses.TrueForAll(IsWritten) => item with { Kind = ItemKind.Cloze, Prompt = Text(Html(Gap)) },
+        (_, [var only]) => throw new UnreadableException($"The bank has nothing like {only.Name}."),
+        _ => throw new UnreadableException($"It has {responses.Count} questions in one. Make each an item of its own."),
+    };
+
+    private static bool IsPicked(XElement response) => response.Name == "response_lid";
+
+    private static bool IsWritten(XElement response) => response.Name.LocalName is "response_str" or "response_num";
+
+    private bool IsEssay(XElement response) =>
+        _type == "essay_question" || (_type.Length == 0 && _rules.Earning(response).IsEmpty);
+
+    // Canvas has no place for a model answer but the feedback.
+    private Item Open(Item item) => item with
+    {
+        Kind = ItemKind.Open,
+        Prompt = Text(Html()),
+        Explanation = Said("solution") is { Length: > 0 } solution
+            ? Sections.Join((Sections.ModelAnswer, solution), (Sections.Why, item.Explanation))
+            : Sections.Join((Sections.ModelAnswer, item.Explanation)),
+    };
+
+    private Item Formula(Item item, XElement formula)
+    {
+        var question = Qti1Numbers.OfFormula(item, formula, Html(), Text);
+        Lose("Its numbers varied. Now they stay the same.");
+        return question;
+    }
+
+    private Item Blanks(Item item, List<XElement> responses)
+    {
+        var (html, words) = new Qti1Blanks(_rules, Lose).Read(Html(), responses, _type);
+        return item with { Kind = ItemKind.Cloze, Prompt = Text(html), Words = [.. words] };
+    }
+
+    private string Gap(XElement response)
+    {
+        if (_rules.Scoring.Any(rule => rule.Tests("vargte", "vargt", "varlte", "varlt", "varsubstring").Any()))
+        {
+            Lose("A gap took similar answers, too. That was left out: words and numbers count as they stand.");
+        }
+
+        return Gaps.Of(Best(response));
+    }
+
+    private Item Picked(Item item, XElement response)
+    {
+        var ends = response.Elements("render_extension").Elements("material")
+            .Where(end => !string.IsNullOrWhiteSpace(end.Value))
+            .Select(end => $"<p>{(end.Attribute("position")?.Value == "bottom" ? "Last" : "First")}: "
+                + $"{Qti1Text.Html(end)}</p>");
+        var asked = item with { Prompt = Text($"{Html()}<div>{Qti1Text.Html(response)}</div>{string.Concat(ends)}") };
+        var options = Options([response]);
+        return response.Attribute("rcardinality")?.Value switch
+        {
+            "Ordered" => asked with
+            {
+                Kind = ItemKind.Order,
+                Parts = [.. Best(response).Where(options.ContainsKey).Select(name => options[name])],
+            },
+            "Multiple" => Choice(asked with { Kind = ItemKind.MultipleChoice }, options, _rules.Earning(response)),
+            _ => Claim(Choice(asked with { Kind = ItemKind.SingleChoice }, options, Best(response))),
+        };
+    }
+
+    private Item Choice(Item item, Dictionary<string, ItemPart> options, ImmutableArray<string> answers)
+    {
+        var (right, feedback) = (answers.ToHashSet(StringComparer.Ordinal), _rules.Feedback());
+        var parts =
+            from option in options
+            let own = Said(feedback[option.Key].Append($"{option.Key}_fb"))
+            let isRight = right.Contains(option.Key)
+            select new ItemPart(
+                option.Value.Text, isRight, isRight || own.Length > 0 ? own : Said("general_incorrect_fb"));
+        return right.Any(options.ContainsKey)
+            ? item with { Parts = [.. parts] }
+            : throw new UnreadableException("It declares no right answer.");
+    }
+
+    private static Item Claim(Item item) =>
+        item.Parts.Select(part => part.Text.ToUpperInvariant()).Order(StringComparer.Ordinal).ToList()
+            is ["FALSE", "TRUE"]
+            ? item with { Kind = ItemKind.TrueFalse }
+            : item;
+
+    private Item Match(Item item, List<XElement> responses)
+    {
+        var rows = responses.DistinctBy(NameOf, StringComparer.Ordinal).ToDictionary(
+            NameOf,
+            row => new ItemPart(Text(Qti1Text.Html(row)), Feedback: Said($"{NameOf(row).Split('_')[^1]}_fb")),
+            StringComparer.Ordinal);
+        var right = responses.SelectMany(row => _rules.Earning(row).Select(partner => (NameOf(row), partner)));
+        return item with
+        {
+            Kind = ItemKind.Match,
+            Prompt = Text(Html()),
+            Parts = Pairs.Of(rows, Options(responses), right, Lose),
+        };
+    }
+
+    private Dictionary<string, ItemPart> Options(IEnumerable<XElement> responses) => responses
+        .Descendants("response_label")
+        .DistinctBy(NameOf, StringComparer.Ordinal)
+        .ToDictionary(NameOf, label => new ItemPart(Text(Qti1Text.Html(label))), StringComparer.Ordinal);
+
+    private ImmutableArray<string> Best(XElement response)
+    {
+        var best = _rules.Best(response);
+        if (_rules.Earning(response).Length > best.Length)
+        {
+            Lose("An answer that is worth a part of the mark counts as wrong here.");
+        }
+
+        return best.IsEmpty ? throw new UnreadableException("It declares no right answer.") : best;
+    }
+
+    private string Said(params IEnumerable<string> names) => string.Join(
+        "\n\n",
+        names.Distinct(StringComparer.Ordinal).Select(Feedback).Where(text => text.Length > 0));
+
+    private string Feedback(string name)
+    {
+        _said.Add(name);
+        return Text(Qti1Text.Html(_feedback[name].FirstOrDefault()));
+    }
+
+    private string Html(Func<XElement, string>? gap = null) =>
+        (passage is null ? "" : $"<div>{Qti1Text.Html(passage.Element("presentation"))}</div>")
+        + Qti1Text.Html(root.Element("presentation"), gap);
+
+    private string Text(string html) => Markdown.OfHtml(html.Trim(), Lose, keep);
+
+    // Each quiz of a package begins at its own first line, so the name says which it is.
+    private void Lose(string what) => intake.Note(_line, $"{Intake.Known(Name)}: {what}");
+
+    [GeneratedRegex(
+        @"^((Unnamed )?Question( [0-9]+)?)?$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex Untitled();
+}

@@ -1,0 +1,71 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Xml.Linq;
+
+namespace Interview.Exchange.Qti;
+
+/// <summary>The rules of an item of QTI 1.2, which declares no right answer: right is what earns the score.</summary>
+internal sealed class Qti1Rules
+{
+    private readonly ImmutableArray<Qti1Rule> _all;
+    private readonly ILookup<string, (Qti1Rule Rule, string Value)> _answers;
+
+    /// <summary>Reads the rules of an item.</summary>
+    public Qti1Rules(XElement item)
+    {
+        _all = [.. item.Descendants("respcondition").Select(rule => new Qti1Rule(rule, ScoreOf(rule)))];
+        _answers = _all
+            .SelectMany(rule => rule.Tests("varequal").Select(test => (Rule: rule, Test: test)))
+            .ToLookup(
+                each => each.Test.Attribute("respident")?.Value.Trim() ?? "",
+                each => (each.Rule, each.Test.Value.Trim()),
+                StringComparer.Ordinal);
+    }
+
+    /// <summary>The rules that give a score, the best first.</summary>
+    public IEnumerable<Qti1Rule> Scoring => _all.Where(rule => rule.Score > 0).OrderByDescending(rule => rule.Score);
+
+    /// <summary>The answers to a response that earn anything, in the order of the rules.</summary>
+    public ImmutableArray<string> Earning(XElement response) => Worth(response, least: 0);
+
+    /// <summary>Those that earn the most.</summary>
+    public ImmutableArray<string> Best(XElement response) => Worth(
+        response, _answers[Qti1Quiz.NameOf(response)].Select(answer => answer.Rule.Score).DefaultIfEmpty().Max());
+
+    /// <summary>The names of the feedback that rules without a score give, by the only answer they ask for.</summary>
+    public ILookup<string, string> Feedback() => _all
+        .Where(rule => rule.Score <= 0 && rule.Tests("varequal").Take(2).Count() == 1)
+        .SelectMany(rule => rule.Feedback.Select(name => (Answer: rule.Tests("varequal").First().Value, Name: name)))
+        .ToLookup(each => each.Answer.Trim(), each => each.Name, StringComparer.Ordinal);
+
+    private ImmutableArray<string> Worth(XElement response, decimal least) =>
+    [
+        .. _answers[Qti1Quiz.NameOf(response)]
+            .Where(answer => answer.Rule.Score > 0 && answer.Rule.Score >= least && answer.Value.Length > 0)
+            .Select(answer => answer.Value)
+            .Distinct(StringComparer.Ordinal),
+    ];
+
+    // Some programs count the wrong answers, too.
+    private static decimal ScoreOf(XElement rule) => rule.Elements("setvar")
+        .Where(change => change.Attribute("action")?.Value is null or "Set" or "Add")
+        .Where(change =>
+            !(change.Attribute("varname")?.Value ?? "").Contains("incorrect", StringComparison.OrdinalIgnoreCase))
+        .Select(change =>
+            decimal.TryParse(change.Value, NumberStyles.Float, CultureInfo.InvariantCulture, out var score) ? score : 0)
+        .FirstOrDefault();
+}
+
+/// <summary>A condition, and what follows where it holds.</summary>
+/// <param name="Element">The rule.</param>
+/// <param name="Score">What it gives.</param>
+internal sealed record Qti1Rule(XElement Element, decimal Score)
+{
+    /// <summary>The names of the feedback that it shows.</summary>
+    public IEnumerable<string> Feedback =>
+        Element.Elements("displayfeedback").Select(shown => shown.Attribute("linkrefid")?.Value ?? "");
+
+    /// <summary>The comparisons of some names that have to hold.</summary>
+    public IEnumerable<XElement> Tests(params string[] names) => Element.Elements("conditionvar").Descendants()
+        .Where(test => names.Contains(test.Name.LocalName, StringComparer.Ordinal) && !test.Ancestors("not").Any());
+}

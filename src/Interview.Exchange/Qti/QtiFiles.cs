@@ -1,0 +1,55 @@
+using Interview.Exchange.Limits;
+
+namespace Interview.Exchange.Qti;
+
+/// <summary>Reads the files with questions that a manifest lists, each as its version of QTI needs it.</summary>
+/// <param name="package">The package.</param>
+/// <param name="manifest">The path of the manifest in it.</param>
+/// <param name="intake">Takes the questions.</param>
+internal sealed class QtiFiles(QtiPackage package, string manifest, Intake intake)
+{
+    private readonly Qti1Quiz _quizzes = new(
+        intake, bank => package.Locate(manifest, CanvasFiles.Whole(bank)) is not null);
+
+    /// <summary>Reads all that the manifest lists, and notes what is no question.</summary>
+    public void ReadAll()
+    {
+        var resources = QtiManifest.Read(SafeXml.Read(package[manifest], intake.Note)).ToList();
+        foreach (var resource in resources.Where(resource => resource.HasQuestions))
+        {
+            var path = package.Locate(manifest, CanvasFiles.Whole(resource.Identifier))
+                ?? package.Locate(manifest, resource.File);
+            if (path is null)
+            {
+                intake.LeaveOut(resource.Line, $"{QtiPackage.Manifest} names \"{resource.File}\", which is missing.");
+            }
+            else if (package.Use(path))
+            {
+                Read(path, package[path], resource.Tags);
+            }
+        }
+
+        foreach (var other in resources.Where(resource => !resource.HasQuestions && !IsUsed(resource.File)))
+        {
+            intake.Note(other.Line, $"\"{other.File}\" is no question and was left out.");
+        }
+    }
+
+    /// <summary>Reads an item, or a quiz of QTI 1.</summary>
+    public void Read(string path, byte[] bytes, IEnumerable<string> tags) => intake.Try(1, path, () =>
+    {
+        var root = SafeXml.Read(bytes, intake.Note).Root!;
+        var keep = package.Pictures(path, manifest);
+        if (root.Name.LocalName == Qti1Quiz.Root)
+        {
+            _quizzes.Read(root, keep);
+            return;
+        }
+
+        QtiOlder.Rename(root);
+        new QtiReader(root, intake, keep).Read([.. tags]);
+    });
+
+    private bool IsUsed(string file) => file.EndsWith(CanvasFiles.Settings, StringComparison.Ordinal)
+        || (package.Locate(manifest, file) is { } path && package.IsUsed(path));
+}

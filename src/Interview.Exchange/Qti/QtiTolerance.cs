@@ -1,0 +1,53 @@
+using System.Xml.Linq;
+using static Interview.Exchange.Qti.QtiNames;
+
+namespace Interview.Exchange.Qti;
+
+/// <summary>The numbers that the rules of an item take.</summary>
+/// <param name="Right">The right number.</param>
+/// <param name="Below">How much less is right.</param>
+/// <param name="Above">How much more is right.</param>
+internal sealed record QtiTolerance(decimal Right, decimal Below, decimal Above)
+{
+    private const int MostDecimals = 27;
+
+    /// <summary>Reads how an answer is compared with a number.</summary>
+    /// <param name="rules">The comparisons that name the answer.</param>
+    /// <param name="right">The number that is declared right.</param>
+    public static QtiTolerance Of(IEnumerable<XElement> rules, decimal right)
+    {
+        var byName = rules.ToLookup(rule => rule.Name.LocalName, StringComparer.Ordinal);
+        var near = byName["qti-equal"]
+            .FirstOrDefault(rule => rule.Attribute("tolerance-mode")?.Value is "absolute" or "relative");
+        return near is not null ? Near(near, right)
+            : byName["qti-equal-rounded"].FirstOrDefault() is { } rounded ? Rounded(rounded, right)
+            : Bound("qti-gte", "qti-gt") is { } low && Bound("qti-lte", "qti-lt") is { } high
+                && low <= right && right <= high ? new QtiTolerance(right, right - low, high - right)
+            : new QtiTolerance(right, 0, 0);
+
+        decimal? Bound(params string[] names) => names.SelectMany(name => byName[name])
+            .Select(rule => Find(rule, "base-value"))
+            .FirstOrDefault() is { } value ? QtiAnswers.Decimal(value.Value) : null;
+    }
+
+    // A relative tolerance is in percent.
+    private static QtiTolerance Near(XElement rule, decimal right)
+    {
+        var unit = rule.Attribute("tolerance-mode")?.Value == "relative" ? Math.Abs(right) / 100 : 1;
+        var sizes = (rule.Attribute("tolerance")?.Value ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Select(size => QtiAnswers.Decimal(size) * unit)
+            .DefaultIfEmpty()
+            .ToList();
+        return new QtiTolerance(right, sizes[0], sizes[^1]);
+    }
+
+    private static QtiTolerance Rounded(XElement rule, decimal right)
+    {
+        var figures = (int)QtiAnswers.Decimal(rule.Attribute("figures")?.Value ?? "");
+        var digits = rule.Attribute("rounding-mode")?.Value == "decimalPlaces" || right == 0
+            ? 0
+            : (int)Math.Floor(Math.Log10((double)Math.Abs(right))) + 1;
+        var step = (decimal)Math.Pow(10, Math.Max(digits - figures, -MostDecimals));
+        return new QtiTolerance(Math.Round(right / step, MidpointRounding.AwayFromZero) * step, step / 2, step / 2);
+    }
+}
