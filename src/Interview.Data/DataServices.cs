@@ -1,4 +1,5 @@
 using Interview.Data.Accounts;
+using Interview.Data.Emails;
 using Interview.Data.Keeping;
 using Interview.Data.Learning;
 using Interview.Data.Live;
@@ -239,7 +240,14 @@ public static class DataServices
         services.AddSingleton(provider => new ApiKeys(
             provider.GetRequiredService<TeamDoor>(),
             provider.GetRequiredService<IDbContextFactory<InterviewDb>>()));
-        services.AddSingleton(provider => new RepeatableInvitations(provider.GetRequiredService<TeamDoor>()));
+        services.AddSingleton(provider => new EmailQueue(
+            provider.GetRequiredService<ITransactions>(),
+            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
+            provider.GetRequiredService<TimeProvider>(),
+            provider.GetRequiredService<IDataProtectionProvider>()));
+        services.AddSingleton(provider => new RepeatableInvitations(
+            provider.GetRequiredService<TeamDoor>(),
+            provider.GetRequiredService<EmailQueue>()));
         services.AddSingleton(provider => new WebhookEndpoints(provider.GetRequiredService<TeamDoor>()));
         services.AddSingleton(provider => new DeliveryQueue(
             provider.GetRequiredService<ITransactions>(),

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Data.Emails;
 using Interview.Data.Keeping;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
@@ -84,6 +85,10 @@ internal static class LearnerTables
             OwnPictures.OwnedBy,
             row => new { row.Name, Base64 = Convert.ToBase64String(row.Bytes) },
             nameof(OwnPictureRow.OwnerId)),
+        new LearnerTable<EmailRow>(
+            "waiting emails",
+            (db, learner) => db.Emails.Where(row => row.AccountId == learner),
+            row => new { row.DueAt, row.ExpiresAt, row.Tries }),
         new LearnerTable<SignInRow>(
             "sign-ins",
             (db, learner) => db.SignIns.Where(row => row.AccountId == learner),
@@ -151,6 +156,7 @@ internal static class LearnerTables
     {
         await db.LockUser(learner);
         await OwnQuestions.ForgetAsked(db, learner);
+        await EmailQueue.Forget(db, learner);
         await AssessmentSeats.Forget(db, learner);
         await TeamEnds.LeaveAll(db, learner);
         await LearnerMocks.Leave(db, learner);

@@ -1,3 +1,4 @@
+using Interview.Data.Emails;
 using Interview.Data.Teams;
 
 namespace Interview.Data.Model;
@@ -26,6 +27,9 @@ internal sealed class CandidateRow
 
     /// <summary>The hash of the link's key; null where the invitation is withdrawn.</summary>
     public required string? KeyHash { get; init; }
+
+    /// <summary>What has become of the email with this link; null where none was wanted.</summary>
+    public EmailState? EmailState { get; init; }
 
     /// <summary>Whether the person came by the link that anybody can use.</summary>
     public bool IsFromOpenLink { get; init; }

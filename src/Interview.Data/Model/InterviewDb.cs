@@ -78,6 +78,8 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
 
     public DbSet<DeliveryRow> Deliveries => Set<DeliveryRow>();
 
+    public DbSet<EmailRow> Emails => Set<EmailRow>();
+
     public DbSet<MockSessionRow> MockSessions => Set<MockSessionRow>();
 
     public DbSet<MockEventRow> MockEvents => Set<MockEventRow>();
@@ -144,6 +146,7 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
         IntegrationTables.Describe(modelBuilder);
         MockTables.Describe(modelBuilder);
         AccountTables.Describe(modelBuilder);
+        EmailTable.Describe(modelBuilder);
         SnakeCase.Apply(modelBuilder.Model);
         Describe(modelBuilder.Entity<DataProtectionKey>());
     }

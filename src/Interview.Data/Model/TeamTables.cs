@@ -107,6 +107,7 @@ internal static class TeamTables
         model.Entity<CandidateRow>(candidates =>
         {
             candidates.Property(candidate => candidate.Decision).HasConversion<string>();
+            candidates.Property(candidate => candidate.EmailState).HasConversion<string>();
             candidates.HasOne<AssessmentRow>().WithMany().HasForeignKey(candidate => candidate.AssessmentId)
                 .OnDelete(DeleteBehavior.Cascade);
             candidates.HasIndex(candidate => new { candidate.AssessmentId, candidate.Number }).IsUnique();

@@ -30,6 +30,9 @@ public sealed record DatabaseFigures
     /// <summary>Quiz runs that were started in the last 24 hours and have not ended.</summary>
     public required int RunningSessions { get; init; }
 
+    /// <summary>Emails that the mail server has not taken yet.</summary>
+    public required int WaitingEmails { get; init; }
+
     /// <summary>Webhook deliveries that failed and are tried again.</summary>
     public required int LateDeliveries { get; init; }
 

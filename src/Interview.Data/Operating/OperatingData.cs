@@ -37,6 +37,7 @@ public sealed class OperatingData
                 session => session.StartedAt > day && session.FinishedAt == null
                     && (session.Deadline == null || session.Deadline > now),
                 cancel),
+            WaitingEmails = await db.Emails.CountAsync(cancel),
             LateDeliveries = await db.Deliveries.CountAsync(
                 delivery => delivery.Tries > 0 && delivery.DueAt != null, cancel),
             LostDeliveries = await db.Deliveries.CountAsync(

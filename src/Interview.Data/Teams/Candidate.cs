@@ -1,3 +1,5 @@
+using Interview.Data.Emails;
+
 namespace Interview.Data.Teams;
 
 /// <summary>Somebody who is invited, as those see them who invite.</summary>
@@ -9,6 +11,7 @@ namespace Interview.Data.Teams;
 /// <param name="IsWithdrawn">Whether their link works no more.</param>
 /// <param name="StartedAt">When they started, or null.</param>
 /// <param name="EndedAt">When they submitted or their time was up, or null.</param>
+/// <param name="EmailState">What has become of the email with their link; null where none was wanted.</param>
 public sealed record Candidate(
     Guid Id,
     int Number,
@@ -17,7 +20,8 @@ public sealed record Candidate(
     int ExtraMinutes,
     bool IsWithdrawn,
     DateTimeOffset? StartedAt,
-    DateTimeOffset? EndedAt);
+    DateTimeOffset? EndedAt,
+    EmailState? EmailState = null);
 
 /// <summary>Somebody to invite.</summary>
 /// <param name="Name">Their name.</param>

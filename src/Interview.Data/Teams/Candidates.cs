@@ -1,3 +1,4 @@
+using Interview.Data.Emails;
 using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
 
@@ -9,9 +10,11 @@ public sealed class Candidates
     /// <summary>The most people who can be invited at the same time.</summary>
     public const int InvitedMost = 1000;
 
+    /// <summary>The most extra time, in minutes.</summary>
+    public const int ExtraMost = 24 * 60;
+
     private const int NameMost = 200;
     private const int EmailMost = 254;
-    private const int ExtraMost = 24 * 60;
 
     private readonly TeamDoor _door;
 
@@ -61,10 +64,11 @@ public sealed class Candidates
                 one.Row.ExtraMinutes,
                 one.Row.KeyHash is null,
                 one.Session?.StartedAt,
-                one.Session?.EndedAt(work.Now)));
+                one.Session?.EndedAt(work.Now),
+                one.Row.EmailState));
         }, cancel);
 
-    /// <summary>Invites people, or none where one of them can't be.</summary>
+    /// <summary>Invites people without emails, even a second time, or none where one of them can't be.</summary>
     /// <returns>Their links, in the order in which they are given.</returns>
     public Task<IReadOnlyList<CandidateLink>?> Invite(
         Guid user,
@@ -72,7 +76,10 @@ public sealed class Candidates
         Guid assessment,
         IReadOnlyList<NewCandidate> people,
         CancellationToken cancel = default) =>
-        _door.Write(user, organization, TeamRight.Curate, work => Add(work, assessment, people), cancel);
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+            AreGood(people) && await work.Assessment(assessment).AnyAsync()
+                ? await Add(work, assessment, people, [.. people.Select(_ => LinkKey.New())])
+                : null, cancel);
 
     /// <summary>Gives a candidate another link, such as for a lost email; the old one works no more.</summary>
     /// <returns>The secret part of the link, which is told only here.</returns>
@@ -80,34 +87,35 @@ public sealed class Candidates
         _door.Write(user, organization, TeamRight.Curate, async work =>
         {
             var key = LinkKey.New();
-            var hash = LinkKey.HashOf(key);
-            var isRenewed = await work.Candidate(candidate)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, hash)) == 1;
+            var isRenewed = await ReplaceLink(work, work.Candidate(candidate), LinkKey.HashOf(key));
             return isRenewed && await work.Done(TeamAct.RenewedInvitation, candidate) ? key : null;
         }, cancel);
 
     /// <summary>Withdraws the invitation of a candidate who hasn't started.</summary>
     public Task<bool> Withdraw(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _door.Write(user, organization, TeamRight.Curate, async work =>
-            await work.Candidate(candidate)
-                .Where(row => row.SessionId == null)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, (string?)null)) == 1
+            await ReplaceLink(work, work.Candidate(candidate).Where(row => row.SessionId == null), hash: null)
             && await work.Done(TeamAct.WithdrewCandidate, candidate), cancel);
 
-    /// <summary>Invites people in the transaction of a member, or none where one of them can't be.</summary>
-    internal static async Task<IReadOnlyList<CandidateLink>?> Add(
-        TeamWork work, Guid assessment, IReadOnlyList<NewCandidate> people)
-    {
-        if (people.Count is 0 or > InvitedMost || !people.All(IsGood) || !await work.Assessment(assessment).AnyAsync())
-        {
-            return null;
-        }
+    /// <summary>Says how much longer than others a candidate has who hasn't started. Their link stays.</summary>
+    public Task<bool> SetExtraTime(
+        Guid user, Guid organization, Guid candidate, int minutes, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+            minutes is >= 0 and <= ExtraMost
+            && await work.Candidate(candidate)
+                .Where(row => row.SessionId == null)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ExtraMinutes, minutes)) == 1
+            && await work.Done(TeamAct.SetExtraTime, candidate, $"{minutes}"), cancel);
 
+    /// <summary>Invites people in the transaction of a member, each with the secret part of their link.</summary>
+    internal static async Task<IReadOnlyList<CandidateLink>> Add(
+        TeamWork work, Guid assessment, IReadOnlyList<NewCandidate> people, IReadOnlyList<string> keys)
+    {
         var number = await TeamQueries.NextNumber(work.Db, assessment);
         var links = new List<CandidateLink>();
-        foreach (var person in people)
+        foreach (var (person, key) in people.Zip(keys))
         {
-            var link = new CandidateLink(Guid.CreateVersion7(work.Now), LinkKey.New());
+            var link = new CandidateLink(Guid.CreateVersion7(work.Now), key);
             links.Add(link);
             work.Db.Candidates.Add(Row(link, assessment, number++, person));
         }
@@ -115,6 +123,10 @@ public sealed class Candidates
         await work.Done(TeamAct.InvitedCandidates, assessment, $"{people.Count}");
         return links;
     }
+
+    /// <summary>Whether these people can be invited at the same time.</summary>
+    internal static bool AreGood(IReadOnlyList<NewCandidate> people) =>
+        people.Count is > 0 and <= InvitedMost && people.All(IsGood);
 
     /// <summary>Whether a person can be invited.</summary>
     internal static bool IsGood(NewCandidate person) =>
@@ -137,4 +149,14 @@ public sealed class Candidates
             IsFromOpenLink = browser is not null,
             BrowserId = browser,
         };
+
+    /// <summary>An email that still waits would bring the link that works no more.</summary>
+    private static async Task<bool> ReplaceLink(TeamWork work, IQueryable<CandidateRow> candidate, string? hash)
+    {
+        var isReplaced = await candidate.ExecuteUpdateAsync(rows => rows
+            .SetProperty(row => row.KeyHash, hash)
+            .SetProperty(row => row.EmailState, (EmailState?)null)) == 1;
+        await work.Db.Emails.Where(row => candidate.Any(one => one.Id == row.CandidateId)).ExecuteDeleteAsync();
+        return isReplaced;
+    }
 }

@@ -26,24 +26,27 @@ public sealed class InvitationEmails
     /// <param name="count">How many, from 1.</param>
     /// <param name="cancel">Stops waiting, not the commit.</param>
     public Task<bool> Claim(Guid user, Guid organization, int count, CancellationToken cancel = default) =>
-        _door.Write(user, organization, TeamRight.Curate, async work =>
-        {
-            var owners = await Owners(work.Db).Where(row => row.OrganizationId == organization)
-                .Select(row => row.UserId).OrderBy(owner => owner).ToListAsync();
-            foreach (var owner in owners)
-            {
-                // Two who send at the same moment count one after the other.
-                await work.Db.LockUser(owner);
-                if (count > PerDay - await Sent(work, owner))
-                {
-                    return false;
-                }
-            }
+        _door.Write(user, organization, TeamRight.Curate, work => Count(work, count), cancel);
 
-            return count >= 1
-                && await work.Done(
-                    TeamAct.EmailedInvitations, organization, count.ToString(CultureInfo.InvariantCulture));
-        }, cancel);
+    /// <summary>Does the same in the transaction that invites.</summary>
+    internal static async Task<bool> Count(TeamWork work, int count)
+    {
+        var owners = await Owners(work.Db).Where(row => row.OrganizationId == work.Organization)
+            .Select(row => row.UserId).OrderBy(owner => owner).ToListAsync();
+        foreach (var owner in owners)
+        {
+            // Two who send at the same moment count one after the other.
+            await work.Db.LockUser(owner);
+            if (count > PerDay - await Sent(work, owner))
+            {
+                return false;
+            }
+        }
+
+        return count >= 1
+            && await work.Done(
+                TeamAct.EmailedInvitations, work.Organization, count.ToString(CultureInfo.InvariantCulture));
+    }
 
     private static IQueryable<MemberRow> Owners(InterviewDb db) => db.Members.Where(row => row.Role == TeamRole.Owner);
 

@@ -48,6 +48,9 @@ public enum TeamAct
     /// <summary>Gave a candidate a new link.</summary>
     RenewedInvitation,
 
+    /// <summary>Changed how much extra time a candidate has.</summary>
+    SetExtraTime,
+
     /// <summary>Withdrew a candidate's invitation.</summary>
     WithdrewCandidate,
 

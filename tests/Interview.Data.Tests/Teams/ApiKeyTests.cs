@@ -82,8 +82,8 @@ public abstract class ApiKeyTests(Database database)
         Assert.NotEqual(link, (await Invite("secret 1", People))!.Links!.Single());
         Assert.Equal(3, (await database.Candidates.Of(team.Owner, team.Id, assessment, Learner.Cancel))!.Count);
 
-        Task<InvitationAnswer?> Invite(string request, NewCandidate[] people) =>
-            database.Repeatable.Invite(team.Curator, team.Id, assessment, people, request, Learner.Cancel);
+        Task<InvitationAnswer?> Invite(string request, NewCandidate[] people) => database.Repeatable.Invite(
+            team.Curator, team.Id, assessment, new(people) { Name = request, InvitesAgain = true }, Learner.Cancel);
     }
 
     private async Task<Guid> Assessment(Team team)

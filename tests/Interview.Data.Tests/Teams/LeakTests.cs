@@ -42,6 +42,7 @@ public abstract class LeakTests(Database database)
         Candidates.Of: Curator
         Candidates.Page: Curator
         Candidates.Renew: Curator
+        Candidates.SetExtraTime: Curator
         Candidates.Withdraw: Curator
         Corrections.Apply: Curator
         DeletionRequests.Of: Curator

@@ -132,7 +132,7 @@ internal sealed class TeamThings
 
     private object? Value(MethodInfo method, ParameterInfo parameter) => parameter.Name switch
     {
-        "candidate" when method.Name == nameof(Candidates.Withdraw) => _invited,
+        "candidate" when method.Name is nameof(Candidates.Withdraw) or nameof(Candidates.SetExtraTime) => _invited,
         "session" when method.Name == nameof(CandidateInterviews.Attach) => _ids["held"],
         { } name when _ids.TryGetValue(name, out var id) => id,
         "id" => _item.Id,
@@ -140,7 +140,7 @@ internal sealed class TeamThings
         "contentHash" when method.DeclaringType == typeof(Corrections) => _asked.ContentHash,
         "contentHash" when method.DeclaringType == typeof(SetReviews) => _draft,
         "contentHash" => _item.ContentHash,
-        "name" or "title" or "comment" or "reason" or "request" or "notes" => "Some words",
+        "name" or "title" or "comment" or "reason" or "notes" => "Some words",
         "mock" => "chat",
         "level" => InterviewLevel.Senior,
         "minutes" => 45,
@@ -159,6 +159,7 @@ internal sealed class TeamThings
         "draft" => SetDefinition.Empty,
         "imported" => new ImportedSet(null, "Some words", SetDefinition.Empty, [_item]),
         "people" => new List<NewCandidate> { new("Some Name", "name@example.org") },
+        "inviting" => new InvitationRequest([new("Other Name", "other@example.org")]) { Name = "Some words" },
         "marks" => new List<ReviewMark>(),
         var name => throw new InvalidOperationException($"What is a {name}?"),
     };

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Accounts;
+using Interview.Data.Emails;
 using Interview.Data.Mocks;
 using Interview.Data.Owning;
 using Interview.Data.Sessions;
@@ -123,8 +124,13 @@ internal sealed class Company(IServiceProvider services)
     {
         Assert.NotNull(await Of<ApiKeys>().Create(user, team, "Tracker", ApiScopes.ReadResults, Cancel));
         Assert.NotNull(await Of<WebhookEndpoints>().Add(user, team, "https://hooks.example.org/", Cancel));
-        Assert.NotNull(await Of<RepeatableInvitations>().Invite(
-            user, team, assessment, [new NewCandidate("First Name", "first@example.org")], "request", Cancel));
+        var inviting = new InvitationRequest([new NewCandidate("First Name", "first@example.org")])
+        {
+            Name = "request",
+            WantsEmails = true,
+            Write = (person, key) => new Email(person.Email, "Your assessment", key),
+        };
+        Assert.NotNull(await Of<RepeatableInvitations>().Invite(user, team, assessment, inviting, Cancel));
     }
 
     /// <summary>Takes the assessment, and changes the device on the way.</summary>

@@ -1,11 +1,14 @@
+using System.Collections.Concurrent;
+using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Threading.Channels;
+using Microsoft.AspNetCore.Hosting;
 using MimeKit;
 
 namespace Interview.Web.Tests.Accounts;
 
-/// <summary>A mail server on loopback that takes every mail and keeps it.</summary>
+/// <summary>A mail server on loopback that keeps every mail that it takes.</summary>
 public sealed class MailServer : IDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
@@ -18,6 +21,17 @@ public sealed class MailServer : IDisposable
     }
 
     public int Port => ((IPEndPoint)_listener.LocalEndpoint).Port;
+
+    /// <summary>What it answers instead of "ok", by how a command starts.</summary>
+    public ConcurrentDictionary<string, string> Refusals { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Has an app send its mails here.</summary>
+    public IWebHostBuilder Serve(IWebHostBuilder app) => app
+        .UseSetting("Site:Address", "https://localhost")
+        .UseSetting("Mail:Host", "127.0.0.1")
+        .UseSetting("Mail:Port", Port.ToString(CultureInfo.InvariantCulture))
+        .UseSetting("Mail:Encryption", "None")
+        .UseSetting("Mail:From", "Interview <interview@example.org>");
 
     /// <summary>Waits for the next mail.</summary>
     public async Task<MimeMessage> Next()
@@ -37,7 +51,9 @@ public sealed class MailServer : IDisposable
             await using var stream = client.GetStream();
             using var reader = new StreamReader(stream);
             await using var writer = new StreamWriter(stream) { AutoFlush = true, NewLine = "\r\n" };
-            await Talk(reader, writer);
+
+            // A client that was refused may hang up at any point.
+            await Talk(reader, writer).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -52,7 +68,8 @@ public sealed class MailServer : IDisposable
                 _mails.Writer.TryWrite(await Read(reader));
             }
 
-            await writer.WriteLineAsync(line == "QUIT" ? "221 bye" : "250 ok");
+            var refusal = Refusals.FirstOrDefault(one => line.StartsWith(one.Key, StringComparison.Ordinal)).Value;
+            await writer.WriteLineAsync(refusal ?? (line == "QUIT" ? "221 bye" : "250 ok"));
         }
     }
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Hosting;
@@ -26,12 +25,7 @@ public sealed partial class MailingApp : App
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {
         base.ConfigureWebHost(builder);
-        builder
-            .UseSetting("Site:Address", "https://localhost")
-            .UseSetting("Mail:Host", "127.0.0.1")
-            .UseSetting("Mail:Port", _server.Port.ToString(CultureInfo.InvariantCulture))
-            .UseSetting("Mail:Encryption", "None")
-            .UseSetting("Mail:From", "Interview <interview@example.org>");
+        _server.Serve(builder);
     }
 
     [GeneratedRegex(@"https?://\S+", RegexOptions.None, 1000)]

@@ -45,6 +45,53 @@ public sealed class ApiTests(SmallApp app) : IClassFixture<SmallApp>
     }
 
     [Fact]
+    public async Task A_repeated_request_says_again_that_no_emails_are_sent()
+    {
+        var (client, assessment) = await Assessment("ManageCandidates");
+        var candidates = $"/assessments/{assessment}/candidates";
+        var body = new { candidates = new[] { new { name = "Ann", email = "a@example.org" } }, sendEmails = true };
+
+        var first = await client.Sends(HttpMethod.Post, candidates, HttpStatusCode.Created, body, "one");
+        var again = await client.Sends(HttpMethod.Post, candidates, HttpStatusCode.Created, body, "one");
+
+        Assert.Equal(first.GetRawText(), again.GetRawText());
+        Assert.Equal(JsonValueKind.String, again.GetProperty("emailProblem").ValueKind);
+        Assert.Equal("This site doesn't send emails.", Text(await client.Gets(candidates), "items", 0, "emailProblem"));
+    }
+
+    [Fact]
+    public async Task Who_is_invited_already_gets_another_attempt_only_on_request()
+    {
+        var (client, assessment) = await Assessment("ManageCandidates");
+        var candidates = $"/assessments/{assessment}/candidates";
+        await client.Sends(HttpMethod.Post, candidates, HttpStatusCode.Created, People("a@example.org"));
+        var again = new { candidates = new[] { new { name = "Ann", email = "a@example.org" } }, inviteAgain = true };
+
+        var more = People("A@example.org", "b@example.org", "c@example.org", "c@example.org");
+        var refused = await client.Sends(HttpMethod.Post, candidates, HttpStatusCode.Conflict, more, "one");
+        await client.Sends(HttpMethod.Post, candidates, HttpStatusCode.Created, again, "one");
+
+        Assert.Equal("""["A@example.org","c@example.org"]""", refused.GetProperty("alreadyInvited").GetRawText());
+        Assert.Equal(["a@example.org", "a@example.org"], Emails(await client.Gets(candidates)));
+    }
+
+    [Fact]
+    public async Task A_program_gives_extra_time_to_a_candidate_who_is_invited()
+    {
+        var (client, assessment) = await Assessment("ManageCandidates");
+        var candidates = $"/assessments/{assessment}/candidates";
+        var invited = await client.Sends(HttpMethod.Post, candidates, HttpStatusCode.Created, Three);
+        var first = $"{candidates}/{Text(invited, "candidates", 0, "id")}";
+
+        await client.Sends(HttpMethod.Patch, first, HttpStatusCode.NoContent, new { extraMinutes = 15 });
+        await client.Sends(HttpMethod.Patch, first, HttpStatusCode.BadRequest, new { extraMinutes = 1441 });
+        await client.Sends(HttpMethod.Patch, first, HttpStatusCode.BadRequest, new { minutes = 5 });
+
+        var listed = (await client.Gets(candidates)).GetProperty("items").EnumerateArray();
+        Assert.Equal([15, 0, 0], listed.Select(one => one.GetProperty("extraMinutes").GetInt32()));
+    }
+
+    [Fact]
     public async Task Every_failure_is_told_as_problem_details()
     {
         var (client, assessment) = await Assessment("ManageCandidates");

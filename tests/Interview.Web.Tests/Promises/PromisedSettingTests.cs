@@ -83,7 +83,7 @@ public sealed class PromisedSettingTests
     {
         builder.Services.AddLogging().AddAccounts(builder.Configuration, builder.Environment);
         using var services = builder.Services.BuildServiceProvider();
-        return services.GetRequiredService<Outbox>().Note;
+        return services.GetService<IDelivery>()?.Note;
     }
 
     private static string Said(Func<object?> reading)

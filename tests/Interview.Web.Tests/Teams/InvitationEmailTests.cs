@@ -1,43 +1,126 @@
-using Interview.Data.Teams;
+using System.Net;
+using System.Text.Json;
 using Interview.Web.Features.Accounts.Mails;
-using Interview.Web.Features.Teams.Inviting;
+using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Api;
 using Interview.Web.Tests.Hosting;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
-using MimeKit;
+using Microsoft.Extensions.Hosting;
 
 namespace Interview.Web.Tests.Teams;
 
-public sealed class InvitationEmailTests(SmallApp app) : IClassFixture<SmallApp>
+public sealed class InvitationEmailTests(InvitationEmailTests.HandSendingApp app)
+    : IClassFixture<InvitationEmailTests.HandSendingApp>
 {
+    private const string Three = "Ann <ann@example.org>\nBen <ben@example.org>\nCleo <cleo@example.org>";
+
     [Fact]
-    public async Task A_team_has_a_limit_a_day_and_learns_who_got_no_email_because_too_many_wait()
+    public async Task After_4xx_an_email_waits_after_5xx_it_does_not_and_the_team_learns_who_got_none()
     {
-        using var outbox = new Outbox(new Nowhere(), NullLogger<Outbox>.Instance);
-        var invitations = new Invitations(
-            outbox, new SiteAddress(Address: null), app.Services.GetRequiredService<InvitationEmails>());
-        var (owner, stranger) = (await Member.Register(app), await Member.Register(app));
-        var (team, other) = (await Team(owner), await Team(stranger));
-        var invitation = new Invitation("Some Name", "name@example.org", "https://example.org/", "Hi");
-        var all = Enumerable.Repeat(invitation, InvitationEmails.PerDay).ToList();
+        var (owner, team, page) = await Assessment();
+        var client = await ApiClient.Create(app, owner, team, "ManageCandidates");
+        app.Server.Refusals["RCPT TO:<ben@example.org>"] = "452 mailbox busy";
+        app.Server.Refusals["RCPT TO:<cleo@example.org>"] = "550 no such user";
 
-        Assert.Null(await invitations.Send(owner.Id, team, "Payments", all));
+        using var invited = await owner.Sends(page, "invite", ("people", Three), ("send", "on"));
+        Assert.True(await app.SendDue());
+        app.Server.Refusals.Clear();
+        await app.SendDue();
 
-        var limited = await invitations.Send(owner.Id, team, "Payments", [invitation]);
-        Assert.Contains("a day", limited, StringComparison.Ordinal);
-        var dropped = await invitations.Send(stranger.Id, other, "Billing", [invitation]);
-        Assert.Contains("name@example.org", dropped, StringComparison.Ordinal);
+        Assert.Equal("ann@example.org", (await app.Server.Next()).To.Mailboxes.Single().Address);
+        Assert.Equal(["sent", "waiting", "failed"], await Emails(client, page));
+        var shown = (await owner.Browser.Page(page)).QuerySelector("main")!.TextContent;
+        Assert.Matches(@"1 candidate got no email:\s+cleo@example.org", shown);
+        Assert.Contains("Email delayed", shown, StringComparison.Ordinal);
+
+        await app.SendLater();
+        Assert.Equal("ben@example.org", (await app.Server.Next()).To.Mailboxes.Single().Address);
+        Assert.Equal(["sent", "sent", "failed"], await Emails(client, page));
+        Assert.Equal(0, await app.Count("emails"));
     }
 
-    private static async Task<Guid> Team(Member owner) => Guid.Parse((await owner.CreatesTeam()).Split('/')[^1]);
-
-    /// <summary>A mail server that nobody asks, as nothing sends the mails that wait.</summary>
-    private sealed class Nowhere : IDelivery
+    [Theory]
+    [InlineData("MAIL FROM", "421 too many messages a minute")]
+    [InlineData("MAIL FROM", "530 sign in first")]
+    [InlineData("EHLO", "421 shutting down")]
+    public async Task A_server_that_takes_nothing_gets_a_rest_and_later_every_email(string command, string refusal)
     {
-        public MailboxAddress From { get; } = new("Interview", "interview@example.org");
+        var (owner, _, page) = await Assessment();
+        app.Server.Refusals[command] = app.Server.Refusals["HELO"] = refusal;
 
-        public string? Note => null;
+        using var invited = await owner.Sends(page, "invite", ("people", Three), ("send", "on"));
+        Assert.False(await app.SendDue());
+        Assert.Equal(1L, await app.Query("SELECT sum(tries) FROM emails"));
+        app.Server.Refusals.Clear();
+        await app.SendLater();
 
-        public Task Send(MimeMessage mail, CancellationToken cancel) => Task.CompletedTask;
+        var mails = await Task.WhenAll(app.Server.Next(), app.Server.Next(), app.Server.Next());
+        Assert.Equal(3, mails.DistinctBy(mail => $"{mail.To}", StringComparer.Ordinal).Count());
+        Assert.Equal(0, await app.Count("emails"));
+    }
+
+    [Fact]
+    public async Task After_an_error_the_form_still_has_the_extra_time_and_the_box_as_they_were()
+    {
+        var (owner, _, page) = await Assessment();
+        Assert.True((await owner.Browser.Page(page)).QuerySelector("[name=send]")!.HasAttribute("checked"));
+
+        using var refused = await owner.Sends(page, "invite", ("people", $"{Three}\nDan Doe"), ("extra", "15"));
+
+        var form = await refused.Page();
+        Assert.Equal("15", form.QuerySelector("[name=extra]")!.GetAttribute("value"));
+        Assert.False(form.QuerySelector("[name=send]")!.HasAttribute("checked"));
+    }
+
+    private static async Task<List<string?>> Emails(ApiClient client, string page)
+    {
+        var listed = await client.Gets($"/assessments/{page.Split('/')[^2]}/candidates");
+        return [.. listed.GetProperty("items").EnumerateArray().Select(Status)];
+
+        static string? Status(JsonElement candidate) => candidate.GetProperty("emailStatus").GetString();
+    }
+
+    private async Task<(Member Owner, string Team, string Page)> Assessment()
+    {
+        var (browser, email) = (app.CreateClient(), Owner.NewAddress());
+        using var asked = await browser.Submit("/account/register", "main form", ("email", email));
+        await app.SendDue();
+        var link = (await app.Server.Next()).TextBody!.Split('\n')[2];
+        using var made = await browser.Submit(new Uri(link).PathAndQuery, "main form", ("password", Owner.Password));
+        Assert.Equal(HttpStatusCode.Redirect, made.StatusCode);
+        var owner = await Member.Of(app, browser, email);
+        var team = await owner.CreatesTeam();
+        return (owner, team, await owner.Assesses(team, await owner.Publishes(team)));
+    }
+
+    /// <summary>The app with a mail server, where the test says when mails are sent.</summary>
+    public sealed class HandSendingApp : SmallApp
+    {
+        public MailServer Server { get; } = new();
+
+        public Task<bool> SendDue() =>
+            Services.GetRequiredService<Outbox>().SendDue(TestContext.Current.CancellationToken);
+
+        /// <summary>Sends as if all pauses were over.</summary>
+        public async Task SendLater()
+        {
+            await Query("UPDATE emails SET due_at = (SELECT min(created_at) FROM users)");
+            Assert.True(await SendDue());
+        }
+
+        public override async ValueTask DisposeAsync()
+        {
+            await base.DisposeAsync();
+            Server.Dispose();
+        }
+
+        protected override void ConfigureWebHost(IWebHostBuilder builder)
+        {
+            base.ConfigureWebHost(builder);
+            Server.Serve(builder).ConfigureTestServices(services => services.Remove(services.Single(one =>
+                one.ServiceType == typeof(IHostedService) && one.ImplementationType == typeof(MailRounds))));
+        }
     }
 }

@@ -27,7 +27,12 @@ internal sealed class Member
     public static async Task<Member> Register(App app)
     {
         var browser = app.CreateClient();
-        var email = await browser.Register();
+        return await Of(app, browser, await browser.Register());
+    }
+
+    /// <summary>Who is signed in with an address in a browser.</summary>
+    public static async Task<Member> Of(App app, HttpClient browser, string email)
+    {
         await using var scope = app.Services.CreateAsyncScope();
         var account = await scope.ServiceProvider.GetRequiredService<UserManager<Account>>().FindByEmailAsync(email);
         return new Member(app, browser, account!.Id);

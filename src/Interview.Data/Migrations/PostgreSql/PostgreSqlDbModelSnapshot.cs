@@ -408,6 +408,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("text")
                         .HasColumnName("email");
 
+                    b.Property<string>("EmailState")
+                        .HasColumnType("text")
+                        .HasColumnName("email_state");
+
                     b.Property<int>("ExtraMinutes")
                         .HasColumnType("integer")
                         .HasColumnName("extra_minutes");
@@ -594,6 +598,53 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasDatabaseName("ix_deliveries_webhook_id_id");
 
                     b.ToTable("deliveries");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("uuid")
+                        .HasColumnName("id");
+
+                    b.Property<Guid?>("AccountId")
+                        .HasColumnType("uuid")
+                        .HasColumnName("account_id");
+
+                    b.Property<Guid?>("CandidateId")
+                        .HasColumnType("uuid")
+                        .HasColumnName("candidate_id");
+
+                    b.Property<DateTimeOffset>("DueAt")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("due_at");
+
+                    b.Property<DateTimeOffset>("ExpiresAt")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("expires_at");
+
+                    b.Property<byte[]>("Locked")
+                        .IsRequired()
+                        .HasColumnType("bytea")
+                        .HasColumnName("locked");
+
+                    b.Property<int>("Tries")
+                        .HasColumnType("integer")
+                        .HasColumnName("tries");
+
+                    b.HasKey("Id")
+                        .HasName("pk_emails");
+
+                    b.HasIndex("AccountId")
+                        .HasDatabaseName("ix_emails_account_id");
+
+                    b.HasIndex("CandidateId")
+                        .HasDatabaseName("ix_emails_candidate_id");
+
+                    b.HasIndex("DueAt")
+                        .HasDatabaseName("ix_emails_due_at");
+
+                    b.ToTable("emails");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.EvidenceRow", b =>
@@ -1818,6 +1869,21 @@ namespace Interview.Data.Migrations.PostgreSql
                         .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired()
                         .HasConstraintName("fk_deliveries_webhooks_webhook_id");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>
+                {
+                    b.HasOne("Interview.Data.Accounts.Account", null)
+                        .WithMany()
+                        .HasForeignKey("AccountId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .HasConstraintName("fk_emails_accounts_account_id");
+
+                    b.HasOne("Interview.Data.Model.CandidateRow", null)
+                        .WithMany()
+                        .HasForeignKey("CandidateId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .HasConstraintName("fk_emails_candidates_candidate_id");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.EvidenceRow", b =>

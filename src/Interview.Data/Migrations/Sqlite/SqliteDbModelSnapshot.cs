@@ -403,6 +403,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("email");
 
+                    b.Property<string>("EmailState")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("email_state");
+
                     b.Property<int>("ExtraMinutes")
                         .HasColumnType("INTEGER")
                         .HasColumnName("extra_minutes");
@@ -589,6 +593,53 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasDatabaseName("ix_deliveries_webhook_id_id");
 
                     b.ToTable("deliveries");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("id");
+
+                    b.Property<Guid?>("AccountId")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("account_id");
+
+                    b.Property<Guid?>("CandidateId")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("candidate_id");
+
+                    b.Property<long>("DueAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("due_at");
+
+                    b.Property<long>("ExpiresAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("expires_at");
+
+                    b.Property<byte[]>("Locked")
+                        .IsRequired()
+                        .HasColumnType("BLOB")
+                        .HasColumnName("locked");
+
+                    b.Property<int>("Tries")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("tries");
+
+                    b.HasKey("Id")
+                        .HasName("pk_emails");
+
+                    b.HasIndex("AccountId")
+                        .HasDatabaseName("ix_emails_account_id");
+
+                    b.HasIndex("CandidateId")
+                        .HasDatabaseName("ix_emails_candidate_id");
+
+                    b.HasIndex("DueAt")
+                        .HasDatabaseName("ix_emails_due_at");
+
+                    b.ToTable("emails");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.EvidenceRow", b =>
@@ -1811,6 +1862,21 @@ namespace Interview.Data.Migrations.Sqlite
                         .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired()
                         .HasConstraintName("fk_deliveries_webhooks_webhook_id");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>
+                {
+                    b.HasOne("Interview.Data.Accounts.Account", null)
+                        .WithMany()
+                        .HasForeignKey("AccountId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .HasConstraintName("fk_emails_accounts_account_id");
+
+                    b.HasOne("Interview.Data.Model.CandidateRow", null)
+                        .WithMany()
+                        .HasForeignKey("CandidateId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .HasConstraintName("fk_emails_candidates_candidate_id");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.EvidenceRow", b =>

@@ -77,10 +77,15 @@ internal static class AccountServices
         IDelivery? delivery = MailSettings.Of(configuration) is { } server ? new SmtpDelivery(server)
             : folder is not null ? new FolderDelivery(configuration.FullPath(folder))
             : null;
+        if (delivery is not null)
+        {
+            services.AddSingleton(delivery);
+        }
+
         return services
             .AddSingleton(SiteAddress.Of(configuration))
-            .AddSingleton(provider => new Outbox(delivery, provider.GetRequiredService<ILogger<Outbox>>()))
-            .AddHostedService(provider => provider.GetRequiredService<Outbox>())
+            .AddSingleton<Outbox>()
+            .AddHostedService<MailRounds>()
             .AddScoped<AccountMails>();
     }
 

@@ -1,6 +1,8 @@
 using System.ComponentModel;
 using System.Text.Json.Serialization;
+using Interview.Data.Emails;
 using Interview.Data.Teams;
+using Interview.Web.Features.Teams.Inviting;
 
 namespace Interview.Web.Features.Api;
 
@@ -13,7 +15,9 @@ internal sealed record ApiCandidate(
     [property: Description("How much longer they have than others.")] int ExtraMinutes,
     CandidateState State,
     DateTimeOffset? StartedAt,
-    DateTimeOffset? FinishedAt)
+    DateTimeOffset? FinishedAt,
+    [property: Description("What has become of the email with their link.")] EmailStatus EmailStatus,
+    [property: Description("Why they get no email; null unless emailStatus is failed.")] string? EmailProblem)
 {
     public static ApiCandidate Of(Candidate one) => new(
         one.Id,
@@ -29,7 +33,15 @@ internal sealed record ApiCandidate(
             _ => CandidateState.Invited,
         },
         one.StartedAt,
-        one.EndedAt);
+        one.EndedAt,
+        one.EmailState switch
+        {
+            null => EmailStatus.None,
+            EmailState.Waiting or EmailState.Delayed => EmailStatus.Waiting,
+            EmailState.Sent => EmailStatus.Sent,
+            _ => EmailStatus.Failed,
+        },
+        EmailWords.Reason(one.EmailState));
 }
 
 /// <summary>How far a candidate is.</summary>
@@ -51,4 +63,25 @@ internal enum CandidateState
     /// <summary>They submitted, or their time is up.</summary>
     [JsonStringEnumMemberName("finished")]
     Finished,
+}
+
+/// <summary>What has become of the email with a candidate's link.</summary>
+[JsonConverter(typeof(JsonStringEnumConverter<EmailStatus>))]
+internal enum EmailStatus
+{
+    /// <summary>None was wanted.</summary>
+    [JsonStringEnumMemberName("none")]
+    None,
+
+    /// <summary>The mail server has not taken it yet.</summary>
+    [JsonStringEnumMemberName("waiting")]
+    Waiting,
+
+    /// <summary>The mail server took it.</summary>
+    [JsonStringEnumMemberName("sent")]
+    Sent,
+
+    /// <summary>They get none.</summary>
+    [JsonStringEnumMemberName("failed")]
+    Failed,
 }

@@ -14,6 +14,8 @@ internal static class CandidateApi
         var candidates = api.MapGroup("/assessments/{assessment:guid}/candidates");
         candidates.MapGet("", List).Needs(ApiScopes.ManageCandidates).WithSummary("List candidates");
         candidates.MapPost("", Invite).Needs(ApiScopes.ManageCandidates).WithSummary("Invite candidates");
+        candidates.MapPatch("/{candidate:guid}", Change)
+            .Needs(ApiScopes.ManageCandidates).WithSummary("Give a candidate extra time");
         candidates.MapDelete("/{candidate:guid}", Withdraw)
             .Needs(ApiScopes.ManageCandidates).WithSummary("Withdraw an invitation");
     }
@@ -41,14 +43,36 @@ internal static class CandidateApi
         HttpContext context) =>
         inviting.Invite(caller, assessment, body, idempotencyKey, context);
 
+    private static async Task<Results<NoContent, ProblemHttpResult>> Change(
+        Caller caller,
+        Guid assessment,
+        Guid candidate,
+        CandidateChange body,
+        Candidates candidates,
+        CancellationToken cancel) =>
+        body.ExtraMinutes is not { } minutes || minutes is < 0 or > Candidates.ExtraMost
+            ? ApiProblems.Of(StatusCodes.Status400BadRequest, $"Send extraMinutes, from 0 to {Candidates.ExtraMost}.")
+            : await BeforeStart(
+                await candidates.Of(caller.Key, caller.Team, assessment, cancel),
+                candidate,
+                () => candidates.SetExtraTime(caller.Key, caller.Team, candidate, minutes, cancel));
+
     private static async Task<Results<NoContent, ProblemHttpResult>> Withdraw(
-        Caller caller, Guid assessment, Guid candidate, Candidates candidates, CancellationToken cancel)
-    {
-        var all = await candidates.Of(caller.Key, caller.Team, assessment, cancel);
-        return all?.FirstOrDefault(one => one.Id == candidate) is null
-            ? ApiProblems.NotFound("candidate")
-            : await candidates.Withdraw(caller.Key, caller.Team, candidate, cancel)
-            ? TypedResults.NoContent()
-            : ApiProblems.Of(StatusCodes.Status409Conflict, "This candidate has already started.");
-    }
+        Caller caller, Guid assessment, Guid candidate, Candidates candidates, CancellationToken cancel) =>
+        await BeforeStart(
+            await candidates.Of(caller.Key, caller.Team, assessment, cancel),
+            candidate,
+            () => candidates.Withdraw(caller.Key, caller.Team, candidate, cancel));
+
+    /// <summary>Makes a change to one of these candidates that is possible only until they start.</summary>
+    private static async Task<Results<NoContent, ProblemHttpResult>> BeforeStart(
+        IReadOnlyList<Candidate>? all, Guid candidate, Func<Task<bool>> change) =>
+        all?.FirstOrDefault(one => one.Id == candidate) is null ? ApiProblems.NotFound("candidate")
+        : await change() ? TypedResults.NoContent()
+        : ApiProblems.Of(StatusCodes.Status409Conflict, "This candidate has already started.");
 }
+
+/// <summary>What to change about a candidate.</summary>
+internal sealed record CandidateChange(
+    [property: Description("How much longer they have than others. It can change until they start.")]
+    int? ExtraMinutes);

@@ -10,12 +10,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 namespace Interview.Web.Features.Api;
 
 /// <summary>Invites the candidates that a program sends.</summary>
-internal sealed class CandidateInviting(
-    Organizations teams,
-    Assessments assessments,
-    Candidates candidates,
-    RepeatableInvitations repeatable,
-    Invitations invitations)
+internal sealed class CandidateInviting(Organizations teams, Assessments assessments, Invitations invitations)
 {
     /// <summary>The header by which a program marks a request that it may send again.</summary>
     public const string RequestKey = "Idempotency-Key";
@@ -32,37 +27,42 @@ internal sealed class CandidateInviting(
             return ApiProblems.Of(StatusCodes.Status400BadRequest, Wrong);
         }
 
-        var cancel = context.RequestAborted;
-        if (await assessments.Find(caller.Key, caller.Team, assessment, cancel) is not { Terms: var terms }
-            || await teams.Find(caller.Key, caller.Team, cancel) is not { Name: var team }
-            || await Links(caller, assessment, people, requestKey, context) is not { } answer)
+        var (request, cancel) = (context.Request, context.RequestAborted);
+        var inviting = new InvitationRequest(people)
+        {
+            WantsEmails = body.SendEmails,
+            InvitesAgain = body.InviteAgain,
+
+            // Only who has the key of the team can ask for an earlier answer, which has links in it.
+            Name = string.IsNullOrEmpty(requestKey) ? null : $"{request.Headers.Authorization} {requestKey}",
+        };
+        if (await assessments.Find(caller.Key, caller.Team, assessment, cancel) is not { } found
+            || await teams.Find(caller.Key, caller.Team, cancel) is not { } team
+            || await invitations.Invite(caller.Key, team, found, inviting, request) is not { } answer)
         {
             return ApiProblems.NotFound("assessment");
         }
 
         if (answer.Links is not { } links)
         {
-            return ApiProblems.Of(
-                StatusCodes.Status422UnprocessableEntity,
-                $"This {RequestKey} belongs to another request. Use a new one.");
+            return Refusal(answer);
         }
 
-        var written = people
-            .Zip(links, (person, link) =>
-                Invitations.Write(team, terms, person, invitations.LinkOf(link.Key, context.Request)))
-            .ToList();
-        var problem = body.SendEmails && !answer.IsRepeated
-            ? await invitations.Send(caller.Key, caller.Team, team, written)
-            : null;
+        var invited = people.Zip(links, (person, link) =>
+            new InvitedCandidate(link.Candidate, person.Name, person.Email, invitations.LinkOf(link.Key, request)));
         return TypedResults.Created(
             $"{ApiRoutes.Start}/assessments/{assessment}/candidates",
-            new InvitedCandidates(
-                [
-                    .. written.Zip(links, (person, link) =>
-                        new InvitedCandidate(link.Candidate, person.Name, person.Email, person.Link)),
-                ],
-                problem));
+            new InvitedCandidates([.. invited], EmailWords.Problem(answer.Emails)));
     }
+
+    private static ProblemHttpResult Refusal(InvitationAnswer answer) => answer.IsRepeated
+        ? ApiProblems.Of(
+            StatusCodes.Status422UnprocessableEntity, $"This {RequestKey} belongs to another request. Use a new one.")
+        : TypedResults.Problem(
+            "No one was invited: the addresses in alreadyInvited have an invitation, or are in the request twice. "
+            + "Leave them out, or send inviteAgain: true to give them another attempt.",
+            statusCode: StatusCodes.Status409Conflict,
+            extensions: [KeyValuePair.Create<string, object?>("alreadyInvited", answer.Known)]);
 
     private static ImmutableArray<NewCandidate>? People(CandidatesToInvite body)
     {
@@ -76,33 +76,15 @@ internal sealed class CandidateInviting(
             ? [.. people.OfType<NewCandidate>()]
             : null;
     }
-
-    /// <summary>Only who has the key of the team can ask for an earlier answer, which has links in it.</summary>
-    private async Task<InvitationAnswer?> Links(
-        Caller caller,
-        Guid assessment,
-        ImmutableArray<NewCandidate> people,
-        string? requestKey,
-        HttpContext context)
-    {
-        var cancel = context.RequestAborted;
-        if (!string.IsNullOrEmpty(requestKey))
-        {
-            var request = $"{context.Request.Headers.Authorization} {requestKey}";
-            return await repeatable.Invite(caller.Key, caller.Team, assessment, people, request, cancel);
-        }
-
-        return await candidates.Invite(caller.Key, caller.Team, assessment, people, cancel) is { } links
-            ? new InvitationAnswer(links, IsRepeated: false)
-            : null;
-    }
 }
 
 /// <summary>Whom to invite.</summary>
 internal sealed record CandidatesToInvite(
     IReadOnlyList<CandidateToInvite?>? Candidates,
     [property: Description("Whether to email them their links. Otherwise, send the links yourself.")]
-    bool SendEmails = false);
+    bool SendEmails = false,
+    [property: Description("Whether those who are already invited get another attempt. Otherwise, the status is 409.")]
+    bool InviteAgain = false);
 
 /// <summary>Somebody to invite.</summary>
 internal sealed record CandidateToInvite(

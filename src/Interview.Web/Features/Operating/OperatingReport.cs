@@ -78,7 +78,7 @@ internal sealed class OperatingReport(
     private OperatingGroup Deliveries(DatabaseFigures figures) => new(
         "Emails and webhooks",
         [
-            new("Emails waiting", outbox.IsOpen ? Numbers.Count(outbox.Waiting) : "no mail server"),
+            new("Emails waiting", outbox.IsOpen ? Numbers.Count(figures.WaitingEmails) : "no mail server"),
             new("Emails failed since the start", Numbers.Count(outbox.Lost), outbox.Lost > 0),
             new("Webhooks to retry", Numbers.Count(figures.LateDeliveries)),
             new("Webhooks given up", Numbers.Count(figures.LostDeliveries), figures.LostDeliveries > 0),

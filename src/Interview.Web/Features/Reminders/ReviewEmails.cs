@@ -1,3 +1,4 @@
+using Interview.Data.Emails;
 using Interview.Data.Learning;
 using Interview.Data.Reminders;
 using Interview.Data.Settings;
@@ -39,7 +40,8 @@ internal sealed partial class ReviewEmails(
             var due = await coach.DueReviews(reminder.User, record, now, cancel);
             if (due > 0 && await reminders.Claim(reminder.User, cancel))
             {
-                Send(reminder, due);
+                var untilNight = TimeSpan.FromHours(LastHour + 1) - here.TimeOfDay;
+                await outbox.Send(Write(reminder, due), reminder.User, untilNight);
             }
         }
     }
@@ -66,11 +68,11 @@ internal sealed partial class ReviewEmails(
         }
     }
 
-    private void Send(Reminder reminder, int due)
+    private Email Write(Reminder reminder, int due)
     {
         var subject = due == 1 ? "1 review is due" : $"{due} reviews are due";
         var stop = new Uri(site.Address!, off.AddressFor(reminder.User));
-        outbox.Send(
+        return new Email(
             reminder.Email,
             $"{subject} (Interview)",
             $"""
@@ -83,7 +85,7 @@ internal sealed partial class ReviewEmails(
             {stop}
 
             """,
-            unsubscribe: new Uri(stop + EmailsOff.AtOnce));
+            Unsubscribe: new Uri(stop + EmailsOff.AtOnce));
     }
 
     [LoggerMessage(LogLevel.Warning, "Emails about reviews could not be sent; it is tried again in an hour.")]

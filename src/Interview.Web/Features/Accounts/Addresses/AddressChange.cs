@@ -18,8 +18,8 @@ internal sealed class AddressChange(
     public async Task Write(Account account, string email)
     {
         var token = Uri.EscapeDataString(await accounts.GenerateChangeEmailTokenAsync(account, email));
-        mails.ConfirmAddress(
-            email, $"/account/confirm?account={account.Id}&email={Uri.EscapeDataString(email)}&token={token}");
+        var page = $"/account/confirm?account={account.Id}&email={Uri.EscapeDataString(email)}&token={token}";
+        await mails.ConfirmAddress(account.Id, email, page);
     }
 
     /// <summary>Changes the address; false where the link is too old or another account has the address.</summary>
@@ -38,7 +38,7 @@ internal sealed class AddressChange(
 
         if (before is not null && before != email)
         {
-            mails.AddressChanged(before);
+            await mails.AddressChanged(account.Id, before);
         }
 
         // The change ended every sign-in; whoever made it here stays.

@@ -1,3 +1,5 @@
+using System.Net.Security;
+using System.Security.Cryptography.X509Certificates;
 using MailKit.Net.Smtp;
 using MailKit.Security;
 using MimeKit;
@@ -8,6 +10,9 @@ namespace Interview.Web.Features.Accounts.Mails;
 internal sealed class SmtpDelivery(MailSettings settings) : IDelivery
 {
     private const int ImplicitTls = 465;
+
+    private const X509ChainStatusFlags NoRevocationList =
+        X509ChainStatusFlags.RevocationStatusUnknown | X509ChainStatusFlags.OfflineRevocation;
 
     /// <inheritdoc/>
     public MailboxAddress From => settings.From;
@@ -26,6 +31,7 @@ internal sealed class SmtpDelivery(MailSettings settings) : IDelivery
     public async Task Send(MimeMessage mail, CancellationToken cancel)
     {
         using var client = new SmtpClient();
+        client.ServerCertificateValidationCallback = (_, _, chain, errors) => Trusts(chain, errors);
         await client.ConnectAsync(settings.Host, settings.Port, Encryption, cancel);
         if (settings.User is { Length: > 0 } user)
         {
@@ -33,6 +39,18 @@ internal sealed class SmtpDelivery(MailSettings settings) : IDelivery
         }
 
         await client.SendAsync(mail, cancel);
-        await client.DisconnectAsync(quit: true, cancel);
+
+        // The server has the mail, however the goodbye ends.
+        await client.DisconnectAsync(quit: true, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
+
+    /// <summary>
+    /// A certificate must be valid and not known to be revoked. A company's own authority may publish no list of
+    /// revoked ones, and a firewall may be in the way of one.
+    /// </summary>
+    public static bool Trusts(X509Chain? chain, SslPolicyErrors errors) =>
+        errors == SslPolicyErrors.None
+        || (errors == SslPolicyErrors.RemoteCertificateChainErrors
+            && chain?.ChainStatus is [_, ..] faults
+            && faults.All(fault => (fault.Status & ~NoRevocationList) == X509ChainStatusFlags.NoError));
 }

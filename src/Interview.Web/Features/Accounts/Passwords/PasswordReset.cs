@@ -18,7 +18,11 @@ internal sealed class PasswordReset(UserManager<Account> accounts, AccountMails 
     {
         if (await accounts.FindByEmailAsync(email) is { EmailConfirmed: true } account)
         {
-            mails.ResetPassword(email, await PageFor(account));
+            await mails.ResetPassword(account.Id, email, await PageFor(account));
+        }
+        else
+        {
+            await mails.Pretend();
         }
     }
 

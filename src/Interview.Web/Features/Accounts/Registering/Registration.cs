@@ -33,13 +33,13 @@ internal sealed class Registration(
     {
         var returnUrl = Uri.EscapeDataString(next);
         var link = $"/account/register/finish?link={_links.Protect(email, LinkLifetime)}&returnUrl={returnUrl}";
-        if (await IsTaken(email))
+        if (await accounts.FindByEmailAsync(email) is { } account)
         {
-            mails.AlreadyRegistered(email);
+            await mails.AlreadyRegistered(account.Id, email);
         }
         else
         {
-            mails.FinishRegistration(email, link);
+            await mails.FinishRegistration(email, link, LinkLifetime);
         }
     }
 

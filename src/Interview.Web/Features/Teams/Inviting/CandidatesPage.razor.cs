@@ -1,5 +1,7 @@
 using System.Globalization;
+using Interview.Data.Emails;
 using Interview.Data.Teams;
+using Interview.Data.Teams.Keys;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Features.Teams.Inviting;
@@ -12,11 +14,13 @@ public sealed partial class CandidatesPage
     private Assessment? _assessment;
     private IReadOnlyList<Candidate>? _candidates;
     private IReadOnlyList<Invitation> _invitations = [];
-    private bool _isSent;
-    private string? _emailProblem;
+    private IReadOnlyList<string> _known = [];
+    private bool _hasOthers;
+    private EmailState? _emails;
+    private InviteForm _form = InviteForm.Empty;
     private string? _publicLink;
-    private string? _people;
     private string? _problem;
+    private string? _extraProblem;
 
     /// <summary>The assessment's id.</summary>
     [Parameter]
@@ -45,33 +49,53 @@ public sealed partial class CandidatesPage
 
     private async Task Invite()
     {
-        var form = await Context.Request.ReadFormAsync();
-        _people = form["people"].ToString();
-        var extra = int.TryParse(form["extra"], CultureInfo.InvariantCulture, out var minutes) ? minutes : 0;
-        var read = PeopleList.Read(_people, extra);
-        _problem = !read.Unclear.IsEmpty
-            ? $"No one was invited. Add an email address to: {string.Join("; ", read.Unclear.Take(5))}."
-            : read.People.IsEmpty ? "Enter a name and an email address."
-            : read.People.FirstOrDefault(person => !EmailedNames.IsPlain(person.Name)) is { } linked
-                ? $"No one was invited. Use a name without a link for {linked.Email}."
-            : null;
+        _form = InviteForm.Read(await Context.Request.ReadFormAsync());
+        (var people, _problem) = _form.Check();
         if (_problem is not null)
         {
             return;
         }
 
-        if (await Candidates.Invite(User, Id, AssessmentId, read.People) is not { } links)
+        var answer = await Send(people);
+        var others = people.ExceptBy(answer?.Known ?? [], one => one.Email, StringComparer.OrdinalIgnoreCase).ToList();
+        if (answer is { Links: null } && _form.SkipsKnown && others.Count > 0)
         {
-            _problem = $"You can invite up to {Candidates.InvitedMost} people at a time.";
-            return;
+            (people, answer) = (others, await Send(others));
         }
 
-        _invitations = [.. read.People.Zip(links, (person, link) => Write(person, link.Key))];
-        var isToSend = form["send"] == "on";
-        _emailProblem = isToSend ? await Invitations.Send(User, Id, Team!.Name, _invitations) : null;
-        _isSent = isToSend && _emailProblem is null;
-        _people = null;
+        if (answer?.Links is { } links)
+        {
+            _invitations = [.. people.Zip(links, (person, link) => Write(person, link.Key))];
+            (_emails, _form) = (answer.Emails, InviteForm.Empty);
+        }
+
+        (_known, _hasOthers) = (answer?.Known ?? [], others.Count > 0);
+        _problem = answer is null ? $"You can invite up to {Candidates.InvitedMost} people at a time." : null;
         await Read();
+    }
+
+    private Task<InvitationAnswer?> Send(IReadOnlyList<NewCandidate> people) => Invitations.Invite(
+        User,
+        Team!,
+        _assessment!,
+        new InvitationRequest(people) { WantsEmails = _form.WantsEmails, InvitesAgain = _form.InvitesAgain },
+        Context.Request);
+
+    private async Task SetExtraTime()
+    {
+        var minutes = InviteForm.Minutes((await Context.Request.ReadFormAsync())["minutes"]);
+        if (minutes is null)
+        {
+            _extraProblem = InviteForm.NoMinutes;
+        }
+        else if (await Chosen() is { } chosen && await Candidates.SetExtraTime(User, Id, chosen.Id, minutes.Value))
+        {
+            Navigation.NavigateTo(Address);
+        }
+        else
+        {
+            _extraProblem = "This candidate has already started, so their time can't change.";
+        }
     }
 
     private async Task Renew()

@@ -1,13 +1,14 @@
 using System.Globalization;
+using Interview.Data.Emails;
 using Interview.Data.Teams;
-using Interview.Web.Components.Kit;
+using Interview.Data.Teams.Keys;
 using Interview.Web.Features.Accounts.Mails;
 using Interview.Web.Features.Assessing;
 
 namespace Interview.Web.Features.Teams.Inviting;
 
-/// <summary>Writes invitations, and sends them where there is a mail server.</summary>
-internal sealed class Invitations(Outbox outbox, SiteAddress site, InvitationEmails emails)
+/// <summary>Invites people, and emails them where there is a mail server.</summary>
+internal sealed class Invitations(Outbox outbox, SiteAddress site, RepeatableInvitations repeatable)
 {
     /// <summary>Whether emails can be sent.</summary>
     public bool CanSend => outbox.IsOpen;
@@ -38,36 +39,23 @@ internal sealed class Invitations(Outbox outbox, SiteAddress site, InvitationEma
             """);
     }
 
-    /// <summary>Sends invitations.</summary>
-    /// <param name="user">Who sends them.</param>
-    /// <param name="team">The id of the team.</param>
-    /// <param name="name">The name of the team.</param>
-    /// <param name="invitations">The invitations.</param>
-    /// <returns>What to do about those that can't be sent, for the member; null where all are on their way.</returns>
-    public async Task<string?> Send(Guid user, Guid team, string name, IReadOnlyCollection<Invitation> invitations)
+    /// <summary>Invites people; null where there is no such assessment, or they can't be invited.</summary>
+    /// <param name="user">Who invites.</param>
+    /// <param name="team">Their team.</param>
+    /// <param name="assessment">The assessment.</param>
+    /// <param name="inviting">Whom to invite, and how.</param>
+    /// <param name="request">Tells the site's address, where no setting does.</param>
+    public async Task<InvitationAnswer?> Invite(
+        Guid user, Organization team, Assessment assessment, InvitationRequest inviting, HttpRequest request)
     {
-        if (!CanSend)
-        {
-            return "This site doesn't send emails. Send the links yourself.";
-        }
+        var answer = await repeatable.Invite(
+            user, team.Id, assessment.Id, CanSend ? inviting with { Write = EmailTo } : inviting);
+        outbox.Wake();
+        return answer;
 
-        if (!await emails.Claim(user, team, invitations.Count))
-        {
-            return $"The teams of one owner can email up to {Numbers.Count(InvitationEmails.PerDay)} invitations "
-                + "a day. Send these links yourself.";
-        }
-
-        var dropped = new List<string>();
-        foreach (var invitation in invitations)
-        {
-            if (!outbox.Send(invitation.Email, $"Your assessment with {name}", invitation.Text))
-            {
-                dropped.Add(invitation.Email);
-            }
-        }
-
-        return dropped.Count == 0
-            ? null
-            : $"Too many emails are waiting. Send these people their links yourself: {string.Join(", ", dropped)}.";
+        Email EmailTo(NewCandidate person, string key) => new(
+            person.Email,
+            $"Your assessment with {team.Name}",
+            Write(team.Name, assessment.Terms, person, LinkOf(key, request)).Text);
     }
 }

@@ -52,6 +52,7 @@ internal static class ActWords
         TeamAct.InvitedCandidates when entry.Detail == "1" => "Invited a candidate",
         TeamAct.InvitedCandidates => $"Invited {entry.Detail} candidates",
         TeamAct.RenewedInvitation => "Gave a candidate a new link",
+        TeamAct.SetExtraTime => $"Set a candidate's extra time to {entry.Detail} minutes",
         TeamAct.WithdrewCandidate => "Withdrew a candidate's invitation",
         TeamAct.MarkedAnswers => "Marked a candidate's answers",
         TeamAct.AddedInterview => "Added an interview to a candidate's report",

@@ -1,0 +1,13 @@
+namespace Interview.Data.Emails;
+
+/// <summary>An email in plain text.</summary>
+/// <param name="Address">Whom it is for.</param>
+/// <param name="Subject">Its subject.</param>
+/// <param name="Text">Its text.</param>
+/// <param name="Unsubscribe">Where a mail program turns off more of the kind with one request, or null.</param>
+public sealed record Email(string Address, string Subject, string Text, Uri? Unsubscribe = null);
+
+/// <summary>What to send now.</summary>
+/// <param name="Id">The same for every try.</param>
+/// <param name="Email">The email; null where it has expired, or the key that encrypted it is gone.</param>
+public sealed record DueEmail(Guid Id, Email? Email);

@@ -1,0 +1,135 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text.Json;
+using Interview.Data.Model;
+using Interview.Data.Writing;
+using Microsoft.AspNetCore.DataProtection;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Emails;
+
+/// <summary>Emails on their way. Each reaches the mail server at least once, or is refused, or expires.</summary>
+public sealed class EmailQueue
+{
+    /// <summary>How long an email is tried at most (RFC 5321, 4.5.4.1).</summary>
+    public static readonly TimeSpan LifetimeMost = TimeSpan.FromDays(4);
+
+    /// <summary>How long whoever takes an email has it alone; after a crash, it is sent again.</summary>
+    public static readonly TimeSpan Lease = TimeSpan.FromMinutes(5);
+
+    /// <summary>How many minutes to wait after each try that failed; the last one repeats.</summary>
+    private static readonly ImmutableArray<int> WaitsMinutes = [1, 5, 15, 30];
+
+    private readonly ITransactions _transactions;
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+    private readonly TimeProvider _time;
+    private readonly IDataProtector _protector;
+
+    internal EmailQueue(
+        ITransactions transactions,
+        IDbContextFactory<InterviewDb> contexts,
+        TimeProvider time,
+        IDataProtectionProvider protection)
+    {
+        (_transactions, _contexts, _time) = (transactions, contexts, time);
+        _protector = protection.CreateProtector("emails");
+    }
+
+    /// <summary>Keeps an email until it is sent.</summary>
+    /// <param name="email">The email.</param>
+    /// <param name="account">The account with which it is deleted; null where there is none yet.</param>
+    /// <param name="lifetime">How long it is of use, such as how long the link in it works.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    public Task Add(Email email, Guid? account, TimeSpan lifetime, CancellationToken cancel = default)
+    {
+        var locked = Lock(email);
+        return _transactions.Run(db =>
+        {
+            db.Emails.Add(Row(locked, _time.Now(), lifetime, account));
+            return db.SaveChangesAsync();
+        }, cancel);
+    }
+
+    /// <summary>Writes to the disk as <see cref="Add"/> does, and leaves no email.</summary>
+    public Task Pretend(CancellationToken cancel = default) => _transactions.Run(async db =>
+    {
+        var row = Row([], _time.Now(), TimeSpan.Zero);
+        db.Emails.Add(row);
+        await db.SaveChangesAsync();
+        return await db.Emails.Where(one => one.Id == row.Id).ExecuteDeleteAsync();
+    }, cancel);
+
+    /// <summary>Takes the next email to send; nobody else gets it meanwhile. Null where none is due.</summary>
+    /// <remarks>Invitations come last: they come by the hundred, and nobody sits and waits for one.</remarks>
+    public async Task<DueEmail?> Take(CancellationToken cancel = default)
+    {
+        var now = _time.Now();
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var due = db.Emails.Where(row => row.DueAt <= now).OrderBy(row => row.CandidateId != null)
+            .ThenBy(row => row.DueAt);
+        while (await due.FirstOrDefaultAsync(cancel) is { } next)
+        {
+            // Of two who take it at the same moment, one changes the row.
+            var taken = await _transactions.Run(
+                work => work.Emails.Where(row => row.Id == next.Id && row.Tries == next.Tries)
+                    .ExecuteUpdateAsync(rows => rows
+                        .SetProperty(row => row.DueAt, now + Lease)
+                        .SetProperty(row => row.Tries, next.Tries + 1)),
+                cancel);
+            if (taken == 1)
+            {
+                return new DueEmail(next.Id, next.ExpiresAt > now ? Open(next.Locked) : null);
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Notes how a try ended: an email that is delayed is due again later, and any other is deleted.</summary>
+    public Task Note(Guid email, EmailState state, CancellationToken cancel = default) => _transactions.Run(async db =>
+    {
+        var own = db.Emails.Where(row => row.Id == email);
+        await db.Candidates.Where(candidate => own.Select(row => row.CandidateId).Contains(candidate.Id))
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.EmailState, state));
+        if (state != EmailState.Delayed)
+        {
+            return await own.ExecuteDeleteAsync();
+        }
+
+        var tries = await own.Select(row => row.Tries).SingleOrDefaultAsync();
+        var dueAt = _time.Now().AddMinutes(WaitsMinutes[Math.Clamp(tries, 1, WaitsMinutes.Length) - 1]);
+        return await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DueAt, dueAt));
+    }, cancel);
+
+    /// <summary>Deletes the invitations that wait for those who took part in a browser.</summary>
+    internal static Task Forget(InterviewDb db, Guid browser) => db.Emails
+        .Where(row => db.Candidates.Any(one => one.Id == row.CandidateId && one.BrowserId == browser))
+        .ExecuteDeleteAsync();
+
+    internal static EmailRow Row(
+        byte[] locked, DateTimeOffset now, TimeSpan lifetime, Guid? account = null, Guid? candidate = null) =>
+        new()
+        {
+            Id = Guid.CreateVersion7(now),
+            AccountId = account,
+            CandidateId = candidate,
+            Locked = locked,
+            DueAt = now,
+            ExpiresAt = now + lifetime,
+        };
+
+    /// <summary>Encrypts an email. Not for use in a transaction: a new key may have to be written first.</summary>
+    internal byte[] Lock(Email email) => _protector.Protect(JsonSerializer.SerializeToUtf8Bytes(email));
+
+    private Email? Open(byte[] locked)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize<Email>(_protector.Unprotect(locked));
+        }
+        catch (CryptographicException)
+        {
+            return null;
+        }
+    }
+}

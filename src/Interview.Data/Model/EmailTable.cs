@@ -1,0 +1,18 @@
+using Interview.Data.Accounts;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Model;
+
+/// <summary>Describes the table of emails that wait; each goes with the person whom it is for.</summary>
+internal static class EmailTable
+{
+    public static void Describe(ModelBuilder model) => model.Entity<EmailRow>(emails =>
+    {
+        emails.HasOne<Account>().WithMany().HasForeignKey(email => email.AccountId).OnDelete(DeleteBehavior.Cascade);
+        emails.HasOne<CandidateRow>().WithMany().HasForeignKey(email => email.CandidateId)
+            .OnDelete(DeleteBehavior.Cascade);
+        emails.HasIndex(email => email.AccountId);
+        emails.HasIndex(email => email.CandidateId);
+        emails.HasIndex(email => email.DueAt);
+    });
+}
