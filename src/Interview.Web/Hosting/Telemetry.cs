@@ -1,4 +1,4 @@
-using System.Collections.Immutable;
+using System.Diagnostics;
 using Interview.Data;
 using Npgsql;
 using OpenTelemetry;
@@ -16,8 +16,8 @@ internal static class Telemetry
     /// <summary>The framework counts the circuits that are open.</summary>
     private const string Circuits = "Microsoft.AspNetCore.Components.Server.Circuits";
 
-    /// <summary>Health checks would bury all else, and the other addresses hold a key.</summary>
-    private static readonly ImmutableArray<PathString> Untraced = ["/healthz", "/emails/off", "/plans/calendar"];
+    /// <summary>Health checks would bury all else.</summary>
+    private const string Untraced = "/healthz";
 
     public static IServiceCollection AddTelemetry(this IServiceCollection services, IConfiguration configuration)
     {
@@ -29,7 +29,11 @@ internal static class Telemetry
         services.AddOpenTelemetry()
             .ConfigureResource(resource => resource.AddService("interview").AddEnvironmentVariableDetector())
             .WithTracing(traces => traces
-                .AddAspNetCoreInstrumentation(requests => requests.Filter = IsTraced)
+                .AddAspNetCoreInstrumentation(requests =>
+                {
+                    requests.Filter = IsTraced;
+                    requests.EnrichWithHttpResponse = HidePath;
+                })
                 .AddNpgsql())
             .WithMetrics(metrics => metrics
                 .AddAspNetCoreInstrumentation()
@@ -40,5 +44,9 @@ internal static class Telemetry
     }
 
     private static bool IsTraced(HttpContext context) =>
-        !Untraced.Any(path => context.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase));
+        !context.Request.Path.StartsWithSegments(Untraced, StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Many addresses hold a key, even mistyped ones: who reads traces gets only the route.</summary>
+    private static void HidePath(Activity request, HttpResponse response) => request.SetTag(
+        "url.path", $"/{(response.HttpContext.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText?.TrimStart('/')}");
 }
