@@ -16,6 +16,25 @@ if (serviceWorker?.controller === null) {
   save([location.pathname]);
 }
 
+// Signing out leaves a cookie. What was saved to read goes then; recordings and unsent text stay.
+async function forgetIfSignedOut() {
+  const cookie = document.cookie.match(/(?:__Host-)?interview-signed-out(?==)/)?.[0];
+  if (!cookie) {
+    return;
+  }
+
+  localStorage.removeItem("reading"); // reading.js
+  const names = await globalThis.caches?.keys() ?? [];
+  await Promise.all(names.map((name) => caches.delete(name)));
+  document.cookie = `${cookie}=; path=/; max-age=0${location.protocol === "https:" ? "; secure" : ""}`;
+  if (serviceWorker) {
+    save(["/offline"]);
+  }
+}
+
+forgetIfSignedOut();
+window.Blazor.addEventListener("enhancedload", forgetIfSignedOut);
+
 // <offline-copy href="/practice/last" version="3 of 10">: saves that page, and again whenever the version changes.
 class OfflineCopy extends HTMLElement {
   static observedAttributes = ["version"];

@@ -30,7 +30,8 @@ addEventListener("fetch", (event) => {
 
 // Pages ask for what should be saved now, and hear whether it is.
 addEventListener("message", (event) => {
-  const pages = event.data.map((address) => new URL(address, location)).filter(isSaved);
+  const pages = event.data.map((address) => new URL(address, location))
+    .filter((page) => isSaved(page) || page.pathname === offlinePage);
   const [port] = event.ports;
   event.waitUntil(getAll(pages).then(() => port.postMessage(true), () => port.postMessage(false)));
 });

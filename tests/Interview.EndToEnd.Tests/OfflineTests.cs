@@ -117,16 +117,26 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app) : BrowserTes
     }
 
     [Fact]
-    public async Task Signing_out_deletes_what_was_saved()
+    public async Task Signing_out_deletes_what_was_saved_to_read_and_leaves_recordings_and_unsent_text()
     {
         var account = new AccountPages(Page, App);
         await account.Register();
         await Page.GotoAsync("/guides/replication");
         await IsSaved("/guides/replication");
+        await Page.EvaluateAsync(
+            """
+            localStorage.setItem("unsent", "A cache");
+            new Promise(resolve => indexedDB.open("recordings").onsuccess = () => resolve())
+            """);
 
         await account.SignOut();
 
+        await Page.WaitForFunctionAsync("!document.cookie.includes('signed-out')");
         Assert.False(await Page.EvaluateAsync<bool>("caches.match('/guides/replication').then(page => !!page)"));
+        Assert.Equal("A cache", await Page.EvaluateAsync<string>("localStorage.getItem('unsent')"));
+        Assert.True(await Page.EvaluateAsync<bool>(
+            "indexedDB.databases().then(all => all.some(one => one.name === 'recordings'))"));
+        await IsSaved("/offline");
     }
 
     private Task GoOffline()

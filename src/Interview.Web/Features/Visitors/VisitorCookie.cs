@@ -40,10 +40,12 @@ internal static class VisitorCookie
         return Task.CompletedTask;
     }
 
-    /// <summary>Has the browser delete what it saved to read offline, and where one was reading.</summary>
+    /// <summary>Has offline.js delete what it saved to read offline, and where one was reading.</summary>
+    /// <remarks>Clear-Site-Data would also delete recordings and unsent text, which are nowhere else.</remarks>
     private static Task ForgetPages(CookieSigningOutContext context)
     {
-        context.Response.Headers["Clear-Site-Data"] = "\"storage\"";
+        var cookie = new HostCookie("interview-signed-out") { HttpOnly = false, MaxAge = Lifetime };
+        context.Response.Cookies.Append(cookie.Name!, "1", cookie.Build(context.HttpContext));
         return Task.CompletedTask;
     }
 
