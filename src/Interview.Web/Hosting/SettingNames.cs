@@ -16,12 +16,12 @@ internal static class SettingNames
         ["Content"] = ["Path"],
         ["Database"] = ["Provider"],
         ["Interview"] = ["Folder"],
-        ["Interviewer"] = ["Endpoint", "Key", "Model", "Timeout"],
+        ["Interviewer"] = ["AllowHttp", "Endpoint", "Key", "Model", "Timeout"],
         ["Mail"] = ["Encryption", "Folder", "From", "Host", "Password", "Port", "User"],
         [Providers] =
         [
             "Authority", "AuthorizationEndpoint", "ClientId", "ClientSecret", "Title", "TokenEndpoint", "UserEndpoint",
-            "UserKey",
+            "UserKey", "VerifiesEmails",
         ],
         ["Retention"] = ["VisitorDays"],
         ["Site"] = ["Address", "Curators", "HstsIncludeSubDomains", "Operators", "RequireSecondFactor"],

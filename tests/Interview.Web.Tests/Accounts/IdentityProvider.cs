@@ -55,6 +55,9 @@ public sealed class IdentityProvider : IAsyncDisposable
     /// <summary>Whether the address is theirs.</summary>
     public bool IsVerified { get; set; } = true;
 
+    /// <summary>The claim that says so.</summary>
+    public string Mark { get; set; } = "email_verified";
+
     public string Address => _site.Urls.Single();
 
     public ValueTask DisposeAsync() => _site.DisposeAsync();
@@ -74,7 +77,7 @@ public sealed class IdentityProvider : IAsyncDisposable
     private IEnumerable<Claim> EmailClaims() => Email is null ? [] :
     [
         new Claim("email", Email),
-        new Claim("email_verified", IsVerified ? "true" : "false", ClaimValueTypes.Boolean),
+        new Claim(Mark, IsVerified ? "true" : "false", ClaimValueTypes.Boolean),
     ];
 
     private string IdToken() => new JsonWebTokenHandler().CreateToken(new SecurityTokenDescriptor

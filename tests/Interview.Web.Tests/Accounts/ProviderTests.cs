@@ -122,6 +122,35 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
         await other.Page("/account");
     }
 
+    [Theory]
+    [InlineData("Company", "xms_edov", true, true)]
+    [InlineData("Company", "xms_edov", false, false)]
+    [InlineData("Company", "nothing", true, false)]
+    [InlineData("Trusted", "nothing", true, true)]
+    [InlineData("Trusted", "email_verified", false, false)]
+    public async Task An_address_is_verified_by_Entra_s_claim_or_by_a_setting(
+        string provider, string claim, bool says, bool isTaken)
+    {
+        var email = Owner.NewAddress();
+        (app.Provider.Email, app.Provider.Mark, app.Provider.IsVerified) = (email, claim, says);
+        using var asked = await app.GoBy(_browser, provider, NewPerson());
+        (app.Provider.Email, app.Provider.Mark) = (null, "email_verified");
+
+        using var made = await _browser.Submit("/account/provider", "main form");
+
+        var page = await _browser.Page("/account");
+        Assert.Equal(isTaken, page.Body!.TextContent.Contains(email, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_provider_that_is_down_leads_back_to_the_sign_in_page()
+    {
+        using var left = await _browser.GetAsync(
+            new Uri("/account/with/Down", UriKind.Relative), TestContext.Current.CancellationToken);
+
+        Assert.Equal("/account/sign-in?refused=provider", left.Target());
+    }
+
     private static int NewPerson() => Interlocked.Increment(ref _people);
 
     /// <summary>Makes an account by way of the company's provider, which tells an address.</summary>
@@ -133,7 +162,7 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
         app.Provider.Email = null;
     }
 
-    /// <summary>The app with two providers: one for each protocol.</summary>
+    /// <summary>The app with providers of both protocols.</summary>
     public sealed class ConnectedApp : App
     {
         public IdentityProvider Provider { get; } = new();
@@ -163,6 +192,13 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
                 .UseSetting("Providers:Company:Authority", Provider.Address)
                 .UseSetting("Providers:Company:ClientId", IdentityProvider.Client)
                 .UseSetting("Providers:Company:ClientSecret", "secret")
+                .UseSetting("Providers:Trusted:Authority", Provider.Address)
+                .UseSetting("Providers:Trusted:ClientId", IdentityProvider.Client)
+                .UseSetting("Providers:Trusted:ClientSecret", "secret")
+                .UseSetting("Providers:Trusted:VerifiesEmails", "true")
+                .UseSetting("Providers:Down:Authority", $"{Provider.Address}/down")
+                .UseSetting("Providers:Down:ClientId", IdentityProvider.Client)
+                .UseSetting("Providers:Down:ClientSecret", "secret")
                 .UseSetting("Providers:Forge:AuthorizationEndpoint", $"{Provider.Address}/authorize")
                 .UseSetting("Providers:Forge:TokenEndpoint", $"{Provider.Address}/token")
                 .UseSetting("Providers:Forge:UserEndpoint", $"{Provider.Address}/user")

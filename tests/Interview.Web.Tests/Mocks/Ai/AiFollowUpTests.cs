@@ -37,6 +37,29 @@ public sealed class AiFollowUpTests
         Assert.Equal(isAsked, await app.FollowUp() is not null);
     }
 
+    [Theory]
+    [InlineData("<think>Is {this} sharded?</think>\n\nWhy shard?")]
+    [InlineData("Is it sharded?</think>Why shard?")]
+    public async Task A_model_s_reasoning_is_left_out(string says)
+    {
+        await using var app = new AiApp();
+        app.Server.Says = says;
+
+        Assert.Equal("Why shard?", await app.FollowUp());
+    }
+
+    [Fact]
+    public async Task The_log_says_that_an_answer_was_cut_off_and_of_no_use()
+    {
+        await using var app = new AiApp();
+        (app.Server.Says, app.Server.End) = ("<think>Is it sharded?", "length");
+
+        Assert.Null(await app.FollowUp());
+
+        Assert.Contains("cut off at the token limit", app.Log.Text, StringComparison.Ordinal);
+        Assert.Contains("is no short question", app.Log.Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_refusal_is_no_question()
     {

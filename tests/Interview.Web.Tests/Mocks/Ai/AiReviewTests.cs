@@ -35,6 +35,15 @@ public sealed class AiReviewTests
     }
 
     [Fact]
+    public async Task Braces_in_a_model_s_reasoning_spoil_no_review()
+    {
+        await using var app = new AiApp();
+        app.Server.Says = $"<think>I answer {{marks}}.</think>{Marked("0.0", isMet: true, "Feed cache")}";
+
+        Assert.True(Assert.Single(await app.Review()).IsMet);
+    }
+
+    [Fact]
     public async Task A_point_that_was_missed_needs_no_quotation()
     {
         await using var app = new AiApp();

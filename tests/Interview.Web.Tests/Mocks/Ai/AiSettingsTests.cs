@@ -1,3 +1,4 @@
+using System.Globalization;
 using Interview.Web.Features.Mocks.Ai;
 using Interview.Web.Hosting;
 using Microsoft.Extensions.Configuration;
@@ -32,6 +33,20 @@ public sealed class AiSettingsTests
     }
 
     [Fact]
+    public void A_setting_allows_plain_HTTP_to_a_container_s_host() => Assert.Equal(
+        "host.example", Read("http://host.example:11434/v1", "model", key: null, allowsHttp: "true")!.Endpoint.Host);
+
+    [Fact]
+    public void The_proxy_waits_longer_than_any_answer_may_take()
+    {
+        var site = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "nginx.conf"));
+
+        var minutes = site.Split("location / {")[1].Split('}')[0].Split("proxy_read_timeout ")[1].Split("m;")[0];
+
+        Assert.True(int.Parse(minutes, CultureInfo.InvariantCulture) * 60 > AiSettings.SecondsMax);
+    }
+
+    [Fact]
     public void A_key_that_was_copied_with_its_line_break_is_not_shown()
     {
         var refused = Assert.Throws<SettingException>(() => Read(Endpoint, "model", "secret\n"));
@@ -39,10 +54,12 @@ public sealed class AiSettingsTests
         Assert.DoesNotContain("secret", refused.Message, StringComparison.Ordinal);
     }
 
-    private static AiSettings? Read(string endpoint, string model, string? key, string timeout = "60") =>
+    private static AiSettings? Read(
+        string endpoint, string model, string? key, string timeout = "60", string? allowsHttp = null) =>
         AiSettings.Of(new ConfigurationBuilder()
             .AddInMemoryCollection(new Dictionary<string, string?>
             {
+                ["Interviewer:AllowHttp"] = allowsHttp,
                 ["Interviewer:Endpoint"] = endpoint,
                 ["Interviewer:Key"] = key,
                 ["Interviewer:Model"] = model,

@@ -26,6 +26,9 @@ internal sealed class ChatServer : IAsyncDisposable
     /// <summary>What the model answers.</summary>
     public string? Says { get; set; }
 
+    /// <summary>Why the answer ends.</summary>
+    public string End { get; set; } = "stop";
+
     /// <summary>Why the model doesn't answer.</summary>
     public string? Refusal { get; set; }
 
@@ -74,7 +77,7 @@ internal sealed class ChatServer : IAsyncDisposable
             new
             {
                 index = 0,
-                finish_reason = "stop",
+                finish_reason = End,
                 message = new { role = "assistant", content = Says, refusal = Refusal },
             },
         },

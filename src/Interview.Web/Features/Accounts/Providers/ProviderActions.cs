@@ -1,6 +1,7 @@
 using Interview.Data.Accounts;
 using Interview.Web.Features.Accounts.Forms;
 using Interview.Web.Features.Accounts.SigningIn;
+using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Mvc;
 
@@ -16,7 +17,8 @@ internal static class ProviderActions
     }
 
     /// <summary>A link and no form, as our forms may lead to no other site. It changes nothing.</summary>
-    private static async Task<IResult> Leave(string provider, string? returnUrl, AccountSignIn signIn)
+    private static async Task<IResult> Leave(
+        string provider, string? returnUrl, AccountSignIn signIn, HttpContext context, ILogger<ProviderSettings> log)
     {
         var known = await signIn.GetExternalAuthenticationSchemesAsync();
         if (known.FirstOrDefault(scheme => scheme.Name == provider) is not { } scheme)
@@ -25,8 +27,18 @@ internal static class ProviderActions
         }
 
         var back = $"/account/provider?returnUrl={Uri.EscapeDataString(LocalAddress.Or(returnUrl, "/account"))}";
-        return TypedResults.Challenge(
-            signIn.ConfigureExternalAuthenticationProperties(scheme.Name, back), [scheme.Name]);
+        var properties = signIn.ConfigureExternalAuthenticationProperties(scheme.Name, back);
+        try
+        {
+            await context.ChallengeAsync(scheme.Name, properties);
+            return TypedResults.Empty;
+        }
+        catch (InvalidOperationException reason)
+        {
+            // OpenID Connect asks the provider for its addresses first.
+            log.LogWarning("{Provider} can't be reached: {Reason}", scheme.Name, reason.GetBaseException().Message);
+            return TypedResults.LocalRedirect(ProviderSchemes.Refused);
+        }
     }
 
     private static async Task<IResult> Remove(

@@ -14,6 +14,9 @@ namespace Interview.Web.Features.Accounts.Providers;
 /// </summary>
 internal static class ProviderSchemes
 {
+    /// <summary>The page that says that the other site didn't let somebody in.</summary>
+    public const string Refused = "/account/sign-in?refused=provider";
+
     public static void AddProviders(this AuthenticationBuilder authentication, IConfiguration configuration)
     {
         foreach (var provider in ProviderSettings.Of(configuration))
@@ -59,8 +62,32 @@ internal static class ProviderSchemes
         // Some providers tell the address only there.
         openId.GetClaimsFromUserInfoEndpoint = true;
         openId.ClaimActions.MapUniqueJsonKey(ProviderClaims.IsVerified, ProviderClaims.IsVerified);
+        openId.Events.OnTicketReceived = context => Vouch(context, provider);
         openId.NonceCookie.SameSite = SameSiteMode.Lax;
         openId.NonceCookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
+    }
+
+    /// <summary>Where a provider doesn't say whether an address is verified, the operator can.</summary>
+    private static Task Vouch(TicketReceivedContext context, ProviderSettings provider)
+    {
+        if (context.Principal is not { Identity: ClaimsIdentity identity } person || !person.LacksVerification())
+        {
+            return Task.CompletedTask;
+        }
+
+        if (provider.VerifiesEmails)
+        {
+            identity.AddClaim(new Claim(ProviderClaims.IsVerified, bool.TrueString));
+        }
+        else
+        {
+            context.HttpContext.RequestServices.GetRequiredService<ILogger<ProviderSettings>>().LogWarning(
+                "An email address isn't used, as its provider doesn't say that it is verified. Have the provider send "
+                + "email_verified or xms_edov, or set Providers:{Name}:VerifiesEmails.",
+                provider.Name);
+        }
+
+        return Task.CompletedTask;
     }
 
     private static void Share(RemoteAuthenticationOptions options, ProviderSettings provider)
@@ -71,7 +98,7 @@ internal static class ProviderSchemes
         options.Events.OnRemoteFailure = context =>
         {
             context.HandleResponse();
-            context.Response.Redirect("/account/sign-in?refused=provider");
+            context.Response.Redirect(Refused);
             return Task.CompletedTask;
         };
 

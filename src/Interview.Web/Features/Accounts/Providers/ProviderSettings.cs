@@ -34,6 +34,9 @@ internal sealed record ProviderSettings
     /// <summary>What identifies people in that answer, and never changes.</summary>
     public string UserKey { get; init; } = "id";
 
+    /// <summary>Whether its addresses count as verified where it doesn't say so itself.</summary>
+    public bool VerifiesEmails { get; private init; }
+
     /// <summary>Where the provider sends people back to: to be registered there.</summary>
     public string Callback => $"/account/callback/{Name.ToLowerInvariant()}";
 
@@ -43,10 +46,10 @@ internal sealed record ProviderSettings
     [
         .. configuration.GetSection("Providers").GetChildren()
             .Where(provider => !string.IsNullOrEmpty(provider["ClientId"]))
-            .Select(provider => Check(Read(provider))),
+            .Select(provider => Check(Read(provider, configuration))),
     ];
 
-    private static ProviderSettings Read(IConfigurationSection provider)
+    private static ProviderSettings Read(IConfigurationSection provider, IConfiguration configuration)
     {
         foreach (var key in Addresses)
         {
@@ -57,7 +60,8 @@ internal sealed record ProviderSettings
             }
         }
 
-        return provider.Get<ProviderSettings>()! with { Name = provider.Key };
+        var verifies = configuration.IsOn($"{provider.Path}:{nameof(VerifiesEmails)}");
+        return provider.Get<ProviderSettings>()! with { Name = provider.Key, VerifiesEmails = verifies };
     }
 
     /// <summary>OpenID Connect wants HTTPS, but for a provider on this machine.</summary>

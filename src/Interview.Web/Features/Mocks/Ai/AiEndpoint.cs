@@ -11,6 +11,8 @@ internal sealed partial class AiEndpoint(AiSettings? settings, ILogger<AiEndpoin
     /// <summary>A model that reasons counts its thoughts, too.</summary>
     private const int OutputTokensMax = 8000;
 
+    private const string EndOfThoughts = "</think>";
+
     private readonly IChatClient? _client = settings is null ? null : Connect(settings);
     private readonly TimeSpan _timeout = settings?.Timeout ?? TimeSpan.Zero;
 
@@ -37,7 +39,13 @@ internal sealed partial class AiEndpoint(AiSettings? settings, ILogger<AiEndpoin
         try
         {
             var options = new ChatOptions { ResponseFormat = format, MaxOutputTokens = OutputTokensMax };
-            return (await Answer(_client, messages, options, late.Token)).Text;
+            var answer = await Answer(_client, messages, options, late.Token);
+            if (answer.FinishReason == ChatFinishReason.Length)
+            {
+                LogCutOff();
+            }
+
+            return WithoutThoughts(answer.Text);
         }
         catch (Exception reason) when (!cancel.IsCancellationRequested)
         {
@@ -48,6 +56,12 @@ internal sealed partial class AiEndpoint(AiSettings? settings, ILogger<AiEndpoin
     }
 
     public void Dispose() => _client?.Dispose();
+
+    /// <summary>Some servers leave a model's reasoning in its answer, with or without the tag that opens it.</summary>
+    private static string WithoutThoughts(string text) =>
+        text.LastIndexOf(EndOfThoughts, StringComparison.Ordinal) is >= 0 and var end
+            ? text[(end + EndOfThoughts.Length)..]
+            : text.TrimStart().StartsWith("<think>", StringComparison.Ordinal) ? "" : text;
 
     private static async Task<ChatResponse> Answer(
         IChatClient client, ChatMessage[] messages, ChatOptions? options, CancellationToken cancel)
@@ -76,4 +90,7 @@ internal sealed partial class AiEndpoint(AiSettings? settings, ILogger<AiEndpoin
 
     [LoggerMessage(LogLevel.Warning, "The AI interviewer didn't answer: {Kind}, status {Status}.")]
     private partial void LogFailure(string kind, int status);
+
+    [LoggerMessage(LogLevel.Warning, "The AI interviewer's answer was cut off at the token limit.")]
+    private partial void LogCutOff();
 }

@@ -9,7 +9,8 @@ namespace Interview.Web.Features.Mocks.Ai;
 /// Follows up and reviews with the operator's model. It only adds to an interview: where it has nothing to say, the
 /// questions of the file go on.
 /// </summary>
-internal sealed class AiInterviewer(AiEndpoint endpoint, AiLimits limits, IHttpContextAccessor accessor)
+internal sealed partial class AiInterviewer(
+    AiEndpoint endpoint, AiLimits limits, IHttpContextAccessor accessor, ILogger<AiInterviewer> log)
 {
     private const int WordsMax = 60;
     private const int LettersMax = 600;
@@ -33,12 +34,16 @@ internal sealed class AiInterviewer(AiEndpoint endpoint, AiLimits limits, IHttpC
         var answer = await Ask(AiInstructions.FollowUp(mock, session), transcript, ChatResponseFormat.Text, cancel);
         var words = answer?.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries) ?? [];
         var question = string.Join(' ', words);
-        return words.Length <= WordsMax
+        var isUsable = words.Length <= WordsMax
             && question.Length <= LettersMax
             && question.EndsWith('?')
-            && !question.Any(char.IsControl)
-                ? question
-                : null;
+            && !question.Any(char.IsControl);
+        if (answer is not null && !isUsable)
+        {
+            LogUnusable("short question", answer.Length);
+        }
+
+        return isUsable ? question : null;
     }
 
     /// <summary>Marks the points of the rubric.</summary>
@@ -55,7 +60,13 @@ internal sealed class AiInterviewer(AiEndpoint endpoint, AiLimits limits, IHttpC
     {
         var transcript = MockTranscript.Of(mock, session, papers);
         var answer = await Ask(AiInstructions.Review(mock, session), transcript, AiMarks.Format, cancel);
-        return answer is null ? [] : AiMarks.Read(answer, mock, new Evidence(transcript.OwnWords));
+        var marks = AiMarks.Read(answer ?? "", mock, new Evidence(transcript.OwnWords));
+        if (answer is not null && marks.IsEmpty)
+        {
+            LogUnusable("review with marks", answer.Length);
+        }
+
+        return marks;
     }
 
     private async Task<string?> Ask(
@@ -63,4 +74,7 @@ internal sealed class AiInterviewer(AiEndpoint endpoint, AiLimits limits, IHttpC
         IsOn && !transcript.IsEmpty && limits.Allow(accessor.HttpContext ?? new DefaultHttpContext())
             ? await endpoint.Ask(instructions, transcript.ToJson(), format, cancel)
             : null;
+
+    [LoggerMessage(LogLevel.Warning, "The AI interviewer's answer, of {Length} characters, is no {Wanted}.")]
+    private partial void LogUnusable(string wanted, int length);
 }

@@ -8,34 +8,39 @@ namespace Interview.Web.Features.Mocks.Ai;
 /// <param name="Key">The key, or null where the server asks for none.</param>
 /// <param name="Model">The model's name there.</param>
 /// <param name="Timeout">How long an answer may take.</param>
-internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeSpan Timeout)
+/// <param name="AllowsHttp">Whether a server on another machine can do without HTTPS.</param>
+internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeSpan Timeout, bool AllowsHttp)
 {
-    private const int SecondsMax = 600;
+    /// <summary>The longest that an answer can be waited for.</summary>
+    public const int SecondsMax = 600;
 
     /// <summary>Reads <c>Interviewer</c>; null where no endpoint is set.</summary>
     /// <exception cref="SettingException">A value cannot be used.</exception>
     public static AiSettings? Of(IConfiguration configuration)
     {
         var interviewer = configuration.GetSection("Interviewer");
+        var allowsHttp = configuration.IsOn("Interviewer:AllowHttp");
         return interviewer["Endpoint"] is not { Length: > 0 } endpoint
             ? null
             : new AiSettings(
-                Address(endpoint),
+                Address(endpoint, allowsHttp),
                 Secret(interviewer["Key"]),
                 interviewer["Model"] is { Length: > 0 } model
                     ? model
                     : throw new SettingException("Interviewer:Model is empty; set it to a model of the endpoint."),
-                Patience(interviewer["Timeout"] ?? "60"));
+                Patience(interviewer["Timeout"] ?? "60"),
+                allowsHttp);
     }
 
-    /// <summary>What candidates write leaves this machine encrypted.</summary>
-    private static Uri Address(string text) =>
+    /// <summary>What candidates write leaves this machine encrypted, unless the operator says otherwise.</summary>
+    private static Uri Address(string text, bool allowsHttp) =>
         Uri.TryCreate(text, UriKind.Absolute, out var address)
-        && (address.Scheme == Uri.UriSchemeHttps || (address.Scheme == Uri.UriSchemeHttp && address.IsLoopback))
+        && (address.Scheme == Uri.UriSchemeHttps
+            || (address.Scheme == Uri.UriSchemeHttp && (address.IsLoopback || allowsHttp)))
             ? address
             : throw new SettingException(
                 $"Interviewer:Endpoint is \"{text}\"; it should look like https://api.openai.com/v1. "
-                + "Only a server on this machine can do without HTTPS.");
+                + "For plain HTTP to another machine, or to a container's host, set Interviewer:AllowHttp.");
 
     /// <summary>No header could carry a line break that was copied along. The message doesn't show the key.</summary>
     private static string? Secret(string? key) =>
