@@ -56,6 +56,7 @@ internal sealed class PostgreSqlCopies(PostgreSqlServer server) : DatabaseCopies
                 ["--no-owner", "--no-privileges", "--clean", "--if-exists", $"--file={script}", copy],
                 cancel);
             Preparation.RefuseNewer($"'{copy}'", Migrations(script, copy), db);
+            await RestoreScript.FitOlderServers(script, cancel);
             await _programs.Run(
                 "psql",
                 [
@@ -84,7 +85,8 @@ internal sealed class PostgreSqlCopies(PostgreSqlServer server) : DatabaseCopies
         if (others > 0)
         {
             throw new DatabaseUnavailableException(
-                $"{server} is in use by {others} other connections: stop the app on every node first.");
+                $"{server} is in use by {others} other connections: stop the app on every node first. "
+                + "A pooler such as PgBouncer keeps connections open after that: stop it, too, and connect directly.");
         }
     }
 

@@ -51,9 +51,41 @@ internal sealed class PostgreSqlChanges(PostgreSqlServer server, LiveChanges cha
         }
 
         changes.AnnounceAll();
+        if (!await Hears(connection, address.ConnectionString, cancel))
+        {
+            log.LogWarning(
+                "Changes of other servers are not heard, so partners in a mock interview may not see each other's "
+                + "work. {Advice}",
+                PostgreSqlServer.PoolerAdvice);
+        }
+
         while (!cancel.IsCancellationRequested)
         {
             await connection.WaitAsync(cancel);
         }
+    }
+
+    /// <summary>Sends a notice to itself: a pooler in transaction mode takes LISTEN, and then passes none on.</summary>
+    private async Task<bool> Hears(NpgsqlConnection listener, string address, CancellationToken cancel)
+    {
+        var probe = Guid.NewGuid();
+        var heard = changes.Next(probe);
+        await using (var sender = new NpgsqlConnection(address))
+        {
+            await sender.OpenAsync(cancel);
+            await using var notify = new NpgsqlCommand($"SELECT pg_notify('{Channel}', $1)", sender);
+            notify.Parameters.Add(new NpgsqlParameter { Value = $"{probe}" });
+            await notify.ExecuteNonQueryAsync(cancel);
+        }
+
+        while (!heard.IsCompleted)
+        {
+            if (!await listener.WaitAsync(Patience, cancel))
+            {
+                return false;
+            }
+        }
+
+        return true;
     }
 }

@@ -33,6 +33,9 @@ internal sealed class PostgreSqlPreparation(IDbContextFactory<InterviewDb> conte
             $"PostgreSQL at {server.Address} has no database '{server.Database}': create it, owned by '{server.User}'.",
         PostgresErrorCodes.InsufficientPrivilege =>
             $"The user '{server.User}' may not create tables in {server}: make it the owner of the database.",
+        PostgresErrorCodes.DuplicateTable or PostgresErrorCodes.DuplicateColumn =>
+            $"The database {server} cannot be upgraded: {((PostgresException)reason).MessageText}. "
+            + $"Another node may be upgrading it. {PostgreSqlServer.PoolerAdvice}",
         null => $"PostgreSQL at {server.Address} cannot be reached: {reason.Message}",
         _ => $"The database {server} cannot be used: {((PostgresException)reason).MessageText}",
     };

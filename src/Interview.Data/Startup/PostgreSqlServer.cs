@@ -9,6 +9,10 @@ namespace Interview.Data.Startup;
 /// <param name="ConnectionString">How to reach it: holds the password, so it is never shown.</param>
 internal sealed record PostgreSqlServer(string Address, string Database, string User, string ConnectionString)
 {
+    /// <summary>What to do where connections lose their locks and hear no notices.</summary>
+    public const string PoolerAdvice =
+        "If a pooler such as PgBouncer is in between, use its session mode, or connect to PostgreSQL directly.";
+
     /// <summary>Reads a connection string.</summary>
     /// <exception cref="DatabaseUnavailableException">It cannot be read, or names no host.</exception>
     public static PostgreSqlServer Of(string connectionString)

@@ -39,7 +39,8 @@ internal sealed class SqlitePreparation(IDbContextFactory<InterviewDb> contexts,
     /// <inheritdoc/>
     protected override string Explain(Exception reason) => (reason as SqliteException)?.SqliteErrorCode switch
     {
-        Busy or Locked => $"The database file {this} is locked by another program: stop it and start again.",
+        Busy or Locked => $"The database file {this} is locked by another program: stop it and start again. "
+            + "If there is none, move the file to a local disk: SQLite doesn't work on a network file system.",
         ReadOnly or CannotOpen => $"The database file {this} cannot be opened for writing: "
             + "check the path, and that this app may write to the folder and to the file.",
         Corrupt => $"The database file {this} is damaged: restore a backup.",

@@ -1,3 +1,4 @@
+using Interview.Data.Backups;
 using Interview.Data.Operating;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
@@ -42,6 +43,20 @@ public sealed class PostgreSqlBackupTests(PostgreSqlDatabase database, OwnServer
             async () => await DatabaseBackup.Restore(await database.Options(), Copy, Learner.Cancel));
 
         Assert.Contains("stop the app on every node first", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("PgBouncer", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_script_of_a_newer_client_runs_on_an_older_server()
+    {
+        await File.WriteAllTextAsync(
+            Copy, "SET lock_timeout = 0;\nSET transaction_timeout = 0;\nSET row_security = off;\n", Learner.Cancel);
+
+        await RestoreScript.FitOlderServers(Copy, Learner.Cancel);
+
+        Assert.Equal(
+            ["SET lock_timeout = 0;", "--  transaction_timeout = 0;", "SET row_security = off;"],
+            await File.ReadAllLinesAsync(Copy, Learner.Cancel));
     }
 
     [Fact]

@@ -1,0 +1,22 @@
+namespace Interview.Data.Backups;
+
+/// <summary>The statements that pg_restore makes of a backup.</summary>
+internal static class RestoreScript
+{
+    /// <summary>The settings come first, before any data that might look like one.</summary>
+    private const int HeadBytes = 1024;
+
+    /// <summary>
+    /// Turns a setting into a comment that pg_restore writes since version 17, and that servers before it refuse.
+    /// </summary>
+    public static async Task FitOlderServers(string script, CancellationToken cancel)
+    {
+        using var file = File.OpenHandle(script, FileMode.Open, FileAccess.ReadWrite);
+        var head = new byte[HeadBytes];
+        var read = await RandomAccess.ReadAsync(file, head, fileOffset: 0, cancel);
+        if (head.AsSpan(0, read).IndexOf("\nSET transaction_timeout = 0;"u8) is >= 0 and var line)
+        {
+            await RandomAccess.WriteAsync(file, "-- "u8.ToArray(), line + 1, cancel);
+        }
+    }
+}
