@@ -68,7 +68,7 @@ public abstract class WebhookTests(Database database)
             database.Clock.Advance(due - database.Clock.Now);
             Assert.Contains(await database.Deliveries.Take(100, Learner.Cancel), one => one.Id == id);
             Assert.DoesNotContain(await database.Deliveries.Take(100, Learner.Cancel), one => one.Id == id);
-            await database.Deliveries.Note(id, hasArrived: false, "Answered 500", Learner.Cancel);
+            await database.Deliveries.Note(id, new DeliveryOutcome(HasArrived: false, "Answered 500"), Learner.Cancel);
             waits.Add(((await Deliveries(team))[0].DueAt ?? database.Clock.Now) - database.Clock.Now);
         }
 
@@ -78,9 +78,30 @@ public abstract class WebhookTests(Database database)
 
         Assert.True(await database.Webhooks.SendAgain(team.Owner, team.Id, id, Learner.Cancel));
         Assert.Contains(await database.Deliveries.Take(100, Learner.Cancel), one => one.Id == id);
-        await database.Deliveries.Note(id, hasArrived: true, "Answered 204", Learner.Cancel);
+        await database.Deliveries.Note(id, new DeliveryOutcome(HasArrived: true, "Answered 204"), Learner.Cancel);
         var arrived = (await Deliveries(team))[0];
         Assert.Equal((null, database.Clock.Now), (arrived.DueAt, arrived.DeliveredAt));
+    }
+
+    [Theory]
+    [InlineData(false, 1, 5)]
+    [InlineData(false, 120, 120)]
+    [InlineData(false, int.MaxValue, 48 * 3600)]
+    [InlineData(true, 0, null)]
+    public async Task A_receiver_can_ask_for_a_longer_pause_or_for_no_further_try(
+        bool isGone, int askedSeconds, int? pauseSeconds)
+    {
+        var (team, assessment) = await Assessment();
+        await (await Attempt.Start(database, (await team.Invites(assessment)).Key)).Submits();
+        var outcome = new DeliveryOutcome(HasArrived: false, "Refused")
+        {
+            IsGone = isGone,
+            RetryAfter = TimeSpan.FromSeconds(askedSeconds),
+        };
+
+        await database.Deliveries.Note((await Deliveries(team))[0].Id, outcome, Learner.Cancel);
+
+        Assert.Equal(pauseSeconds, (int?)((await Deliveries(team))[0].DueAt - database.Clock.Now)?.TotalSeconds);
     }
 
     private async Task<(Team Team, Guid Assessment)> Assessment()

@@ -41,6 +41,7 @@ internal sealed class ApiClient(HttpClient client)
         if ((int)status >= 400)
         {
             Assert.Equal("application/problem+json", answer.Content.Headers.ContentType?.MediaType);
+            Assert.Contains("\"detail\":", text, StringComparison.Ordinal);
         }
 
         return text.Length == 0 ? default : JsonSerializer.Deserialize<JsonElement>(text);

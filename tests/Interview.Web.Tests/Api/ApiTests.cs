@@ -168,6 +168,19 @@ public sealed class ApiTests(SmallApp app) : IClassFixture<SmallApp>
         Assert.Contains("candidates[].email", page.Body!.TextContent, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("/openapi.json", "3.1")]
+    [InlineData("/openapi-3.0.json", "3.0")]
+    public async Task Generators_find_one_type_for_each_number(string address, string version)
+    {
+        var document = await new ApiClient(app.CreateClient()).Gets(address);
+
+        var candidate = document.GetProperty("components").GetProperty("schemas").GetProperty("ApiCandidate");
+        Assert.StartsWith(version, document.GetProperty("openapi").GetString(), StringComparison.Ordinal);
+        Assert.Equal("integer", $"{candidate.GetProperty("properties").GetProperty("number").GetProperty("type")}");
+        Assert.DoesNotContain("\"pattern\"", document.GetRawText(), StringComparison.Ordinal);
+    }
+
     private static object People(params string[] emails) => new
     {
         candidates = emails.Select(email => new { name = "Some Name", email }),

@@ -26,12 +26,17 @@ internal sealed class WebhookReceiver : IAsyncDisposable
             using var reader = new StreamReader(request.Body);
             var headers = new Dictionary<string, StringValues>(request.Headers, StringComparer.OrdinalIgnoreCase);
             _messages.Writer.TryWrite((await reader.ReadToEndAsync(), new HeaderDictionary(headers)));
-            return Results.NoContent();
+            request.HttpContext.Response.Headers.RetryAfter = RetryAfter;
+            return Results.StatusCode(Status);
         });
         _site.Start();
     }
 
     public string Address => $"{_site.Urls.Single()}/hook";
+
+    public int Status { get; init; } = StatusCodes.Status204NoContent;
+
+    public string? RetryAfter { get; init; }
 
     public bool IsEmpty => _messages.Reader.Count == 0;
 

@@ -46,9 +46,24 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
         var plain = await client.Send(new DueDelivery(Guid.NewGuid(), receiver.Address, "whsec_AAAA", "{}"), Cancel);
         var refused = await client.Send(new DueDelivery(Guid.NewGuid(), secure, "whsec_AAAA", "{}"), Cancel);
 
-        Assert.Equal((false, "This address isn't allowed any more"), plain);
-        Assert.Equal((false, "Couldn't connect"), refused);
+        Assert.Equal(new DeliveryOutcome(HasArrived: false, "This address isn't allowed any more"), plain);
+        Assert.Equal(new DeliveryOutcome(HasArrived: false, "Couldn't connect"), refused);
         Assert.True(receiver.IsEmpty);
+    }
+
+    [Theory]
+    [InlineData(410, null, true, 0)]
+    [InlineData(429, "120", false, 120)]
+    [InlineData(503, "soon", false, 0)]
+    public async Task A_receiver_is_heard_when_it_is_gone_or_asks_for_a_pause(
+        int status, string? retryAfter, bool isGone, int seconds)
+    {
+        await using var receiver = new WebhookReceiver { Status = status, RetryAfter = retryAfter };
+        using var client = new WebhookClient(new WebhookAddresses(allowsPrivate: true), TimeProvider.System);
+
+        var outcome = await client.Send(new DueDelivery(Guid.NewGuid(), receiver.Address, "whsec_AAAA", "{}"), Cancel);
+
+        Assert.Equal((isGone, TimeSpan.FromSeconds(seconds)), (outcome.IsGone, outcome.RetryAfter));
     }
 
     [Theory]
@@ -63,6 +78,9 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
     [InlineData("fe80::1", false)]
     [InlineData("fd00::1", false)]
     [InlineData("::ffff:10.1.2.3", false)]
+    [InlineData("64:ff9b::93.184.216.34", true)]
+    [InlineData("64:ff9b::10.1.2.3", false)]
+    [InlineData("64:ff9b::127.0.0.1", false)]
     public void Only_the_internet_can_be_reached(string address, bool isAllowed)
     {
         var server = IPAddress.Parse(address);

@@ -25,3 +25,15 @@ public sealed record Delivery(
 /// <param name="Secret">What signs it.</param>
 /// <param name="Body">The text, as JSON.</param>
 public sealed record DueDelivery(Guid Id, string Address, string Secret, string Body);
+
+/// <summary>How a try ended.</summary>
+/// <param name="HasArrived">Whether the receiver took it.</param>
+/// <param name="Text">What came back, in a few words.</param>
+public sealed record DeliveryOutcome(bool HasArrived, string Text)
+{
+    /// <summary>Whether the receiver wants no further try.</summary>
+    public bool IsGone { get; init; }
+
+    /// <summary>How long the receiver asks to be left alone.</summary>
+    public TimeSpan RetryAfter { get; init; }
+}

@@ -71,21 +71,22 @@ public sealed class DeliveryQueue
 
     /// <summary>Notes how a try ended: what has not arrived is due again later.</summary>
     /// <param name="delivery">The id of the delivery.</param>
-    /// <param name="hasArrived">Whether the receiver took it.</param>
-    /// <param name="outcome">What came back, in a few words.</param>
+    /// <param name="outcome">How it ended.</param>
     /// <param name="cancel">Stops waiting, not the commit.</param>
-    public Task<bool> Note(
-        Guid delivery, bool hasArrived, string outcome, CancellationToken cancel = default) =>
+    public Task<bool> Note(Guid delivery, DeliveryOutcome outcome, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
             var now = _time.Now();
             var own = db.Deliveries.Where(row => row.Id == delivery);
             var tries = await own.Select(row => row.Tries).SingleOrDefaultAsync();
-            var dueAt = hasArrived || tries >= Waits.Length ? (DateTimeOffset?)null : now + Waits[tries];
-            var deliveredAt = hasArrived ? now : (DateTimeOffset?)null;
+            var dueAt = outcome.HasArrived || outcome.IsGone || tries >= Waits.Length
+                ? (DateTimeOffset?)null
+                : now.AddSeconds(Math.Clamp(
+                    Math.Ceiling(outcome.RetryAfter.TotalSeconds), Waits[tries].TotalSeconds, Waits[^1].TotalSeconds));
+            var deliveredAt = outcome.HasArrived ? now : (DateTimeOffset?)null;
             return await own.ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.Tries, tries + 1)
-                .SetProperty(row => row.Outcome, outcome)
+                .SetProperty(row => row.Outcome, outcome.Text)
                 .SetProperty(row => row.DueAt, dueAt)
                 .SetProperty(row => row.DeliveredAt, deliveredAt)) == 1;
         }, cancel);

@@ -15,6 +15,17 @@ internal static class ApiDocument
         // The site has many other endpoints, for its own pages.
         options.ShouldInclude = endpoint =>
             $"/{endpoint.RelativePath}".StartsWith($"{ApiRoutes.Start}/", StringComparison.Ordinal);
+        options.AddSchemaTransformer((schema, _, _) =>
+        {
+            // Numbers are also read from strings, but generators make odd clients of a field with two types.
+            if (schema.Type is { } type && type.HasFlag(JsonSchemaType.String)
+                && (type.HasFlag(JsonSchemaType.Integer) || type.HasFlag(JsonSchemaType.Number)))
+            {
+                (schema.Type, schema.Pattern) = (type & ~JsonSchemaType.String, null);
+            }
+
+            return Task.CompletedTask;
+        });
         options.AddDocumentTransformer((document, _, _) =>
         {
             document.Info = new OpenApiInfo { Title = "Interview", Version = Name };
@@ -29,5 +40,14 @@ internal static class ApiDocument
             ];
             return Task.CompletedTask;
         });
+    }
+
+    /// <summary>The same document as OpenAPI 3.0, for generators that can't read 3.1.</summary>
+    public static async Task<IResult> Older(
+        [FromKeyedServices(Name)] IOpenApiDocumentProvider provider, CancellationToken cancel)
+    {
+        var document = await provider.GetOpenApiDocumentAsync(cancel);
+        return TypedResults.Text(
+            await document.SerializeAsJsonAsync(OpenApiSpecVersion.OpenApi3_0, cancel), "application/json");
     }
 }

@@ -22,6 +22,22 @@ internal static class ApiProblems
     public static ProblemHttpResult Of(int status, string detail) =>
         TypedResults.Problem(detail, statusCode: status);
 
+    /// <summary>Says what to change where the framework refuses a request, which gives no reason.</summary>
+    public static void Explain(ProblemDetailsContext context) =>
+        context.ProblemDetails.Detail ??= context.ProblemDetails.Status switch
+        {
+            StatusCodes.Status400BadRequest when HttpMethods.IsGet(context.HttpContext.Request.Method) =>
+                "Send limit once, as a whole number from 1 to 100.",
+            StatusCodes.Status400BadRequest =>
+                "The body can't be read. Send a JSON object with the fields and types of the reference at /api.",
+            StatusCodes.Status404NotFound => "There is no such address. The reference at /api lists all of them.",
+            StatusCodes.Status405MethodNotAllowed => "Use one of the methods in the header Allow.",
+            StatusCodes.Status413PayloadTooLarge => "The body is too large. Send it in several requests.",
+            StatusCodes.Status415UnsupportedMediaType => "Send the header \"Content-Type: application/json\".",
+            >= StatusCodes.Status500InternalServerError => "The problem is on our side. Try again later.",
+            _ => null,
+        };
+
     /// <summary>Gives failures that no endpoint answers, such as an unknown address, the same form.</summary>
     public static IApplicationBuilder UseApiProblems(this IApplicationBuilder app) => app.UseWhen(
         context => context.Request.Path.StartsWithSegments(ApiRoutes.Start, StringComparison.OrdinalIgnoreCase),

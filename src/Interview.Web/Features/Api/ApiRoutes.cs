@@ -13,7 +13,7 @@ internal static class ApiRoutes
         services.AddAuthentication().AddScheme<AuthenticationSchemeOptions, ApiKeyAuthentication>(
             ApiKeyAuthentication.Name, configureOptions: null);
         return services
-            .AddProblemDetails()
+            .AddProblemDetails(problems => problems.CustomizeProblemDetails = ApiProblems.Explain)
             .AddSingleton<ApiLimits>()
             .AddSingleton<CandidateInviting>()
             .AddOpenApi(ApiDocument.Name, ApiDocument.Describe);
@@ -22,6 +22,7 @@ internal static class ApiRoutes
     public static void MapTeamApi(this IEndpointRouteBuilder routes)
     {
         routes.MapOpenApi("/api/{documentName}/openapi.json");
+        routes.MapGet($"{Start}/openapi-3.0.json", ApiDocument.Older).ExcludeFromDescription();
         var api = routes.MapGroup(Start)
             .RequireAuthorization(policy => policy
                 .AddAuthenticationSchemes(ApiKeyAuthentication.Name).RequireAuthenticatedUser())

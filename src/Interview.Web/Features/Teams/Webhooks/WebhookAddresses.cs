@@ -19,10 +19,13 @@ internal sealed class WebhookAddresses(bool allowsPrivate)
             "0.0.0.0/8", "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "169.254.0.0/16", "172.16.0.0/12",
             "192.0.0.0/24", "192.0.2.0/24", "192.168.0.0/16", "198.18.0.0/15", "198.51.100.0/24", "203.0.113.0/24",
             "224.0.0.0/3",
-            "::/96", "64:ff9b::/96", "64:ff9b:1::/48", "100::/64", "2001::/23", "2001:db8::/32", "2002::/16",
+            "::/96", "64:ff9b:1::/48", "100::/64", "2001::/23", "2001:db8::/32", "2002::/16",
             "fc00::/7", "fe80::/10", "fec0::/10", "ff00::/8",
         }.Select(network => IPNetwork.Parse(network)),
     ];
+
+    /// <summary>How a network with IPv6 only reaches IPv4: that address is the last four bytes (RFC 6052).</summary>
+    private static readonly IPNetwork Nat64 = IPNetwork.Parse("64:ff9b::/96");
 
     /// <summary>Reads <c>Webhooks:AllowPrivateNetworks</c>.</summary>
     public static WebhookAddresses Of(IConfiguration configuration) =>
@@ -39,7 +42,7 @@ internal sealed class WebhookAddresses(bool allowsPrivate)
     /// <summary>Whether a server can be reached.</summary>
     public bool Allows(IPAddress server)
     {
-        var address = server.IsIPv4MappedToIPv6 ? server.MapToIPv4() : server;
+        var address = server.IsIPv4MappedToIPv6 || Nat64.Contains(server) ? server.MapToIPv4() : server;
         return allowsPrivate || !Private.Any(network => network.Contains(address));
     }
 }

@@ -33,26 +33,31 @@ internal sealed class WebhookClient : IDisposable
     }
 
     /// <summary>Sends an event, and says what came back.</summary>
-    public async Task<(bool HasArrived, string Outcome)> Send(DueDelivery delivery, CancellationToken cancel)
+    public async Task<DeliveryOutcome> Send(DueDelivery delivery, CancellationToken cancel)
     {
         if (_addresses.Read(delivery.Address) is not { } address)
         {
-            return (false, "This address isn't allowed any more");
+            return new DeliveryOutcome(HasArrived: false, "This address isn't allowed any more");
         }
 
         using var request = Request(address, delivery);
         try
         {
             using var answer = await _client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancel);
-            return (answer.IsSuccessStatusCode, $"Answered {(int)answer.StatusCode}");
+            var later = answer.Headers.RetryAfter;
+            return new DeliveryOutcome(answer.IsSuccessStatusCode, $"Answered {(int)answer.StatusCode}")
+            {
+                IsGone = answer.StatusCode == HttpStatusCode.Gone,
+                RetryAfter = later?.Delta ?? (later?.Date - _time.GetUtcNow()) ?? TimeSpan.Zero,
+            };
         }
         catch (HttpRequestException)
         {
-            return (false, "Couldn't connect");
+            return new DeliveryOutcome(HasArrived: false, "Couldn't connect");
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            return (false, $"No answer within {SecondsMost} seconds");
+            return new DeliveryOutcome(HasArrived: false, $"No answer within {SecondsMost} seconds");
         }
     }
 

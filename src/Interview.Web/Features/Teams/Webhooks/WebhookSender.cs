@@ -36,9 +36,6 @@ internal sealed partial class WebhookSender(
         var due = await queue.Take(Most, cancel);
         var limits = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel };
         await Parallel.ForEachAsync(due, limits, async (delivery, stop) =>
-        {
-            var (hasArrived, outcome) = await client.Send(delivery, stop);
-            await queue.Note(delivery.Id, hasArrived, outcome, stop);
-        });
+            await queue.Note(delivery.Id, await client.Send(delivery, stop), stop));
     }
 }
