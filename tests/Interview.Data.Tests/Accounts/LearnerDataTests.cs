@@ -95,6 +95,7 @@ public abstract class LearnerDataTests(Database database)
         await TalksToTeam(owner.User);
         await database.Register(owner.User);
         await database.SignIn(owner.User);
+        await database.Emails.Add(new("name@example.org", "Hi", "Hi"), owner.User, TimeSpan.Zero, Learner.Cancel);
         await database.Organizations.Create(owner.User, "A team", Learner.Cancel);
         await database.Change(owner.User, async (accounts, account) =>
         {

@@ -1,5 +1,6 @@
 using Interview.Data.Accounts;
 using Interview.Data.Crash;
+using Interview.Data.Emails;
 using Interview.Data.Keeping;
 using Interview.Data.Learning;
 using Interview.Data.Mocks;
@@ -120,6 +121,8 @@ public abstract class Database : IAsyncLifetime
     public WebhookEndpoints Webhooks => Services.GetRequiredService<WebhookEndpoints>();
 
     public DeliveryQueue Deliveries => Services.GetRequiredService<DeliveryQueue>();
+
+    public EmailQueue Emails => Services.GetRequiredService<EmailQueue>();
 
     public TimedEvents TimedEvents => Services.GetRequiredService<TimedEvents>();
 

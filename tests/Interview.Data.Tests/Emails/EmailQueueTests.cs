@@ -16,7 +16,7 @@ public abstract class EmailQueueTests(Database database)
 {
     private static readonly Email Reset = new("name@example.org", "Your password", "https://example.org/secret");
 
-    private EmailQueue Queue => database.Services.GetRequiredService<EmailQueue>();
+    private EmailQueue Queue => database.Emails;
 
     private static CancellationToken Cancel => Learner.Cancel;
 

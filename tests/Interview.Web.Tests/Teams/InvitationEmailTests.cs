@@ -21,22 +21,22 @@ public sealed class InvitationEmailTests(InvitationEmailTests.HandSendingApp app
     {
         var (owner, team, page) = await Assessment();
         var client = await ApiClient.Create(app, owner, team, "ManageCandidates");
-        app.Server.Refusals["RCPT TO:<ben@example.org>"] = "452 mailbox busy";
-        app.Server.Refusals["RCPT TO:<cleo@example.org>"] = "550 no such user";
+        app.Smtp.Refusals["RCPT TO:<ben@example.org>"] = "452 mailbox busy";
+        app.Smtp.Refusals["RCPT TO:<cleo@example.org>"] = "550 no such user";
 
         using var invited = await owner.Sends(page, "invite", ("people", Three), ("send", "on"));
         Assert.True(await app.SendDue());
-        app.Server.Refusals.Clear();
+        app.Smtp.Refusals.Clear();
         await app.SendDue();
 
-        Assert.Equal("ann@example.org", (await app.Server.Next()).To.Mailboxes.Single().Address);
+        Assert.Equal("ann@example.org", (await app.Smtp.Next()).To.Mailboxes.Single().Address);
         Assert.Equal(["sent", "waiting", "failed"], await Emails(client, page));
         var shown = (await owner.Browser.Page(page)).QuerySelector("main")!.TextContent;
         Assert.Matches(@"1 candidate got no email:\s+cleo@example.org", shown);
         Assert.Contains("Email delayed", shown, StringComparison.Ordinal);
 
         await app.SendLater();
-        Assert.Equal("ben@example.org", (await app.Server.Next()).To.Mailboxes.Single().Address);
+        Assert.Equal("ben@example.org", (await app.Smtp.Next()).To.Mailboxes.Single().Address);
         Assert.Equal(["sent", "sent", "failed"], await Emails(client, page));
         Assert.Equal(0, await app.Count("emails"));
     }
@@ -48,15 +48,15 @@ public sealed class InvitationEmailTests(InvitationEmailTests.HandSendingApp app
     public async Task A_server_that_takes_nothing_gets_a_rest_and_later_every_email(string command, string refusal)
     {
         var (owner, _, page) = await Assessment();
-        app.Server.Refusals[command] = app.Server.Refusals["HELO"] = refusal;
+        app.Smtp.Refusals[command] = app.Smtp.Refusals["HELO"] = refusal;
 
         using var invited = await owner.Sends(page, "invite", ("people", Three), ("send", "on"));
         Assert.False(await app.SendDue());
         Assert.Equal(1L, await app.Query("SELECT sum(tries) FROM emails"));
-        app.Server.Refusals.Clear();
+        app.Smtp.Refusals.Clear();
         await app.SendLater();
 
-        var mails = await Task.WhenAll(app.Server.Next(), app.Server.Next(), app.Server.Next());
+        var mails = await Task.WhenAll(app.Smtp.Next(), app.Smtp.Next(), app.Smtp.Next());
         Assert.Equal(3, mails.DistinctBy(mail => $"{mail.To}", StringComparer.Ordinal).Count());
         Assert.Equal(0, await app.Count("emails"));
     }
@@ -87,7 +87,7 @@ public sealed class InvitationEmailTests(InvitationEmailTests.HandSendingApp app
         var (browser, email) = (app.CreateClient(), Owner.NewAddress());
         using var asked = await browser.Submit("/account/register", "main form", ("email", email));
         await app.SendDue();
-        var link = (await app.Server.Next()).TextBody!.Split('\n')[2];
+        var link = (await app.Smtp.Next()).TextBody!.Split('\n')[2];
         using var made = await browser.Submit(new Uri(link).PathAndQuery, "main form", ("password", Owner.Password));
         Assert.Equal(HttpStatusCode.Redirect, made.StatusCode);
         var owner = await Member.Of(app, browser, email);
@@ -98,7 +98,7 @@ public sealed class InvitationEmailTests(InvitationEmailTests.HandSendingApp app
     /// <summary>The app with a mail server, where the test says when mails are sent.</summary>
     public sealed class HandSendingApp : SmallApp
     {
-        public MailServer Server { get; } = new();
+        public MailServer Smtp { get; } = new();
 
         public Task<bool> SendDue() =>
             Services.GetRequiredService<Outbox>().SendDue(TestContext.Current.CancellationToken);
@@ -113,13 +113,13 @@ public sealed class InvitationEmailTests(InvitationEmailTests.HandSendingApp app
         public override async ValueTask DisposeAsync()
         {
             await base.DisposeAsync();
-            Server.Dispose();
+            Smtp.Dispose();
         }
 
         protected override void ConfigureWebHost(IWebHostBuilder builder)
         {
             base.ConfigureWebHost(builder);
-            Server.Serve(builder).ConfigureTestServices(services => services.Remove(services.Single(one =>
+            Smtp.Serve(builder).ConfigureTestServices(services => services.Remove(services.Single(one =>
                 one.ServiceType == typeof(IHostedService) && one.ImplementationType == typeof(MailRounds))));
         }
     }

@@ -1,4 +1,5 @@
 using AngleSharp.Dom;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Teams;
