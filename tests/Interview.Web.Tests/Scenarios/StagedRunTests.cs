@@ -12,6 +12,8 @@ public sealed class StagedRunTests(App app) : IClassFixture<App>
 {
     private static readonly IScenario Quorum = ScenarioCatalog.Find("quorum")!;
 
+    private IEnumerable<ScenarioStory> Stories => app.Services.GetRequiredService<QuestionBank>().Stories;
+
     [Fact]
     public void Settings_with_a_story_are_told_by_it()
     {
@@ -62,8 +64,48 @@ public sealed class StagedRunTests(App app) : IClassFixture<App>
         Assert.False(moments[0].TryGetProperty("isKept", out _));
     }
 
-    private ScenarioStory? Story(string slug) =>
-        app.Services.GetRequiredService<QuestionBank>().Stories.Single(story => story.Slug == slug);
+    [Fact]
+    public void No_story_calls_a_node_healthy_while_it_is_down()
+    {
+        var wrong =
+            from story in Stories
+            from situation in story.Situations
+            from count in Enumerable.Range(1, situation.Moments.Length)
+            let past = situation.Moments.Take(count).SelectMany(moment => moment.Actions).ToArray()
+            from node in situation.Stage.SelectMany(row => row.Nodes)
+            where past.OfType<NodeRuns>().LastOrDefault(runs => runs.Node == node.Name) is { IsUp: false }
+            let role = past.OfType<NodeBecomes>().LastOrDefault(becomes => becomes.Node == node.Name)?.Role ?? node.Role
+            where role == "healthy"
+            select $"{story.Slug}, {situation.Name}: {node.Name}";
+
+        Assert.Empty(wrong);
+    }
+
+    [Fact]
+    public void A_story_that_names_no_invariant_keeps_its_promise_exactly_when_all_of_them_hold()
+    {
+        var wrong =
+            from story in Stories
+            where story.Invariant is null
+            let scenario = ScenarioCatalog.Find(story.Slug)!
+            from situation in story.Situations
+            let run = scenario.Run(Settings.Read(scenario, situation.Settings).Settings, 1)
+            where situation.IsKept != run.Verdicts.All(verdict => verdict.Holds)
+            select $"{story.Slug}, {situation.Name}";
+
+        Assert.Empty(wrong);
+    }
+
+    [Fact]
+    public void The_promise_of_the_ring_names_what_a_single_point_breaks() =>
+        Assert.Contains("the load stays even", Story("ring")!.Promise, StringComparison.Ordinal);
+
+    [Fact]
+    public void The_job_that_counts_by_arrival_ends_with_what_it_publishes() =>
+        Assert.Equal("750 plays", Story("event-time")!.Situations[0].Moments.SelectMany(moment => moment.Actions)
+            .OfType<NodeShows>().Last(shown => shown.Node == "Job").Text);
+
+    private ScenarioStory? Story(string slug) => Stories.Single(story => story.Slug == slug);
 
     private static StagedRun Stage(string query, ScenarioStory? story)
     {
