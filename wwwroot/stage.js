@@ -38,7 +38,7 @@ class ScenarioStage extends HTMLElement {
     this.#pause();
     this.#scene = JSON.parse(this.dataset.scene);
     this.removeAttribute("data-decided");
-    this.#hasGuessed = false;
+    this.#hasGuessed = this.#isWaiting = false;
     this.querySelectorAll(".controls, .guess").forEach((part) => { part.hidden = false; });
     this.querySelectorAll(".guess button").forEach((choice) => choice.setAttribute("aria-pressed", "false"));
     this.#draw();
@@ -66,7 +66,7 @@ class ScenarioStage extends HTMLElement {
     if (button.closest(".guess")) {
       this.#guess(button);
     } else if (button.matches(".play")) {
-      this.#isPlaying ? this.#pause() : this.#play();
+      this.#isPlaying ? this.#pause() : this.#resume();
     } else if (button.dataset.move) {
       this.#pause();
       this.#go(this.#at + Number(button.dataset.move));
@@ -82,7 +82,7 @@ class ScenarioStage extends HTMLElement {
     const isDecided = this.#at >= this.#decision;
     this.#verdict(this.#at);
     if (!isDecided && !this.#isPlaying) {
-      this.#play();
+      this.#resume();
     }
   }
 
@@ -90,8 +90,14 @@ class ScenarioStage extends HTMLElement {
     return this.#scene.moments.findIndex((moment) => moment.isKept !== undefined);
   }
 
+  // Who presses a button has read the moment, and had their chance to guess if it is the last before the decision.
+  #resume() {
+    this.#isWaiting ||= this.#at + 1 === this.#decision;
+    this.#play(0);
+  }
+
   // A moment stays as long as its sentences take to read. Before the one that decides, there is time for a guess.
-  #play() {
+  #play(delay) {
     const { moments } = this.#scene;
     if (this.#at === moments.length - 1) {
       this.#restart();
@@ -115,7 +121,7 @@ class ScenarioStage extends HTMLElement {
       if (this.#isPlaying && this.#at === next) {
         next < moments.length - 1 ? this.#play() : this.#pause();
       }
-    }, 900 + 40 * (happens + why).length);
+    }, delay ?? 900 + 40 * (happens + why).length);
   }
 
   #pause() {
@@ -242,7 +248,7 @@ class ScenarioStage extends HTMLElement {
     const status = this.querySelector(".guess [role=status]");
     if (status && (guess || isKept !== undefined)) {
       const { answer } = this.#scene;
-      status.textContent = isKept === undefined ? "" : !guess ? `The answer: ${answer}.`
+      status.textContent = isKept === undefined ? "Now watch what happens." : !guess ? `The answer: ${answer}.`
         : guess === answer ? "✓ You called it." : `✕ Not this time. The answer: ${answer}.`;
     }
   }

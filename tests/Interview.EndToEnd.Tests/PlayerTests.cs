@@ -123,6 +123,62 @@ public sealed class PlayerTests(Chromium chromium, AppProcess app) : BrowserTest
             await Page.Locator(".share code").InnerTextAsync());
     }
 
+    [Theory]
+    [InlineData("Random run")]
+    [InlineData("Back to the example")]
+    [InlineData("Predict again")]
+    [InlineData("Another")]
+    public async Task Back_returns_to_an_own_run_that_something_else_has_replaced(string button)
+    {
+        var link = await SteerThreeSteps();
+        await Page.GotoAsync(link);
+
+        await Press(button);
+        await Expect(Page).Not.ToHaveURLAsync(link);
+        await Page.GoBackAsync();
+
+        await Expect(Page.GetByLabel("Share this moment")).ToHaveValueAsync(link);
+    }
+
+    [Fact]
+    public async Task Another_setting_offers_the_way_back_to_an_own_run_and_so_does_the_browser()
+    {
+        var link = await SteerThreeSteps();
+        var more = Page.Locator(".stepper button:last-child:enabled").First;
+
+        await more.ClickAsync();
+        await Expect(Page).Not.ToHaveURLAsync(new Regex("run=", RegexOptions.None, TimeSpan.FromSeconds(1)));
+        await Page.GoBackAsync();
+        await Expect(Page.GetByLabel("Share this moment")).ToHaveValueAsync(link);
+
+        await more.ClickAsync();
+        await Press("Back to your run");
+        await Expect(Page.GetByLabel("Share this moment")).ToHaveValueAsync(link);
+    }
+
+    [Theory]
+    [InlineData(1280, 900)]
+    [InlineData(390, 844)]
+    public async Task The_choices_stay_in_their_place_on_the_screen(int width, int height)
+    {
+        await Page.SetViewportSizeAsync(width, height);
+        await Page.GotoAsync("/scenarios/paxos?run=yes");
+        await Press("To the start");
+        await TakeOver();
+        var first = Page.Locator(".play-choices button").First;
+        HashSet<float> places = [];
+
+        for (var step = 1; step <= 8; step++)
+        {
+            await Expect(first).ToBeInViewportAsync(new() { Ratio = 1 });
+            await Page.Keyboard.PressAsync("1");
+            await Expect(Position).ToContainTextAsync($"Step {step} of");
+            places.Add((await Page.Locator(".play-choices").BoundingBoxAsync())!.Y);
+        }
+
+        Assert.InRange(places.Max() - places.Min(), 0, 2);
+    }
+
     [Fact]
     public async Task A_played_page_has_no_finding()
     {
@@ -156,6 +212,20 @@ public sealed class PlayerTests(Chromium chromium, AppProcess app) : BrowserTest
         await Press("Take control");
         await Expect(Page.GetByRole(AriaRole.Heading, new() { Name = "Your own run" })).ToBeVisibleAsync();
         await Expect(Page.Locator(".player")).ToBeFocusedAsync();
+    }
+
+    /// <summary>Returns the link to the run.</summary>
+    private async Task<string> SteerThreeSteps()
+    {
+        await Page.GotoAsync("/scenarios/raft-election?run=yes");
+        await TakeOver();
+        for (var step = 1; step <= 3; step++)
+        {
+            await Page.Keyboard.PressAsync("1");
+            await Expect(Position).ToHaveTextAsync($"Step {step} of {step}");
+        }
+
+        return await Page.GetByLabel("Share this moment").InputValueAsync();
     }
 
     private async Task TabTo(ILocator target)

@@ -12,7 +12,7 @@ public sealed class ScenarioSearchTests(Chromium chromium, AppProcess app) : Bro
     private ILocator Found => Search.Locator(".callout");
 
     [Fact]
-    public async Task The_shortest_run_that_breaks_a_promise_is_found_and_opened()
+    public async Task The_shortest_run_that_breaks_a_promise_is_found_and_played_in_view()
     {
         await Page.GotoAsync("/scenarios/lock-order?run=yes");
 
@@ -22,7 +22,9 @@ public sealed class ScenarioSearchTests(Chromium chromium, AppProcess app) : Bro
 
         // Its choices are the link's last part: T1 takes its first lock, then T2 its own.
         await Expect(Page).ToHaveURLAsync(new Regex(@"\.AB&", RegexOptions.None, TimeSpan.FromSeconds(1)));
-        await Expect(Page.Locator(".stage")).ToBeFocusedAsync();
+        await Expect(Page.Locator(".player")).ToBeFocusedAsync();
+        await Expect(Page.Locator(".player .space-time")).ToBeInViewportAsync(new() { Ratio = 0.9f });
+        await Expect(Page.Locator(".slider output")).ToHaveTextAsync("Step 2 of 2");
         Assert.Empty(await Axe.Findings(Page, "a run found by a search"));
     }
 

@@ -30,6 +30,31 @@ public sealed class StageTests(Chromium chromium, AppProcess app) : BrowserTest(
     }
 
     [Fact]
+    public async Task A_guess_is_answered_at_once()
+    {
+        await Page.Clock.InstallAsync();
+        await Page.GotoAsync("/scenarios/quorum");
+        await Page.Locator(".ticks button").Nth(2).ClickAsync();
+        await Page.Clock.PauseAtAsync(DateTime.UtcNow.AddHours(1));
+
+        await Page.GetByRole(AriaRole.Button, new() { Name = "No, it was saved" }).ClickAsync();
+        await Page.Clock.RunForAsync(100);
+
+        await Expect(Promise).ToHaveTextAsync("✕ Promise broken");
+    }
+
+    [Fact]
+    public async Task The_event_diagram_opens_at_its_top()
+    {
+        await Page.GotoAsync("/scenarios/paxos#explore");
+
+        await Page.GetByRole(AriaRole.Link, new() { Name = "Open the event diagram" }).ClickAsync();
+
+        await Expect(Page.Locator("h1")).ToHaveTextAsync("Explore all runs");
+        await Expect(Page.Locator("h1")).ToBeInViewportAsync();
+    }
+
+    [Fact]
     public async Task The_keys_step_through_a_run_at_once()
     {
         await Page.GotoAsync("/scenarios/lost-update");
@@ -109,7 +134,7 @@ public sealed class StageTests(Chromium chromium, AppProcess app) : BrowserTest(
     [Theory]
     [InlineData(1280, 900)]
     [InlineData(390, 844)]
-    public async Task Picture_sentence_and_controls_fit_one_screen(int width, int height)
+    public async Task Picture_sentence_and_controls_fit_one_screen_and_the_controls_stay_there_with_open_settings(int width, int height)
     {
         await Page.SetViewportSizeAsync(width, height);
         foreach (var scenario in new[] { "quorum", "raft-election", "lease-and-fence", "retry-storm", "partition" })
@@ -119,6 +144,9 @@ public sealed class StageTests(Chromium chromium, AppProcess app) : BrowserTest(
             {
                 await Expect(Page.Locator(part)).ToBeInViewportAsync(new() { Ratio = 1 });
             }
+
+            await Page.GetByText("More settings").ClickAsync();
+            await Expect(Page.Locator(".controls .play")).ToBeInViewportAsync(new() { Ratio = 1 });
         }
     }
 }

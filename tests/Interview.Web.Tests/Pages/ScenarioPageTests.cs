@@ -87,7 +87,31 @@ public sealed class ScenarioPageTests(App app) : IClassFixture<App>
         var page = await _browser.Page($"/scenarios/quorum?{query}");
 
         Assert.Equal(explores, page.QuerySelector("scenario-stage") is null);
-        Assert.Equal(explores, page.QuerySelector("h1")!.TextContent == "Explore all runs");
+        Assert.Equal(explores, page.QuerySelector(".scenario") is not null);
+    }
+
+    [Theory]
+    [InlineData("paxos", "Explore all runs")]
+    [InlineData("ring", "Event by event")]
+    public async Task Only_a_scenario_that_can_be_steered_offers_all_runs(string scenario, string name)
+    {
+        var story = await _browser.Page($"/scenarios/{scenario}");
+        var diagram = await _browser.Page(story.QuerySelector("#explore a")!.GetAttribute("href")!);
+
+        Assert.Equal(name, story.QuerySelector(".tabs a:last-child")!.TextContent);
+        Assert.Equal(name, diagram.QuerySelector("h1")!.TextContent);
+    }
+
+    [Fact]
+    public async Task A_link_to_an_own_run_shows_no_verdict_but_its_own()
+    {
+        var example = Scenarios.Shown.At("lost-update");
+
+        var own = await _browser.Page(example.Steered([0]).Address);
+
+        Assert.NotNull((await _browser.Page(example.Address)).QuerySelector(".verdicts"));
+        Assert.Null(own.QuerySelector(".verdicts"));
+        Assert.Contains("Kept so far", own.QuerySelector(".play-properties")!.TextContent, StringComparison.Ordinal);
     }
 
     [Fact]

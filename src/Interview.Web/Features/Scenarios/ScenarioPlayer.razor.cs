@@ -17,7 +17,9 @@ public sealed partial class ScenarioPlayer
     [Inject] private IJSRuntime Script { get; set; } = null!;
     [Inject] private VisitorTurns Turns { get; set; } = null!;
 
+    private readonly List<string> _addressesLeft = [];
     private ShownRun? _shown;
+    private ScenarioState? _left;
     private ElementReference _stage;
     private bool _isStaged;
     private bool _isMoved;
@@ -52,14 +54,31 @@ public sealed partial class ScenarioPlayer
 
         if (isMoved)
         {
-            await Script.InvokeVoidAsync("history.replaceState", null, "", _shown!.State.Address);
+            await WriteHistory();
         }
+    }
+
+    /// <summary>
+    /// An own run that was left stays in the browser's history. All is sent at once, so no later step gets in between.
+    /// </summary>
+    private Task WriteHistory()
+    {
+        string[] addresses = [.. _addressesLeft, _shown!.State.Address];
+        _addressesLeft.Clear();
+        return Task.WhenAll(addresses.Select((address, index) => Script
+            .InvokeVoidAsync(index == 0 ? "history.replaceState" : "history.pushState", null, "", address).AsTask()));
     }
 
     private async Task Show(ScenarioState state)
     {
-        _shown = await _shown!.Then(state, Turns);
-        _isMoved = true;
+        var next = await _shown!.Then(state, Turns);
+        if (_shown.State.LosesChoicesTo(state))
+        {
+            _left = _shown.State;
+            _addressesLeft.Add(_left.Address);
+        }
+
+        (_shown, _isMoved) = (next, true);
     }
 
     /// <summary>The pressed button is gone with what it stood on: the focus goes to what took its place.</summary>

@@ -111,6 +111,10 @@ public sealed record ScenarioState
     public Settings? SettingsBeside =>
         Beside is { } change ? Settings.With(change.Parameter.Name, change.To).Settings : null;
 
+    /// <summary>Whether another state lacks some of the choices that were made by hand in this one.</summary>
+    public bool LosesChoicesTo(ScenarioState next) => Choices is { IsEmpty: false } made
+        && !(next.Settings.Equals(Settings) && next.Choices is { } kept && kept.AsSpan().StartsWith(made.AsSpan()));
+
     /// <summary>The run shown, at the moment shown.</summary>
     public IPlayback Playback()
     {

@@ -14,6 +14,9 @@ public sealed partial class RunPlayer : IDisposable
     private ElementReference _root;
     private bool _hasStamps;
 
+    /// <summary>How many runs were begun here: each brings the player and its choices into view.</summary>
+    private int _begun;
+
     /// <summary>What the page shows.</summary>
     [Parameter, EditorRequired] public required ScenarioState State { get; set; }
 
@@ -33,6 +36,15 @@ public sealed partial class RunPlayer : IDisposable
 
     /// <summary>While it plays there is nothing to choose.</summary>
     private ImmutableArray<PlayOption> Choices => _clock.IsRunning ? [] : _run.Options;
+
+    /// <summary>Brings the reader to a run that was found elsewhere on the page, and plays it.</summary>
+    public async Task Present(ImmutableArray<ushort> choices)
+    {
+        await Begin(run => run.Follow(run.State.Steered(choices, at: 0)));
+        var playing = choices.IsEmpty ? Task.CompletedTask : Play();
+        StateHasChanged();
+        await playing;
+    }
 
     /// <inheritdoc/>
     public void Dispose() => _clock.Dispose();
@@ -69,8 +81,9 @@ public sealed partial class RunPlayer : IDisposable
     /// <summary>The pressed button may be gone: the focus goes to the player, where its keys work.</summary>
     private async Task Begin(Action<PlayedRun> begin)
     {
+        _begun++;
         await Move(begin);
-        await _root.FocusAsync();
+        await _root.FocusAsync(preventScroll: true);
     }
 
     /// <summary>The address follows when it stops: not at every step of a run that plays.</summary>
