@@ -5,7 +5,11 @@ const keptMs = 30 * 86400 * 1000;
 const toleranceMs = 30000; // from a moment to the next word that counts as an answer to it
 const patienceMs = 5000; // with a browser that doesn't say how long a recording is
 const changed = "recordingschange"; // an event of the document, so that recorder and player know of each other
-const formats = ["audio/webm;codecs=opus", "audio/mp4"]; // the second is Safari's
+const isWebKit = navigator.vendor.startsWith("Apple"); // Safari, and every browser on an iPhone
+
+// Not every browser can play what it records: Firefox can't seek in its WebM, and Safari is at home in MP4.
+const formats = isWebKit ? ["audio/mp4", "audio/webm;codecs=opus"]
+  : ["audio/ogg;codecs=opus", "audio/webm;codecs=opus", "audio/mp4"];
 
 const failures = {
   unsupported: "This browser can't record audio.",
@@ -18,6 +22,8 @@ const failures = {
 };
 
 const unplayable = "This browser can't play the recording. Download it instead.";
+const expiry = isWebKit ? "This browser deletes it after 30 days, or after 7 without a visit. Download it to keep it."
+  : "It's deleted after 30 days. Download it to keep it.";
 
 // Recordings in IndexedDB. A session has parts, one for each time that Record was pressed, and a part has chunks. The
 // key of a chunk is [session, start of its part, its own end] in epoch ms, so that keys alone say what there is.
@@ -286,6 +292,7 @@ class VoicePlayback extends VoiceElement {
   #download = make("button", "Download", { type: "button" });
   #delete = make("button", "Delete", { type: "button", class: "quiet" });
   #part = make("span", "", { class: "aside" });
+  #expiry = make("p", expiry);
   #status = make("p", "", { role: "status" });
   #parts = [];
   #index = -1;
@@ -305,7 +312,8 @@ class VoicePlayback extends VoiceElement {
 
   // Without a recording it is empty, and the stylesheet hides it.
   complete() {
-    this.hold(this.#parts.length > 0 ? [this.#audio, this.#part, this.#download, this.#delete, this.#status] : []);
+    const shown = [this.#audio, this.#part, this.#download, this.#delete, this.#expiry, this.#status];
+    this.hold(this.#parts.length > 0 ? shown : []);
   }
 
   connect(signal) {
