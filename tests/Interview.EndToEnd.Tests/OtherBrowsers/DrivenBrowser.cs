@@ -1,0 +1,145 @@
+using System.Diagnostics;
+using System.Text.Json;
+
+namespace Interview.EndToEnd.Tests.OtherBrowsers;
+
+/// <summary>A browser as Debian ships it, with one window. Playwright drives only its own builds of these.</summary>
+public abstract class DrivenBrowser : IAsyncLifetime
+{
+    /// <summary>How long anything may take on a busy machine.</summary>
+    protected static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(60);
+
+    private readonly Stack<Process> _processes = new();
+    private DirectoryInfo? _home;
+
+    /// <summary>Why it can't be started; null where it can.</summary>
+    public abstract string? Missing { get; }
+
+    /// <summary>The folder for all that the browser keeps.</summary>
+    protected string Home => (_home ??= Directory.CreateTempSubdirectory("interview-browser-")).FullName;
+
+    /// <summary>Loads a page.</summary>
+    public abstract Task Open(Uri address);
+
+    /// <summary>The value of a JavaScript expression in the page, as text.</summary>
+    public abstract Task<string> Evaluate(string expression);
+
+    /// <summary>Waits until an expression is true, on this page or on one that comes.</summary>
+    public async Task Until(string condition)
+    {
+        using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
+        var waited = Stopwatch.StartNew();
+        while (await Outcome($"Boolean({condition})") is not "true" and var outcome)
+        {
+            if (waited.Elapsed > WaitMax)
+            {
+                var page = await Outcome("location.href + ': ' + document.body.innerText.slice(0, 1000)");
+                Assert.Fail($"{condition} stays {outcome} at {page}");
+            }
+
+            await timer.WaitForNextTickAsync();
+        }
+    }
+
+    /// <summary>Clicks with the mouse, so that whatever covers the element gets the click.</summary>
+    /// <param name="selector">What kind of element it is; the first one that can be used counts.</param>
+    /// <param name="text">Some of its text.</param>
+    public async Task Click(string selector, string text = "")
+    {
+        await Until($$"""
+            (() => {
+              const element = [...document.querySelectorAll({{JsonSerializer.Serialize(selector)}})].find(one =>
+                one.textContent.includes({{JsonSerializer.Serialize(text)}})
+                && one.checkVisibility() && !one.closest(":disabled, [inert]"));
+              element?.scrollIntoView({ block: "center" });
+              const box = element?.getBoundingClientRect();
+              const before = String(window.spot);
+              window.spot = box && [Math.round(box.x + box.width / 2), Math.round(box.y + box.height / 2)];
+              return box && before === String(window.spot)
+                && document.readyState === "complete" && document.fonts.status === "loaded";
+            })()
+            """);
+        var spot = JsonSerializer.Deserialize<int[]>(await Evaluate("JSON.stringify(window.spot)"))!;
+        object[] steps =
+        [
+            new { type = "pointerMove", x = spot[0], y = spot[1] },
+            new { type = "pointerDown", button = 0 },
+            new { type = "pointerUp", button = 0 },
+        ];
+        await Perform([new { type = "pointer", id = "mouse", actions = steps }]);
+    }
+
+    /// <inheritdoc/>
+    public async ValueTask InitializeAsync()
+    {
+        if (Missing is null)
+        {
+            using var late = new CancellationTokenSource(2 * WaitMax);
+            await Launch(late.Token);
+        }
+    }
+
+    /// <inheritdoc/>
+    public virtual async ValueTask DisposeAsync()
+    {
+        foreach (var process in _processes)
+        {
+            process.Kill(entireProcessTree: true);
+            await process.WaitForExitAsync(CancellationToken.None);
+            process.Dispose();
+        }
+
+        _home?.Delete(recursive: true);
+        GC.SuppressFinalize(this);
+    }
+
+    /// <summary>The first of these programs that is on the PATH, or null.</summary>
+    protected static string? Find(params string[] programs) => programs
+        .SelectMany(
+            _ => (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator),
+            (program, folder) => Path.Combine(folder, program))
+        .FirstOrDefault(File.Exists);
+
+    /// <summary>Starts the browser, and opens a session with it.</summary>
+    protected abstract Task Launch(CancellationToken late);
+
+    /// <summary>Performs WebDriver's input actions.</summary>
+    protected abstract Task Perform(object[] actions);
+
+    /// <summary>Starts a program that ends with the browser.</summary>
+    /// <returns>The line of its output that is awaited, once it is there.</returns>
+    protected Task<string> Start(ProcessStartInfo program, Func<string, bool> isAwaited)
+    {
+        (program.RedirectStandardOutput, program.RedirectStandardError) = (true, true);
+        program.Environment["HOME"] = Home;
+        var process = Process.Start(program)!;
+        _processes.Push(process);
+        var said = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
+        process.OutputDataReceived += Hear;
+        process.ErrorDataReceived += Hear;
+        process.BeginOutputReadLine();
+        process.BeginErrorReadLine();
+        return said.Task;
+
+        void Hear(object sender, DataReceivedEventArgs line)
+        {
+            if (line.Data is { Length: > 0 } text && isAwaited(text))
+            {
+                said.TrySetResult(text);
+            }
+        }
+    }
+
+    /// <summary>Between two pages, a browser refuses scripts.</summary>
+    private async Task<string> Outcome(string expression)
+    {
+        try
+        {
+            return await Evaluate(expression);
+        }
+        catch (InvalidOperationException refusal)
+        {
+            return refusal.Message;
+        }
+    }
+}

@@ -1,0 +1,115 @@
+using Interview.EndToEnd.Tests.App;
+using Interview.EndToEnd.Tests.Mocks;
+using Interview.EndToEnd.Tests.Pages;
+
+namespace Interview.EndToEnd.Tests.OtherBrowsers;
+
+/// <summary>The main ways through the app, and where browsers differ from Chromium.</summary>
+public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
+{
+    private const string Primary = "form.question button[type=submit].primary";
+
+    protected DrivenBrowser Browser => browser;
+
+    [Fact]
+    public async Task A_quiz_leads_to_its_result()
+    {
+        await StartQuiz();
+        for (var number = 2; number <= 3; number++)
+        {
+            await Check();
+            await browser.Click(Primary, "Next");
+            await IsAt(number);
+        }
+
+        await browser.Click("form.question button", "End quiz");
+        await browser.Click("form.question button", "End and see results");
+
+        await browser.Until("location.pathname.endsWith('/result') && document.querySelector('.review-item')");
+    }
+
+    [Fact]
+    public async Task The_navigation_leads_to_each_area_also_from_a_page_with_a_table()
+    {
+        await Open("/questions");
+        foreach (var area in new[] { "/scenarios", "/mock", "/progress", "/guides", "/practice" })
+        {
+            await browser.Click($"header.site a[href='{area}']");
+            await browser.Until($"document.querySelector('header.site [aria-current=page]')?.pathname === '{area}'");
+        }
+    }
+
+    [Fact]
+    public async Task A_row_of_a_table_opens_itself()
+    {
+        const string Row = ".linked tbody tr:nth-child(2)";
+        await Open("/questions");
+        var question = await browser.Evaluate($"document.querySelector('{Row} a').pathname");
+
+        await browser.Click($"{Row} td:nth-child(2)");
+
+        await browser.Until("location.pathname !== '/questions'");
+        Assert.Equal(question, await browser.Evaluate("location.pathname"));
+    }
+
+    [Fact]
+    public async Task A_slow_source_opens_and_after_Back_the_quiz_goes_on()
+    {
+        await using var site = await OtherSite.Start(latency: TimeSpan.FromSeconds(3));
+        await StartQuiz();
+        await Check();
+        await browser.Evaluate($"document.querySelector('.feedback a[href^=http]').href = '{site.Address}'");
+        await browser.Evaluate("window.wasLeft = true");
+
+        await browser.Click(".feedback a[href^=http]");
+        await browser.Until($"document.title === '{OtherSite.Title}'");
+        await browser.Evaluate("history.back()");
+
+        // A page from the browser's cache has lost its circuit, and is loaded again.
+        await browser.Until("location.pathname.startsWith('/quiz') && !window.wasLeft");
+        await IsAt(1);
+        await browser.Click(Primary, "Next");
+        await IsAt(2);
+    }
+
+    [Fact]
+    public async Task A_long_question_to_the_interviewer_gets_three_rows()
+    {
+        await EnterRoom();
+
+        await browser.Evaluate("document.querySelector('.say textarea').value = 'One\\nTwo\\nThree'");
+
+        await browser.Until("(box => box.scrollHeight <= box.clientHeight)(document.querySelector('.say textarea'))");
+    }
+
+    protected async Task EnterRoom()
+    {
+        await Open(RoomPage.Door);
+        await browser.Click("form[action='/mock/start'] button", "Start");
+        await browser.Until("customElements.get('mock-room') && document.readyState === 'complete'");
+    }
+
+    private Task Open(string path)
+    {
+        Assert.SkipWhen(browser.Missing is not null, browser.Missing ?? "");
+        return browser.Open(new Uri(app.Address, path));
+    }
+
+    private async Task StartQuiz()
+    {
+        await Open($"/quiz/{QuizPage.Slug}");
+        await browser.Click("button", "Start practice");
+        await IsAt(1);
+    }
+
+    /// <summary>The heading gets the focus once the page is live.</summary>
+    private Task IsAt(int number) => browser.Until(
+        $"document.activeElement.id === 'question-heading' && document.activeElement.innerText.includes(' {number} ')");
+
+    private async Task Check()
+    {
+        await browser.Click("fieldset.answer .choice");
+        await browser.Click(Primary, "Check");
+        await browser.Until("document.querySelector('.feedback .verdict')");
+    }
+}
