@@ -13,6 +13,18 @@ public sealed class PeopleListTests
     [InlineData("\"Some Name\" <name@example.org>")]
     [InlineData("\uFEFFName,E-Mail\r\n\"Some Name\",\"name@example.org\"\r\n")]
     [InlineData("Email;First name;City;Last name\nname@example.org;Some;Paris;Name")]
+    [InlineData("username,password,lastname,firstname,email,course1\nu1,x,Name,Some,name@example.org,DS1")]
+    [InlineData("Student,ID,SIS Login ID,Section\n  Points Possible,,,\nSome Name,123,name@example.org,DS-1")]
+    [InlineData("Interns\n\nName;Email;Phone\n;;\nSome Name;name@example.org;+00 1")]
+    [InlineData("No.\tCompany name\tFull name\tEmail\n\tAcme\tSome Name\tname@example.org")]
+    [InlineData("Recruiter email,Candidate,Email\nrecruiter@example.org,Some Name,name@example.org")]
+    [InlineData("Name;Vorname;E-Mail-Adresse\nName;Some;name@example.org")]
+    [InlineData("| Name | Email |\n|---|---|\n| Some Name | name@example.org |")]
+    [InlineData("7\tSome Name\tname@example.org\t+00 1\tParis")]
+    [InlineData("1. Some Name (name@example.org)")]
+    [InlineData("name@example.org (Some Name)")]
+    [InlineData("Some Name - name@example.org.")]
+    [InlineData("To: Some Name <name@example.org<mailto:name@example.org>>")]
     public void A_person_is_read_as_people_type_and_paste_them(string text)
     {
         var read = PeopleList.Read(text, extraMinutes: 5);
@@ -28,6 +40,43 @@ public sealed class PeopleListTests
         var read = PeopleList.Read("A <a@example.org>, B <b@example.org>;\n\nC, c@example.org", extraMinutes: 0);
 
         Assert.Equal(["A", "B", "C"], read.People.Select(person => person.Name));
+    }
+
+    [Theory]
+    [InlineData("a@example.org; b@example.org; c@example.org")]
+    [InlineData("a@example.org,b@example.org,c@example.org,")]
+    [InlineData("a@example.org b@example.org and c@example.org")]
+    [InlineData("a@example.org\tb@example.org\tc@example.org")]
+    [InlineData("'a@example.org' <a@example.org>; <b@example.org>; mailto:c@example.org")]
+    [InlineData("Username,Email\nu1,a@example.org\nu2,b@example.org\nc@example.org")]
+    public void Each_address_is_a_person_and_none_is_the_name_of_another(string text)
+    {
+        var people = PeopleList.Read(text, extraMinutes: 0).People;
+
+        Assert.Equal(["a@example.org", "b@example.org", "c@example.org"], people.Select(person => person.Email));
+        Assert.All(people, person => Assert.Equal(person.Email, person.Name));
+    }
+
+    [Theory]
+    [InlineData("Last, First <a@example.org>; Other, One <b@example.org>")]
+    [InlineData("\"Last, First\" <a@example.org>, \"Other, One\" <b@example.org>")]
+    [InlineData("Student,ID,SIS Login ID\n\"Last, First\",1,a@example.org\n\"Other, One\",2,b@example.org")]
+    public void A_name_keeps_its_comma(string text) => Assert.Equal(
+        ["Last, First", "Other, One"], PeopleList.Read(text, extraMinutes: 0).People.Select(person => person.Name));
+
+    [Theory]
+    [InlineData("Some Name\tname@example.org\tmanager@example.org")]
+    [InlineData("A <a@example.org>; B <b@example.org>; Some Name")]
+    [InlineData("a@example.org; b@example,org")]
+    [InlineData("Name,Email,Manager email\nSome Name,,manager@example.org")]
+    [InlineData("Some Mailer")]
+    [InlineData("Some Name, student, no email")]
+    public void A_line_that_would_lose_someone_or_invite_a_stranger_is_given_back(string text)
+    {
+        var read = PeopleList.Read(text, extraMinutes: 0);
+
+        Assert.Empty(read.People);
+        Assert.Equal(text.Split('\n')[^1], Assert.Single(read.Unclear));
     }
 
     [Fact]
