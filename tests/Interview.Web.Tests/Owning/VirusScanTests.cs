@@ -1,6 +1,9 @@
 using System.Text;
+using Interview.Web.Features.Teams.Sets.Files;
 using Interview.Web.Tests.Hosting;
+using Interview.Web.Tests.Teams;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
 namespace Interview.Web.Tests.Owning;
@@ -34,6 +37,19 @@ public sealed class VirusScanTests : IAsyncDisposable
             "Our virus scanner found a problem in this file, so you can't import it.",
             await Refusal($"::Sky::The sky is green.{{F}} // {ScanningServer.Virus}"));
         Assert.Contains($"wanted to import: stream: {ScanningServer.Virus} FOUND", _app.Log, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_zip_file_of_a_team_is_checked_too()
+    {
+        var member = await Member.Register(_app);
+        var team = Guid.Parse((await member.CreatesTeam()).Split('/')[^1]);
+
+        var read = await _app.Services.GetRequiredService<SetFolders>().Read(
+            member.Id, team, Encoding.UTF8.GetBytes(ScanningServer.Virus), TestContext.Current.CancellationToken);
+
+        Assert.Equal(
+            "Our virus scanner found a problem in this file, so you can't import it.", Assert.Single(read.Problems));
     }
 
     [Fact]

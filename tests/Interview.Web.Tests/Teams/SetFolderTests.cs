@@ -84,6 +84,22 @@ public sealed class SetFolderTests(SmallApp app) : IClassFixture<SmallApp>
         Assert.Empty((await Sets.Of(member.Id, Guid.Parse(address.Split('/')[^1]), Cancel))!);
     }
 
+    [Theory]
+    [InlineData("questions/new.md")]
+    [InlineData("new.md")]
+    public async Task A_new_question_in_another_place_is_told_its_folder(string path)
+    {
+        var (member, team, _, _) = await Team();
+        var zip = Zip([new("set.md", $"# Senior\n\n## Core\n\n- [New]({path})\n"), new(path, ItemText.Example)]);
+
+        var read = await Folders.Read(member.Id, team, zip, Cancel);
+
+        Assert.StartsWith(
+            "set.md, line 5: Put your own question in the folder questions/own,",
+            Assert.Single(read.Problems),
+            StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_page_hands_out_the_folder_and_another_one_takes_it()
     {

@@ -70,7 +70,7 @@ internal sealed class FolderQuestions(OwnQuestions own, ImmutableHashSet<string>
 
         if (OwnQuestions.IsOwn(question) && !known.Contains(question))
         {
-            _problems.Add($"{SetText.FileName}: There is no file {path} in this folder.");
+            _problems.Add($"{SetText.FileName}: There is no file {path} in this folder. {SetText.OwnPlace}");
         }
 
         return question;

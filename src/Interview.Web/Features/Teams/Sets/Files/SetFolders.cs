@@ -3,6 +3,7 @@ using Interview.Data.Owning;
 using Interview.Data.Teams;
 using Interview.Exchange;
 using Interview.Questions;
+using Interview.Web.Features.Owning;
 using Interview.Web.Features.Scenarios.Search;
 
 namespace Interview.Web.Features.Teams.Sets.Files;
@@ -14,6 +15,7 @@ internal sealed class SetFolders(
     TeamItems items,
     OwnQuestions own,
     QuestionBank bank,
+    VirusScanner scanner,
     SearchQueue queue,
     TimeProvider time)
 {
@@ -77,7 +79,9 @@ internal sealed class SetFolders(
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancel);
         try
         {
-            return await queue.Run(user, stop => Read(zip, known, stop), TimeMost, ended.Token);
+            return await scanner.Refusal(zip, ended.Token) is { } refusal
+                ? (null, [refusal])
+                : await queue.Run(user, stop => Read(zip, known, stop), TimeMost, ended.Token);
         }
         catch (OperationCanceledException)
         {

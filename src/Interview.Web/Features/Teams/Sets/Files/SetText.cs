@@ -24,6 +24,11 @@ internal sealed partial record SetText(Guid? Id, string Title, SetDefinition Set
     /// <summary>The ending of every file.</summary>
     public const string Ending = ".md";
 
+    /// <summary>Says where the file of a new question belongs.</summary>
+    public const string OwnPlace =
+        $"Put your own question in the folder {Questions}{OwnQuestions.Module}, and link to it like this: "
+        + $"“- [Title]({Questions}{OwnQuestions.Module}/name{Ending})”.";
+
     /// <summary>The path of a question's file: the same as in the bank.</summary>
     public static string PathOf(string question) => $"{Questions}{question}{Ending}";
 

@@ -105,9 +105,11 @@ internal sealed partial class SetTextReader
     {
         var draw = Draw().Match(item);
         var question = Link().Match(item) is { Success: true } link ? link.Groups["question"].Value : item;
-        if (!draw.Success && !Id().IsMatch(question))
+        if (!draw.Success && (!Id().IsMatch(question) || question.EndsWith(SetText.Ending, StringComparison.Ordinal)))
         {
-            return "Write the ID of a question, a link to its file, or “Draw 3: replication, level 2 to 4”.";
+            return item.TrimEnd(')').EndsWith(SetText.Ending, StringComparison.OrdinalIgnoreCase)
+                ? SetText.OwnPlace
+                : "Write the ID of a question, a link to its file, or “Draw 3: replication, level 2 to 4”.";
         }
 
         if (_apart.Count > 0)
