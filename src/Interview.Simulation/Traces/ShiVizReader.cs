@@ -13,11 +13,22 @@ internal sealed class ShiVizReader(string log)
     /// <summary>The events in the order of the log.</summary>
     public List<LoggedEvent> Read()
     {
+        var isLastClock = HasClock(Array.FindLast(_lines, line => !string.IsNullOrWhiteSpace(line)) ?? string.Empty);
+        while (_line < _lines.Length
+            && (string.IsNullOrWhiteSpace(_lines[_line]) || IsExpression(_lines[_line]) || IsBetweenRuns(isLastClock)))
+        {
+            _line++;
+        }
+
         var events = new List<LoggedEvent>();
-        var begin = _lines.Where(line => !string.IsNullOrWhiteSpace(line)).Take(2).ToArray();
-        var isTextFirst = begin is [var first, var second] && !HasClock(first) && HasClock(second);
+        var isTextFirst = _line < _lines.Length && !HasClock(_lines[_line]) && IsClockNext();
         for (; _line < _lines.Length; _line++)
         {
+            if (IsBetweenRuns(isTextFirst))
+            {
+                throw Fault(_line + 1, $"\"{_lines[_line].Trim()}\" begins another run. Give one run at a time.");
+            }
+
             if (!string.IsNullOrWhiteSpace(_lines[_line]))
             {
                 events.Add(isTextFirst ? ReadTextAndEvent() : ReadEvent());
@@ -30,6 +41,16 @@ internal sealed class ShiVizReader(string log)
     /// <summary>Says what is wrong with a line.</summary>
     public static FormatException Fault(int line, string fault) =>
         new(string.Create(CultureInfo.InvariantCulture, $"Line {line}: {fault}"));
+
+    /// <summary>Whether a line tells ShiViz how to find events or runs, as GoVector writes it above a log.</summary>
+    private static bool IsExpression(string line) => line.Contains("(?<", StringComparison.Ordinal);
+
+    /// <summary>Whether the line is one such as <c>=== Run 2 ===</c>, and not the text of an event.</summary>
+    private bool IsBetweenRuns(bool isTextFirst) =>
+        _lines[_line].Trim() is ['=', '=', '=', .., '=', '=', '='] && !(isTextFirst && IsClockNext());
+
+    private bool IsClockNext() =>
+        HasClock(_lines.Skip(_line + 1).FirstOrDefault(line => !string.IsNullOrWhiteSpace(line), string.Empty));
 
     private LoggedEvent ReadEvent()
     {
@@ -58,13 +79,23 @@ internal sealed class ShiVizReader(string log)
     {
         var cursor = new TextCursor(_lines[_line], line: _line + 1);
         var host = cursor.TakeWhile(character => !char.IsWhiteSpace(character));
-        var clock = ReadClock(cursor);
+        cursor.SkipBlanks();
+        if (IsTime(host) && !cursor.IsAtEnd && cursor.Next != '{')
+        {
+            host = cursor.TakeWhile(character => !char.IsWhiteSpace(character));
+        }
+
+        var clock = ReadClock(cursor, host);
         return clock.Exists(entry => entry.Host == host)
-            ? (host, clock)
+            ? (host, clock.FindAll(entry => entry.Time > 0))
             : throw cursor.FaultAt(0, $"a clock with an entry of {host}");
     }
 
-    private static List<(string Host, int Time)> ReadClock(TextCursor cursor)
+    /// <summary>Whether a word is the time of day, which GoVector can write before the process.</summary>
+    private static bool IsTime(string word) => word.Length > 0 && word.All(char.IsAsciiDigit);
+
+    // An entry of 0 says that nothing is known of another process yet.
+    private static List<(string Host, int Time)> ReadClock(TextCursor cursor, string own)
     {
         Expect(cursor, '{', "a vector clock such as {\"A\":1}");
         var clock = new List<(string Host, int Time)>();
@@ -81,10 +112,11 @@ internal sealed class ShiVizReader(string log)
             Expect(cursor, ':', "a colon");
             cursor.SkipBlanks();
             place = cursor.Position;
-            var time = cursor.Whole("a whole number from 1");
-            clock.Add(time is >= 1 and <= int.MaxValue
+            var (least, expected) = host == own ? (1, "a whole number from 1") : (0, "a whole number from 0");
+            var time = cursor.Whole(expected);
+            clock.Add(time >= least && time <= int.MaxValue
                 ? (host, (int)time)
-                : throw cursor.FaultAt(place, "a whole number from 1"));
+                : throw cursor.FaultAt(place, expected));
             cursor.SkipBlanks();
         }
         while (cursor.TryTake(','));
@@ -122,7 +154,8 @@ internal sealed class ShiVizReader(string log)
     {
         var clock = line.IndexOf('{', StringComparison.Ordinal);
         return clock > 0
-            && !line[..clock].TrimEnd().Any(char.IsWhiteSpace)
+            && line[..clock].TrimEnd().Split([' ', '\t']) is var words
+            && (words.Length == 1 || (words.Length == 2 && IsTime(words[0])))
             && line[(clock + 1)..].TrimStart().StartsWith('"');
     }
 }

@@ -33,7 +33,9 @@ public static class ShiVizText
     }
 
     /// <summary>Reads a log.</summary>
-    /// <param name="text">The log; empty lines between events count for nothing.</param>
+    /// <param name="text">
+    /// The log of one run. Empty lines between events count for nothing, nor do expressions for ShiViz above them.
+    /// </param>
     /// <returns>
     /// The events in an order in which causes come first. Where a clock shows news of another process, the event is a
     /// receipt, and the latest event that it knows of is the sending.

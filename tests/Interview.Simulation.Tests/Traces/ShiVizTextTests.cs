@@ -77,6 +77,15 @@ public sealed class ShiVizTextTests
             TraceText.Of(trace));
     }
 
+    [Theory]
+    [InlineData("A {\"A\":1, \"B\":0, \"C\":0}\nasks\nB {\"A\":1, \"B\":1}\nhears")]
+    [InlineData("(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\nA {\"A\":1}\nasks\nB {\"A\":1, \"B\":1}\nhears")]
+    [InlineData("1700 A {\"A\":1}\nasks\n1800 B {\"A\":1, \"B\":1}\nhears")]
+    [InlineData(" \n=== Run 1 ===\nA {\"A\":1}\nasks\nB {\"A\":1, \"B\":1}\nhears")]
+    [InlineData("^=== (?<trace>.*) ===$\n=== Run 1 ===\nasks\nA {\"A\":1}\nhears\nB {\"A\":1, \"B\":1}")]
+    public void What_programs_add_to_a_log_changes_nothing(string log) =>
+        Assert.Equal("A {\"A\":1}\nasks\nB {\"A\":1, \"B\":1}\nhears\n", ShiVizText.Of(ShiVizText.Read(log)));
+
     [Fact]
     public void What_was_written_reads_back()
     {
@@ -100,6 +109,8 @@ public sealed class ShiVizTextTests
         "Line 1, column 10: expected a process that is not yet in the clock, found \"\"\".")]
     [InlineData("A {\"A\" 1}\nx", "Line 1, column 8: expected a colon, found \"1\".")]
     [InlineData("A {\"A\":1} y\nx", "Line 1, column 11: expected the end of the line, found \"y\".")]
+    [InlineData("=== 1 ===\nA {\"A\":1}\nx\n=== 2 ===\nA {\"A\":1}\nx",
+        "Line 4: \"=== 2 ===\" begins another run. Give one run at a time.")]
     [InlineData("A {\"A\":2}\nx", "Line 1: the clock of A should be 1 here, not 2.")]
     [InlineData("A {\"A\":1, \"B\":1}\nx", "Line 1: the clock knows event 1 of B, which is not in the log.")]
     [InlineData("A {\"A\":1, \"B\":1}\nx\nB {\"A\":1, \"B\":1}\nx",
