@@ -40,6 +40,25 @@ public sealed class ImportTests(SmallApp app) : IClassFixture<SmallApp>
         Assert.Equal(before, await app.Count("own_questions"));
     }
 
+    [Theory]
+    [InlineData("cards.csv", "Lease,It ends\nLock,It stays\n", "2 questions found")]
+    [InlineData("cards.txt", "A \"lease\"\tIt ends, at last\nLock\tIt stays, for now\n", "2 questions found")]
+    [InlineData("table.txt", "kind\ttext\tright\nnumeric\tOf 5?\t\n\t3\tx\n", "1 question found")]
+    [InlineData(
+        "canvas.xml",
+        """
+        <questestinterop><item><presentation><material><mattext>Who leads?</mattext></material><response_str ident="r"/>
+        </presentation><resprocessing><respcondition><conditionvar><varequal respident="r">leader</varequal>
+        </conditionvar><setvar>100</setvar></respcondition></resprocessing></item></questestinterop>
+        """,
+        "1 question found")]
+    public async Task A_file_is_read_as_what_it_holds_whatever_its_ending(string name, string text, string found)
+    {
+        using var answer = await _browser.Upload(name, Encoding.UTF8.GetBytes(text));
+
+        Assert.Equal(found, (await _browser.Page(answer.Target()!)).QuerySelector("h1")!.TextContent);
+    }
+
     [Fact]
     public async Task What_is_confirmed_is_kept_once()
     {

@@ -7,7 +7,7 @@ namespace Interview.Web.Features.Owning;
 internal static class FileFormats
 {
     /// <summary>The endings that the browser offers to choose from.</summary>
-    public const string Endings = ".xml,.zip,.txt,.gift,.aiken,.csv,.tsv,.apkg,.colpkg,.md";
+    public const string Endings = ".xml,.zip,.imscc,.txt,.gift,.aiken,.csv,.tsv,.apkg,.colpkg,.md";
 
     /// <summary>What questions can be saved as, what most people want first.</summary>
     public static ImmutableArray<FileFormat> All { get; } =
@@ -24,7 +24,7 @@ internal static class FileFormats
     /// <summary>The names of the formats that a file may have: people save most under several endings.</summary>
     public static ImmutableArray<string> Of(string file) => Path.GetExtension(file).ToUpperInvariant() switch
     {
-        ".XML" => ["moodle", "qti"],
+        ".CSV" or ".TSV" => ["csv", "anki"],
         ".ZIP" => ["qti", "markdown"],
         ".TXT" => ["gift", "aiken", "anki", "csv"],
         _ => ExchangeFormats.OfFileToRead(file) is { } only ? [only] : [],
