@@ -11,6 +11,9 @@ internal interface IExchangeFormat
     /// <summary>The name for people.</summary>
     string Title { get; }
 
+    /// <summary>The name for people of all versions that can be read.</summary>
+    string Family => Title;
+
     /// <summary>The ending of a file that can be of this format only, such as <c>.gift</c>, or null.</summary>
     string? Ending { get; }
 

@@ -38,7 +38,7 @@ public static class Importing
             var identified = new HashSet<string>(StringComparer.Ordinal);
             var files = Files(intake, module, defaults, identified);
             var problem = files.IsEmpty
-                ? intake.FirstLeftOut ?? new Note(1, $"No question of the format {source.Title} is in this file.")
+                ? intake.FirstLeftOut ?? new Note(1, $"No question of the format {source.Family} is in this file.")
                 : null;
             return new Import(files, [.. intake.Notes], problem)
             {

@@ -22,7 +22,7 @@ public sealed class CanvasTests
             "true_false_question", "Clients vote.", Options("r", "Single", "", "True", "False"),
             Rule(Is("r", "False"))),
         ["several"] = Of(
-            "multiple_answers_question", "Which are odd?", Options("r", "Multiple", "", "3", "4", "5"),
+            "multiple_answers_question", "Which are odd?", Options("r", "Multiple", "", "", "3", "4", "5"),
             Rule($"<and>{Is("r", "3", "5")}<not>{Is("r", "4")}</not></and>")),
         ["word"] = Of("short_answer_question", "<p>Who leads?</p>", Entry("String"), Rule(Is("r", "leader", "master"))),
         ["blanks"] = Of(
@@ -47,7 +47,8 @@ public sealed class CanvasTests
             "numerical_question", "<p>How long?</p>", Entry("Decimal"),
             Rule($"<or>{Is("r", "40.0")}<and><vargte>38.0</vargte><varlte>42.0</varlte></and></or>")),
         ["range"] = Of(
-            "numerical_question", "How long?", Entry("Decimal"), Rule("<vargte>1</vargte><varlte>2</varlte>")),
+            "numerical_question", "How long?", Entry("Decimal"),
+            Rule("<vargte>1</vargte><varlte>2</varlte>")),
         ["essay"] = Of("essay_question", "Why?", Entry("String"), more: Feedback("general_fb", "Clocks drift.")),
     };
 
@@ -55,7 +56,7 @@ public sealed class CanvasTests
     [InlineData(
         "choice", "Who **votes**?\n\n- [x] nodes\n- [ ] users\n  > They ask.\n- [ ] disks\n  > No.\n\n## Why\n\nSo.")]
     [InlineData("claim", "answer: false\n---\n\nClients vote.\n")]
-    [InlineData("several", "- [x] 3\n- [ ] 4\n- [x] 5\n")]
+    [InlineData("several", "odd?\n\n- [x] 3\n- [ ] 4\n- [x] 5\n")]
     [InlineData("word", "Who leads?\n\n{{leader|master}}\n")]
     [InlineData("blanks", "sources: []\n---\n\nThe {{leader|master}} reads log\\[i].\n")]
     [InlineData("dropdowns", "words:\n  - client\n  - leader\n---\n\nThe {{leader}} writes.\n")]
@@ -91,6 +92,24 @@ public sealed class CanvasTests
 
         Assert.Contains("answer: 40\ntolerance: 4\n---\n\nTwice 20?", import.Files[0].Text, StringComparison.Ordinal);
         Assert.Equal("\"Twice [n]?\": Its numbers varied. Now they stay the same.", Assert.Single(import.Notes).What);
+    }
+
+    [Fact]
+    public void A_row_that_was_left_empty_is_not_the_right_number() => Assert.Contains(
+        "answer: 42\n",
+        Reading.Of("qti", Quiz(Of("", "How many?", Entry("Decimal"), Rule(Is("r", "0.0")) + Rule(Is("r", "42.0")))))
+            .Files[0].Text,
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void A_long_word_in_many_blanks_does_not_fill_the_memory()
+    {
+        var item = Of(
+            "fill_in_multiple_blanks_question",
+            string.Concat(Enumerable.Repeat("[a]", 100_000)),
+            Options("response_a", "Single", "a", new string('x', 50_000)));
+
+        Assert.Contains("is too long", Reading.Of("qti", Quiz(item)).Problem?.What, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -7,6 +7,9 @@ namespace Interview.Exchange.Anki;
 /// <summary>The lines above notes as text, such as <c>#separator:tab</c> (Anki manual, "Text files").</summary>
 internal sealed partial class AnkiSettings
 {
+    // Each note gets the tags of the file, so a long line would multiply. It counts as a comment.
+    private const int LongestLine = 2000;
+
     // In the order in which they are guessed: answers often have commas, and hardly ever tabs.
     private const string Usual = "\t;|,";
 
@@ -45,7 +48,7 @@ internal sealed partial class AnkiSettings
         {
             var end = text.IndexOf('\n', settings.Start) is >= 0 and var found ? found : text.Length;
             var line = text[settings.Start..end];
-            if (Setting().Match(line) is { Success: true } setting)
+            if (line.Length <= LongestLine && Setting().Match(line) is { Success: true } setting)
             {
                 var value = setting.Groups["value"].Value;
                 settings._values[setting.Groups["name"].Value] =

@@ -32,7 +32,7 @@ internal sealed class ForeignHtml(Action<string> lose, Func<string, string?>? ke
                 lose("A video, a sound or a frame was left out.");
                 element.TextContent = "";
                 break;
-            case "img" when IsOwn(element) || IsKept(element):
+            case "img" when IsFormula(element) || IsOwn(element) || IsKept(element):
                 break;
             case "img" or "svg" or "object":
                 lose("A picture was left out.");
@@ -82,6 +82,19 @@ internal sealed class ForeignHtml(Action<string> lose, Func<string, string?>? ke
     private static bool IsOwn(IElement image) => image.GetAttribute("src") is { } address
         && (address.StartsWith("/images/", StringComparison.Ordinal)
             || address.StartsWith("/pictures/", StringComparison.Ordinal));
+
+    // Canvas shows a formula as a picture from its own server.
+    private bool IsFormula(IElement image)
+    {
+        if (image.GetAttribute("data-equation-content") is not { } tex
+            || TexText.Of(tex, tex, lose) is not { Length: > 0 } words)
+        {
+            return false;
+        }
+
+        image.TextContent = words;
+        return true;
+    }
 
     private bool IsKept(IElement image)
     {

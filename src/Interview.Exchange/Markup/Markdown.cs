@@ -16,8 +16,10 @@ internal static partial class Markdown
     /// <summary>What is said of a text that cannot be read.</summary>
     public const string TooMuch = "A text here is too long, or its parts lie too deep within each other.";
 
+    /// <summary>The most letters of a text.</summary>
+    public const int MostWords = 64 * 1024;
+
     private const int MostRounds = 5;
-    private const int MostWords = 64 * 1024;
     private const int LongestSimple = 1000;
 
     // They mean nothing behind the first letter of a line, neither in Markdown nor in HTML.

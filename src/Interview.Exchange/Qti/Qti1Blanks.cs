@@ -22,8 +22,17 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
     /// <summary>A text with something else for the names in it.</summary>
     /// <param name="html">The text.</param>
     /// <param name="fill">Gives the HTML for a name; null leaves it as it is.</param>
-    public static string Fill(string html, Func<string, string?> fill) =>
-        Name().Replace(html, name => fill(WebUtility.HtmlDecode(name.Groups["name"].Value)) ?? name.Value);
+    /// <exception cref="UnreadableException">That makes the text too long.</exception>
+    public static string Fill(string html, Func<string, string?> fill)
+    {
+        var left = Markdown.MostWords;
+        return Name().Replace(html, name =>
+        {
+            var words = fill(WebUtility.HtmlDecode(name.Groups["name"].Value));
+            left -= words?.Length ?? 0;
+            return left < 0 ? throw new UnreadableException(Markdown.TooMuch) : words ?? name.Value;
+        });
+    }
 
     /// <summary>The text with its gaps as the bank writes them, and the words to choose from.</summary>
     public (string Html, IEnumerable<string> Words) Read(string html, IEnumerable<XElement> responses, string type)

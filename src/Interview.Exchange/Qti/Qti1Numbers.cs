@@ -15,7 +15,9 @@ internal static class Qti1Numbers
     /// <summary>A question with the number that its rules take: one value, or all between two bounds.</summary>
     public static Item OfRules(Item item, Qti1Rules rules, Action<string> lose)
     {
-        var rule = rules.Scoring.FirstOrDefault() ?? throw new UnreadableException("It declares no right answer.");
+        // Canvas saves a row that its author left empty as the number 0.
+        var rule = rules.Scoring.OrderByDescending(each => each.Score).ThenBy(IsZero).FirstOrDefault()
+            ?? throw new UnreadableException("It declares no right answer.");
         if (rules.Scoring.Skip(1).Any() || rule.Tests("varequal").Skip(1).Any())
         {
             lose("A further number that gives marks was left out.");
@@ -54,6 +56,9 @@ internal static class Qti1Numbers
         var isShare = written.EndsWith('%') || margin?.Attribute("margin_type")?.Value == "percent";
         return With(item with { Prompt = read(text) }, right, isShare ? right * size / 100 : size);
     }
+
+    private static bool IsZero(Qti1Rule rule) =>
+        rule.Tests("varequal", "vargte", "varlte").All(test => test.Value.Trim() is "0" or "0.0");
 
     private static Item With(Item item, decimal right, decimal tolerance) => item with
     {

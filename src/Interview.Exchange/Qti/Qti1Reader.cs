@@ -15,6 +15,10 @@ namespace Interview.Exchange.Qti;
 /// <param name="keep">Takes the picture of an address, as in <see cref="ForeignHtml"/>.</param>
 internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intake intake, Func<string, string?> keep)
 {
+    // Rules and answers are compared with each other, and options can share their feedback.
+    private const int MostElements = 10_000;
+    private const int MostFeedback = 1 << 20;
+
     private readonly int _line = SafeXml.LineOf(root);
     private readonly string _type = Field(root, "question_type");
     private readonly Qti1Rules _rules = new(root);
@@ -22,6 +26,7 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
         root.Elements("itemfeedback").ToLookup(NameOf, StringComparer.Ordinal);
 
     private readonly HashSet<string> _said = new(StringComparer.Ordinal);
+    private int _saidLength;
     private string? _name;
 
     // Canvas calls each question "Question" until its author renames it.
@@ -47,6 +52,7 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
 
     private Item Answered(Item item, List<XElement> responses) => (_type, responses) switch
     {
+        _ when root.Descendants().Skip(MostElements).Any() => throw new UnreadableException("It has too many parts."),
         ("file_upload_question", _) => throw new UnreadableException("It asks for a file to upload."),
         _ when _type == "hot_spot_question" || root.Descendants("render_hotspot").Any() =>
             throw new UnreadableException("It asks for a spot in a picture."),
@@ -124,11 +130,13 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
         };
     }
 
+    // Here and in a match, Canvas exports the rows that its editor offered and the author left empty.
     private Item Choice(Item item, Dictionary<string, ItemPart> options, ImmutableArray<string> answers)
     {
         var (right, feedback) = (answers.ToHashSet(StringComparer.Ordinal), _rules.Feedback());
         var parts =
             from option in options
+            where option.Value.Text.Length > 0 || right.Contains(option.Key)
             let own = Said(feedback[option.Key].Append($"{option.Key}_fb"))
             let isRight = right.Contains(option.Key)
             select new ItemPart(
@@ -155,7 +163,8 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
         {
             Kind = ItemKind.Match,
             Prompt = Text(Html()),
-            Parts = Pairs.Of(rows, Options(responses), right, Lose),
+            Parts = [.. Pairs.Of(rows, Options(responses), right, Lose)
+                .Where(row => row.Text.Length + row.Partner.Length > 0)],
         };
     }
 
@@ -181,8 +190,10 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
 
     private string Feedback(string name)
     {
+        var html = Qti1Text.Html(_feedback[name].FirstOrDefault());
         _said.Add(name);
-        return Text(Qti1Text.Html(_feedback[name].FirstOrDefault()));
+        _saidLength += html.Length;
+        return _saidLength > MostFeedback ? throw new UnreadableException(Markdown.TooMuch) : Text(html);
     }
 
     private string Html(Func<XElement, string>? gap = null) =>

@@ -15,6 +15,8 @@ internal sealed class QtiFormat : IExchangeFormat
 
     public string Title => "QTI 3";
 
+    public string Family => "QTI";
+
     public string? Ending => null;
 
     public Holding Holding { get; } = new()

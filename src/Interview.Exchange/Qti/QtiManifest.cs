@@ -45,12 +45,14 @@ internal static class QtiManifest
             [.. tags],
             SafeXml.LineOf(resource));
 
-    // Each element around a resource can name a folder. Without an address of its own, it is its first file.
+    // The manifest, the list, and the resource can each name a folder. Without an address, it is its first file.
     private static string FileOf(XElement resource)
     {
+        const int Levels = 3;
+        const int Longest = 100;
         var files = resource.Elements().Where(element => element.Name.LocalName == "file").Prepend(resource);
-        var folders = resource.AncestorsAndSelf().Reverse().Attributes(XNamespace.Xml + "base")
-            .Where(folder => folder.Value.Length > 0)
+        var folders = resource.AncestorsAndSelf().Take(Levels).Reverse().Attributes(XNamespace.Xml + "base")
+            .Where(folder => folder.Value.Length is > 0 and <= Longest)
             .Select(folder => $"{folder.Value.TrimEnd('/')}/");
         return string.Concat(folders) + files.Attributes("href").FirstOrDefault(href => href.Value.Length > 0)?.Value;
     }

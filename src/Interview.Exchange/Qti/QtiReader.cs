@@ -62,7 +62,7 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
     private static string Reason(List<XElement> interactions) => interactions switch
     {
         [] => "It asks nothing.",
-        _ when interactions.Find(each => !Known.Contains(each.Name.LocalName)) is { } other =>
+        _ when interactions.Find(each => !Known.Contains(each.Name.LocalName, StringComparer.Ordinal)) is { } other =>
             $"The bank has nothing like {other.Name.LocalName}.",
         _ => $"It has {interactions.Count} questions in one. Make each an item of its own.",
     };
