@@ -93,10 +93,24 @@ public abstract record Question
     /// <param name="seed">Any number; the same one draws the same variant.</param>
     public Question Draw(ulong seed) => Family?.Draw(seed) ?? this;
 
+    /// <summary>The variant with the values of another text's variant; null where this text has none.</summary>
+    /// <param name="other">A variant of another text of this question, as <see cref="Draw"/> gave it.</param>
+    public Question? DrawLike(Question other) => (Family, other.Family) switch
+    {
+        (null, null) => this,
+        ({ } own, { } theirs) => own.Like(theirs, other.Seed),
+        _ => null,
+    };
+
     /// <summary>Reads what a learner submitted; anybody can send anything.</summary>
     /// <param name="submitted">The submitted text.</param>
     /// <returns>The canonical response, or what is wrong with it and what to do.</returns>
     public abstract ResponseReading Read(string submitted);
+
+    /// <summary>What <see cref="Read"/> gives today where an earlier version misread a number.</summary>
+    /// <param name="response">A canonical response that an earlier version gave.</param>
+    /// <exception cref="ArgumentException">The response is not canonical.</exception>
+    public virtual string Reread(string response) => response;
 
     /// <summary>
     /// Computes what marking needs and can be kept. It may take a second the first time, so it is called before a

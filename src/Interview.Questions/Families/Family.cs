@@ -40,6 +40,14 @@ public sealed class Family
             ? question with { Seed = seed }
             : throw new InvalidOperationException("No combination of the values makes a question.");
 
+    /// <summary>The question with the values that a seed draws from another family, or null.</summary>
+    internal Question? Like(Family other, ulong seed)
+    {
+        var values = other._texts[other.IndexOf(seed)].Varied;
+        var same = Enumerable.Range(0, _texts.Length).Where(index => _texts[index].Varied.SequenceEqual(values));
+        return same.Select(Variant).FirstOrDefault() is { } question ? question with { Seed = seed } : null;
+    }
+
     /// <summary>The texts in the order in which a seed tries them: the first that makes a question is drawn.</summary>
     internal IEnumerable<VariantText> InOrder(ulong seed) => Order(seed).Select(place => _texts[place]);
 

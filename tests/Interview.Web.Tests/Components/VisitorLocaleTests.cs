@@ -80,6 +80,7 @@ public sealed class VisitorLocaleTests : IDisposable
 
     [Theory]
     [InlineData("de-DE", "1.000", "1,000")]
+    [InlineData("de-DE", "leader|1.000 ms", "leader|1,000 ms")]
     [InlineData("de-DE", "0.125", "0.125")]
     [InlineData("en-US", "1.000", "1.000")]
     public void A_point_that_may_group_thousands_is_as_doubtful_as_a_comma(string language, string typed, string plain)

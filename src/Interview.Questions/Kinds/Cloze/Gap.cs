@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Questions.Kinds.Numeric;
 using Interview.Questions.Reading;
 
 namespace Interview.Questions.Kinds.Cloze;
@@ -10,8 +11,11 @@ public sealed record Gap(ImmutableArray<string> Answers)
     /// <summary>The longest text for a gap, in characters.</summary>
     public const int MaxLength = 60;
 
-    /// <summary>Whether a text fits; case, blanks and hyphens do not matter.</summary>
-    public bool Takes(string text) => Answers.Any(answer => IsSame(answer, text));
+    /// <summary>The word after the gap, which may be the unit of a number in it; empty where there is none.</summary>
+    internal string NextWord { get; init; } = "";
+
+    /// <summary>Whether a text fits; case, blanks, hyphens and the way a number is written do not matter.</summary>
+    public bool Takes(string text) => Answers.Any(answer => IsSame(answer, text) || IsSameNumber(answer, text));
 
     /// <summary>Not what fits.</summary>
     public override string ToString() => nameof(Gap);
@@ -35,6 +39,20 @@ public sealed record Gap(ImmutableArray<string> Answers)
 
     /// <summary>Whether two texts differ in case, blanks and hyphens at most.</summary>
     internal static bool IsSame(string a, string b) => Bare(a).Equals(Bare(b), StringComparison.OrdinalIgnoreCase);
+
+    private bool IsSameNumber(string answer, string text)
+    {
+        if (WrittenNumber.Read(answer) is not { } right || WrittenNumber.Read(text) is not { } typed)
+        {
+            return false;
+        }
+
+        // What follows the number in the answer is part of it, as in "2PC", unless it's a unit.
+        var unit = right.Rest.Length > 0 ? new AskedUnit(right.Rest, "") : AskedUnit.Before(NextWord);
+        return right.Values is [var value, ..]
+            && (right.Rest.Length == 0 || typed.Rest.Length > 0 || AskedUnit.IsKnown(right.Rest))
+            && unit.Meanings(typed).Contains(value);
+    }
 
     private static string Bare(string text) =>
         string.Concat(text.Where(letter => !char.IsWhiteSpace(letter) && letter is not ('-' or '\u2010' or '\u2011')));

@@ -75,7 +75,8 @@ internal static partial class GapReader
             Insert(new LiteralInline(ClozeQuestion.Blank));
             Insert(new HtmlInline(ClozeQuestion.GapEnd));
             end = match.Index + match.Length;
-            gaps.Add(Gap.Of(match.Groups["answers"].Value, file.Body.LineOf(run[0]), file.Faults));
+            var gap = Gap.Of(match.Groups["answers"].Value, file.Body.LineOf(run[0]), file.Faults);
+            gaps.Add(gap with { NextWord = match.Groups["next"].Value });
         }
 
         if (end > 0)
@@ -87,6 +88,7 @@ internal static partial class GapReader
         void Insert(Inline inline) => run[0].InsertBefore(inline);
     }
 
-    [GeneratedRegex(@"\{\{(?<answers>[^{}]*)\}\}", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    [GeneratedRegex(
+        @"\{\{(?<answers>[^{}]*)\}\}(?=\s*(?<next>%|\p{L}*))", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Written();
 }

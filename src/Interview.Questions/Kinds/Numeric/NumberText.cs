@@ -3,14 +3,15 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Questions.Kinds.Numeric;
 
-/// <summary>A number as a person writes it, cut into its parts.</summary>
+/// <summary>A number in digits, cut into its parts.</summary>
 /// <param name="Sign">A minus or nothing.</param>
 /// <param name="Digits">Digits with the separators as written.</param>
 /// <param name="Exponent">A power of ten such as <c>e3</c>, or nothing.</param>
 /// <param name="Unit">What follows.</param>
 internal sealed partial record NumberText(string Sign, string Digits, string Exponent, string Unit)
 {
-    private const int MaxLength = 64;
+    /// <summary>The longest text, in characters.</summary>
+    public const int MaxLength = 64;
 
     /// <summary>Cuts a text; null where it does not begin with a number.</summary>
     public static NumberText? Cut(string text)
@@ -31,44 +32,42 @@ internal sealed partial record NumberText(string Sign, string Digits, string Exp
     }
 
     /// <summary>
-    /// The number: the last separator stands before the decimals, the others group thousands. Null where that leaves
-    /// a doubt, or where the number is beyond 28 digits.
+    /// What the number can mean: the last separator stands before the decimals, the others group thousands. So
+    /// <c>2,300</c> is 2300 or else 2.3, and <c>1.2.3</c> or a number beyond 28 digits is nothing.
     /// </summary>
-    /// <param name="commaMayGroup">
-    /// Whether a comma before exactly three digits might group thousands: <c>1,000</c> is in doubt where whole numbers
-    /// are asked for, and <c>9,778</c> is not where decimals are.
-    /// </param>
-    public decimal? Value(bool commaMayGroup) =>
-        Plain(commaMayGroup) is { } plain
-        && decimal.TryParse(
-            Sign + plain + Exponent, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
+    public IEnumerable<decimal> Values() => Plain().Select(Value).OfType<decimal>();
+
+    /// <summary>The number of an author, who writes a decimal point and no groups.</summary>
+    public decimal? StrictValue() =>
+        !Digits.Contains(',', StringComparison.Ordinal) && Plain() is [var plain] ? Value(plain) : null;
+
+    private decimal? Value(string? plain) =>
+        plain is not null
+        && decimal.TryParse(Sign + plain + Exponent, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
             ? value
             : null;
 
-    /// <summary>The number of an author, who writes a decimal point and no groups.</summary>
-    public decimal? StrictValue() => Digits.Contains(',', StringComparison.Ordinal) ? null : Value(commaMayGroup: true);
-
-    private string? Plain(bool commaMayGroup)
+    private string?[] Plain()
     {
         var last = Digits.LastIndexOfAny(['.', ',']);
         if (last < 0)
         {
-            return Digits;
+            return [Digits];
         }
 
         var (mark, other) = Digits[last] == '.' ? ('.', ',') : (',', '.');
         var (whole, decimals) = (Digits[..last], Digits[(last + 1)..]);
         if (whole.Contains(mark, StringComparison.Ordinal))
         {
-            return Ungrouped(Digits, mark);
+            return [Ungrouped(Digits, mark)];
         }
 
         if (whole.Contains(other, StringComparison.Ordinal))
         {
-            return Ungrouped(whole, other) is { } ungrouped ? $"{ungrouped}.{decimals}" : null;
+            return [Ungrouped(whole, other) is { } ungrouped ? $"{ungrouped}.{decimals}" : null];
         }
 
-        return mark == ',' && commaMayGroup && Ungrouped(Digits, ',') is not null ? null : $"{whole}.{decimals}";
+        return mark == ',' ? [Ungrouped(Digits, ','), $"{whole}.{decimals}"] : [Digits];
     }
 
     private static string? Ungrouped(string digits, char mark)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
 using Interview.Questions.Reading;
 
 namespace Interview.Questions.Kinds.Numeric;
@@ -8,13 +9,15 @@ namespace Interview.Questions.Kinds.Numeric;
 /// <remarks>
 /// <para>The canonical response is the number with a decimal point, a blank and the unit: <c>9.778 s</c>.</para>
 /// <para>
-/// A learner may leave the unit out and may write a decimal comma, a power of ten (<c>1e3</c>) and groups of thousands
-/// next to a decimal mark (<c>1.234,5</c>). A comma before exactly three digits (<c>1,000</c>) could be either; it is a
-/// decimal comma where the answer is asked for with decimals, and else the learner is asked to write it plainly.
+/// A learner may write <c>2,300</c>, <c>2.3k</c>, <c>20 million</c>, <c>1.5e6</c>, <c>½</c> or <c>50%</c>, with or
+/// without the unit, and a time in any unit. What can mean two numbers, such as <c>2,300</c> or a bare <c>0.5</c> for a
+/// percentage, means the one that fits the question. Where both do, the learner is asked.
 /// </para>
 /// </remarks>
 public sealed record NumericQuestion : Question
 {
+    private const int EndlessScale = 18;
+
     [SetsRequiredMembers]
     internal NumericQuestion(
         QuestionHead head, Quantity answer, Quantity tolerance, ImmutableArray<NumericMistake> mistakes)
@@ -41,31 +44,54 @@ public sealed record NumericQuestion : Question
     /// <inheritdoc/>
     public override RichText RightAnswer => RichText.Of(Answer.ToText());
 
-    private bool AsksForDecimals => Answer.Value.Scale > 0 || Tolerance.Value.Scale > 0;
-
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)
     {
-        if (NumberText.Cut(submitted) is not { } text)
+        if (WrittenNumber.Read(submitted) is not { } number)
         {
             return Problem(Unit.Length == 0 ? "Write a number." : $"Write a number in {Unit}.");
         }
 
-        if (text.Unit.Length > 0 && text.Unit != Unit)
+        if (number.Values.IsEmpty)
+        {
+            return Problem("Write the number like 12,500.75, with at most 28 digits.");
+        }
+
+        var meanings = AskedUnit.Of(Unit, Prompt).Meanings(number).Select(Shortened).ToList();
+        if (meanings is not [var first, ..])
         {
             return Problem(Unit.Length == 0 ? "Write the number without a unit." : $"Give the number in {Unit}.");
         }
 
-        return text.Value(commaMayGroup: !AsksForDecimals) is { } value
-            ? new ResponseReading(new Quantity(value, Unit).ToString(), Problem: null)
-            : Problem("Write the number with a point before the decimals, no marks elsewhere and at most 28 digits.");
+        var meant = meanings.MinBy(value => (!IsRight(value), !IsMistake(value), Distance(value, number)));
+        return meant != first && IsMistake(first)
+            ? Problem($"Do you mean {Canonical(first)} or {Canonical(meant)}? Write it that way.")
+            : new ResponseReading(Canonical(meant), Problem: null);
+    }
+
+    /// <inheritdoc/>
+    /// <remarks>
+    /// Earlier versions kept 2 for <c>2,000</c> where the answer or its tolerance has decimals, and 0.5% for a bare
+    /// <c>0.5</c>. What was typed wasn't kept, so the doubt favors the learner, but not for a known mistake.
+    /// </remarks>
+    public override string Reread(string response)
+    {
+        var value = Value(response);
+        var hasLostComma = (Answer.Value.Scale > 0 || Tolerance.Value.Scale > 0)
+            && Math.Abs(value) is >= 1 and < 1000 && value == Math.Round(value, 3);
+        var typed = hasLostComma
+            ? value.ToString("F3", CultureInfo.InvariantCulture).Replace('.', ',')
+            : new Quantity(value, "").ToString();
+        return !IsRight(value) && !IsMistake(value) && Read(typed).Response is { } meant && IsRight(Value(meant))
+            ? meant
+            : response;
     }
 
     /// <inheritdoc/>
     public override Grade Mark(string response)
     {
         var value = Value(response);
-        if (IsNear(value, Answer.Value))
+        if (IsRight(value))
         {
             return new Grade(1, []);
         }
@@ -89,11 +115,28 @@ public sealed record NumericQuestion : Question
 
     private static ResponseReading Problem(string sentence) => new(Response: null, sentence);
 
-    private decimal Value(string response)
-    {
-        RequireCanonical(response);
-        return NumberText.Cut(response)!.StrictValue()!.Value;
-    }
+    /// <summary>A quotient that doesn't end keeps ten digits.</summary>
+    private static decimal Shortened(decimal value) => value.Scale < EndlessScale
+        ? value
+        : decimal.Parse(
+            value.ToString("G10", CultureInfo.InvariantCulture), NumberStyles.Float, CultureInfo.InvariantCulture);
+
+    /// <summary>By how many powers of ten a value misses the answer, where a comma leaves its size open.</summary>
+    private double Distance(decimal value, WrittenNumber number) => number.Values.Length > 1 && Answer.Value != 0
+        ? Math.Abs(Math.Log10(Math.Abs((double)value / (double)Answer.Value)))
+        : 0;
+
+    private string Canonical(decimal value) => new Quantity(value, Unit).ToString();
+
+    /// <summary>Not by <see cref="Read"/>: a stored response has one meaning, however texts are read today.</summary>
+    private decimal Value(string response) =>
+        NumberText.Cut(response)?.StrictValue() is { } value && Canonical(value) == response
+            ? value
+            : throw new ArgumentException($"The response is not in the canonical form of {Kind}.", nameof(response));
+
+    private bool IsRight(decimal value) => IsNear(value, Answer.Value);
+
+    private bool IsMistake(decimal value) => !IsRight(value) && Mistakes.Any(one => IsNear(value, one.Value.Value));
 
     private bool IsNear(decimal value, decimal target) => Tolerance.Spans(value, target);
 }

@@ -1,5 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
 using Interview.Questions.Kinds.Drills;
+using Interview.Questions.Kinds.Numeric;
 using Interview.Questions.Reading;
 using Interview.Simulation.Scenarios.Drills;
 
@@ -13,6 +15,7 @@ public sealed record PredictQuestion : DrillQuestion
     public const int MaxLength = 40;
 
     private const int MostSteps = 5;
+    private const int MostDecimals = 9;
 
     [SetsRequiredMembers]
     internal PredictQuestion(QuestionHead head, int line, PredictDrill drill)
@@ -60,7 +63,7 @@ public sealed record PredictQuestion : DrillQuestion
         var answer = Drill.Answer;
         var steps = answer.Steps.Take(MostSteps).Select(step => $"{step.Text} {step.Formula}");
         return Grade.Of(
-            Drill.IsRight(response) ? 1 : 0,
+            Drill.IsRight(response) || Meanings(response).Any(Drill.IsRight) ? 1 : 0,
             steps.Prepend($"{Drill.Asked.Label}: {WithUnit(answer.Value.Text)}. {Drill.Asked.Meaning}"));
     }
 
@@ -80,5 +83,16 @@ public sealed record PredictQuestion : DrillQuestion
     internal override DrillProof Prove() =>
         new(Drill.Asked.Name, "a value", Drill.Answer.Value.Text, Holds: true, Advice: "");
 
-    private string WithUnit(string value) => Drill.Asked.Unit.Length > 0 ? $"{value} {Drill.Asked.Unit}" : value;
+    /// <summary>The numbers that a text can mean, with as many decimals as it is exact to.</summary>
+    private IEnumerable<string> Meanings(string said) => Drill.Choices.IsEmpty && WrittenNumber.Read(said) is { } number
+        ? AskedUnit.Of(Drill.Asked.Unit, Prompt).Meanings(number).Select(value => value.ToString(
+            number.IsFraction || value.Scale > MostDecimals ? $"F{MostDecimals}" : null, CultureInfo.InvariantCulture))
+        : [];
+
+    private string WithUnit(string value) => Drill.Asked.Unit switch
+    {
+        _ when WrittenNumber.Read(value) is null => value,
+        "" or "%" => value + Drill.Asked.Unit,
+        _ => $"{value} {Drill.Asked.UnitOf(value)}",
+    };
 }

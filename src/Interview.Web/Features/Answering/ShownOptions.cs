@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Interview.Questions;
+using Interview.Questions.Kinds.Cloze;
 using Interview.Questions.Kinds.Match;
 using Interview.Questions.Kinds.Numeric;
 using Interview.Questions.Kinds.Open;
 using Interview.Questions.Kinds.Order;
+using Interview.Questions.Kinds.Predict;
 
 namespace Interview.Web.Features.Answering;
 
@@ -17,7 +19,8 @@ internal static class ShownOptions
     /// <summary>What to submit for places such as <c>2</c> or <c>0,3</c>; kinds without options pass through.</summary>
     public static string ToSubmission(Question question, ImmutableArray<int> order, string shown) => question switch
     {
-        NumericQuestion => TypedNumber.Plain(shown),
+        NumericQuestion or PredictQuestion { Drill.Choices.IsEmpty: true } or ClozeQuestion { Words.IsEmpty: true } =>
+            TypedNumber.Plain(shown),
         { OptionCount: 0 } => shown,
         OrderQuestion => Moved(shown, Enumerable.Range(0, order.Length).Select(step => order.IndexOf(step))),
         _ => Renamed(shown, place => place < order.Length ? Text(order[place]) : "?"),

@@ -7,22 +7,17 @@ namespace Interview.Web.Features.Answering;
 internal static partial class TypedNumber
 {
     /// <summary>
-    /// Takes blanks and apostrophes out from between thousands. Who writes decimals with a comma may group thousands
-    /// with a point: such a point becomes a comma, and where that can be misread, the question asks again.
+    /// Readers who write decimals with a comma may group thousands with a point. Such a point becomes a comma, which
+    /// can mean either: the question decides.
     /// </summary>
-    public static string Plain(string typed)
-    {
-        var joined = Gaps().Replace(typed, "");
-        return VisitorLocale.Culture.NumberFormat.NumberDecimalSeparator == "," && Thousands().IsMatch(joined)
-            ? joined.Replace('.', ',')
-            : joined;
-    }
+    public static string Plain(string typed) => VisitorLocale.Culture.NumberFormat.NumberDecimalSeparator == ","
+        ? Thousands().Replace(typed, ",")
+        : typed;
 
-    [GeneratedRegex(@"(?<=[0-9])[\s'’](?=[0-9]{3}(?![0-9]))", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
-    private static partial Regex Gaps();
-
+    /// <summary>The only point of a number at the start of a text, or of a gap.</summary>
     [GeneratedRegex(
-        @"^\s*[-+−]?[1-9][0-9]{0,2}\.[0-9]{3}([^0-9.,]|$)",
-        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+        @"(?<=(^|\|)\s*[-+−~]?[1-9][0-9]{0,2})\.(?=[0-9]{3}([^0-9.,]|$))",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 1000)]
     private static partial Regex Thousands();
 }

@@ -1,0 +1,107 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+
+namespace Interview.Questions.Kinds.Numeric;
+
+/// <summary>What a question counts or measures in: it decides what a written number means.</summary>
+/// <param name="Name">The unit, such as <c>ms</c>, <c>%</c> or <c>million</c>; empty where there is none.</param>
+/// <param name="Asking">The words that ask. A learner may repeat them: <c>2,000 pages a second</c>.</param>
+internal sealed partial record AskedUnit(string Name, string Asking)
+{
+    private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
+        | RegexOptions.CultureInvariant;
+
+    private static readonly string[] RateWords = ["per", "s", "sec", "rps", "qps", "tps", "req", "op"];
+
+    /// <summary>What the number is multiplied by, where the unit is a word such as <c>million</c>.</summary>
+    private decimal? Scale => Name.Length > 2 || Name == "%" ? Units.Factor(Name) : null;
+
+    /// <summary>The unit of an answer, or else the one that the prompt asks for: "How many minutes …?"</summary>
+    public static AskedUnit Of(string unit, RichText prompt)
+    {
+        var asking = string.Join(' ', Questions().Matches(prompt.Plain).Select(question => question.Value));
+        var named = NamedUnit().Matches(asking).Select(match => match.Groups["unit"].Value).FirstOrDefault(IsKnown);
+        return new AskedUnit(unit.Length > 0 ? unit : named ?? "", asking);
+    }
+
+    /// <summary>The unit of a number that stands before a word.</summary>
+    public static AskedUnit Before(string word) => new(IsKnown(word) ? word : "", word);
+
+    /// <summary>Whether a word is a unit of time, or one such as <c>%</c> or <c>million</c>.</summary>
+    public static bool IsKnown(string word) => (Units.Seconds(word) ?? Units.Factor(word)) is not null;
+
+    /// <summary>What a number can mean in this unit, the likeliest first; empty where it has another unit.</summary>
+    public ImmutableArray<decimal> Meanings(WrittenNumber number)
+    {
+        try
+        {
+            return [.. number.Values.SelectMany(value => Meanings(value, number)).Distinct()];
+        }
+        catch (OverflowException)
+        {
+            return [];
+        }
+    }
+
+    private decimal[] Meanings(decimal value, WrittenNumber number)
+    {
+        var rest = number.Rest;
+        if (rest.Length > 0 && Units.AreSame(rest, Name))
+        {
+            return [value];
+        }
+
+        if ((Units.Seconds(rest), Units.Seconds(Name)) is ({ } typed, { } asked))
+        {
+            return [value * typed / asked];
+        }
+
+        var first = FirstWord().Match(rest).Value;
+        if (Units.Factor(first) is { } factor)
+        {
+            return Repeats(rest[first.Length..].Trim()) ? Multiplied(value, first, factor) : [];
+        }
+
+        return Repeats(rest) ? Bare(value, number.IsFraction) : [];
+    }
+
+    /// <summary>A percentage is no number of seconds, and <c>2M</c> may be short for <c>2 MB</c>.</summary>
+    private decimal[] Multiplied(decimal value, string word, decimal factor) =>
+        Scale is { } scale ? [value * factor / scale]
+        : factor == Units.Percent && Name.Length > 0 ? []
+        : Name.StartsWith(word, StringComparison.OrdinalIgnoreCase) ? [value * factor, value]
+        : [value * factor];
+
+    /// <summary>Asked for a percentage, some give a share; asked for millions, some give the whole number.</summary>
+    private decimal[] Bare(decimal value, bool isFraction) => Scale switch
+    {
+        Units.Percent when value > 1 => [value],
+        Units.Percent when isFraction => [value * 100, value],
+        { } scale => [value, value / scale],
+        null => [value],
+    };
+
+    /// <summary>Whether a text is the unit, or else names what is counted in the words of the question.</summary>
+    private bool Repeats(string text) =>
+        text.Length == 0 || Units.AreSame(text, Name) || ((Name.Length == 0 || Scale is not null) && IsAsked(text));
+
+    private bool IsAsked(string text)
+    {
+        var asked = Words().Matches(Asking).Select(word => Units.Singular(word.Value)).ToList();
+        var known = asked.Contains("second", StringComparer.OrdinalIgnoreCase) ? asked.Concat(RateWords) : asked;
+        return text.Split([' ', '/'], StringSplitOptions.RemoveEmptyEntries).All(word =>
+            !WrittenNumber.IsNumber(word) && known.Contains(Units.Singular(word), StringComparer.OrdinalIgnoreCase));
+    }
+
+    [GeneratedRegex(@"([^.?!]|\.[0-9])*\?", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex Questions();
+
+    [GeneratedRegex(@"\b(how\s+many|in|what)\s+(?<unit>[a-z]{2,})", Options, Timeout.Infinite)]
+    private static partial Regex NamedUnit();
+
+    [GeneratedRegex(@"^(%|\p{L}+)", Options, Timeout.Infinite)]
+    private static partial Regex FirstWord();
+
+    [GeneratedRegex(@"\p{L}+", Options, Timeout.Infinite)]
+    private static partial Regex Words();
+}

@@ -1,0 +1,70 @@
+using System.Collections.Frozen;
+
+namespace Interview.Questions.Kinds.Numeric;
+
+/// <summary>The words that may follow a number, and what they stand for.</summary>
+internal static class Units
+{
+    /// <summary>The size of one percent.</summary>
+    public const decimal Percent = 0.01m;
+
+    private static readonly FrozenDictionary<string, decimal> Durations = Table(
+        (1e-9m, "ns nanosecond"),
+        (1e-6m, "µs μs us microsecond"),
+        (1e-3m, "ms msec millisecond"),
+        (1, "s sec second"),
+        (60, "m min minute"),
+        (3600, "h hr hour"),
+        (86_400, "d day"));
+
+    private static readonly FrozenDictionary<string, decimal> Factors = Table(
+        (Percent, "% percent percentage"),
+        (100, "hundred"),
+        (1e3m, "k thousand"),
+        (1e6m, "m mn mio million"),
+        (1e9m, "b bn billion"),
+        (1e12m, "trillion"));
+
+    private static readonly FrozenDictionary<string, string> Symbols =
+        new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["byte"] = "B",
+            ["kilobyte"] = "kB",
+            ["megabyte"] = "MB",
+            ["gigabyte"] = "GB",
+            ["terabyte"] = "TB",
+            ["petabyte"] = "PB",
+            ["Mbps"] = "Mbit/s",
+            ["Gbps"] = "Gbit/s",
+        }.ToFrozenDictionary(StringComparer.Ordinal);
+
+    /// <summary>How many seconds a unit of time has; null for any other word.</summary>
+    public static decimal? Seconds(string word) => word == "M" ? null : Find(Durations, word);
+
+    /// <summary>By how much a word such as <c>million</c> or <c>%</c> multiplies; null for any other word.</summary>
+    public static decimal? Factor(string word) => Find(Factors, word);
+
+    /// <summary>Whether two texts name one unit. Case counts only where it tells bits from bytes.</summary>
+    public static bool AreSame(string typed, string unit)
+    {
+        var (one, other) = (Symbol(typed), Symbol(unit));
+        return one.Equals(other, StringComparison.OrdinalIgnoreCase)
+            && (!one.Any(char.IsUpper) || one.Count('b') == other.Count('b'));
+    }
+
+    /// <summary>A word without the ending of its plural; what is as short as <c>ms</c> has none.</summary>
+    public static string Singular(string word) =>
+        word.EndsWith("ies", StringComparison.OrdinalIgnoreCase) ? $"{word[..^3]}y"
+        : word is [_, .., not '/', 's'] ? word[..^1]
+        : word;
+
+    private static string Symbol(string unit) =>
+        Symbols.GetValueOrDefault(unit) ?? Symbols.GetValueOrDefault(Singular(unit)) ?? Singular(unit);
+
+    private static decimal? Find(FrozenDictionary<string, decimal> table, string word) =>
+        table.TryGetValue(Singular(word), out var size) ? size : null;
+
+    private static FrozenDictionary<string, decimal> Table(params (decimal Size, string Words)[] rows) => rows
+        .SelectMany(row => row.Words.Split(' '), (row, word) => KeyValuePair.Create(word, row.Size))
+        .ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
+}

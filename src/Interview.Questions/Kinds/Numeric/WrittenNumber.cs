@@ -1,0 +1,96 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace Interview.Questions.Kinds.Numeric;
+
+/// <summary>
+/// A number as people write it: <c>2,300</c>, <c>~12 500</c>, <c>1.5 × 10^6</c>, <c>2/3</c>, <c>1½</c>, <c>three</c>.
+/// </summary>
+/// <param name="Values">What it can mean, the likeliest first; empty where its separators make no sense.</param>
+/// <param name="IsFraction">Whether it is a quotient, and so wasn't rounded.</param>
+/// <param name="Rest">What follows, such as <c>k</c> or <c>ms</c>.</param>
+internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, bool IsFraction, string Rest)
+{
+    private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
+        | RegexOptions.CultureInvariant;
+
+    private const string Superscripts = "⁰¹²³⁴⁵⁶⁷⁸⁹⁻";
+    private const string Vulgar = "½⅓⅔¼¾⅕⅖⅗⅘⅙⅚⅛⅜⅝⅞⅒";
+
+    private static readonly string[] Quotients = "1/2 1/3 2/3 1/4 3/4 1/5 2/5 3/5 4/5 1/6 5/6 1/8 3/8 5/8 7/8 1/10"
+        .Split(' ');
+
+    private static readonly string[] Words = ("zero one two three four five six seven eight nine ten eleven twelve "
+        + "thirteen fourteen fifteen sixteen seventeen eighteen nineteen twenty").Split(' ');
+
+    /// <summary>Reads a text; null where it does not begin with a number.</summary>
+    public static WrittenNumber? Read(string text)
+    {
+        if (text.Length > NumberText.MaxLength)
+        {
+            return null;
+        }
+
+        var plain = InDigits(text);
+        if (Fraction().Match(plain) is { Success: true } fraction)
+        {
+            return new WrittenNumber(Quotient(fraction.Groups), IsFraction: true, fraction.Groups["rest"].Value);
+        }
+
+        return NumberText.Cut(plain) is { } number
+            ? new WrittenNumber([.. number.Values()], IsFraction: false, number.Unit)
+            : null;
+    }
+
+    /// <summary>Whether a word is a number.</summary>
+    public static bool IsNumber(string word) => Words.Contains(word, StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>The same with plain digits, and without what says nothing about the number.</summary>
+    private static string InDigits(string text)
+    {
+        var plain = Hedge().Replace(text.Trim().TrimEnd('.').Replace('\u2212', '-').Replace('\u2044', '/'), "");
+        plain = FirstWord().Replace(plain, word =>
+            Array.IndexOf(Words, word.Value.ToLowerInvariant()) is >= 0 and var number
+                ? number.ToString(CultureInfo.InvariantCulture)
+                : word.Value);
+        plain = Raised().Replace(plain, power =>
+            $"^{string.Concat(power.Value.Select(sign => "0123456789-"[Superscripts.IndexOf(sign)]))}");
+        plain = string.Concat(Gaps().Replace(plain, "").Select(
+            sign => Vulgar.IndexOf(sign) is >= 0 and var place ? $" {Quotients[place]}" : $"{sign}"));
+        return PowerOfTen().Replace(plain.Trim(), power => power.Index == 0 ? "1e" : "e");
+    }
+
+    private static ImmutableArray<decimal> Quotient(GroupCollection parts)
+    {
+        var (whole, above, below) = (Part("whole"), Part("above"), Part("below"));
+        return below == 0 ? [] : [(parts["minus"].Success ? -1 : 1) * (whole + (above / below))];
+
+        decimal Part(string name) => parts[name] is { Success: true } part
+            ? decimal.Parse(part.Value, NumberStyles.Number, CultureInfo.InvariantCulture)
+            : 0;
+    }
+
+    [GeneratedRegex(@"^([~≈=]|about|around|roughly|approximately|approx\.?)\s*", Options, Timeout.Infinite)]
+    private static partial Regex Hedge();
+
+    [GeneratedRegex("^[a-z]+", Options, Timeout.Infinite)]
+    private static partial Regex FirstWord();
+
+    [GeneratedRegex($"(?<=10)[{Superscripts}]+", Options, Timeout.Infinite)]
+    private static partial Regex Raised();
+
+    /// <summary>Blanks, apostrophes and underscores between thousands.</summary>
+    [GeneratedRegex(@"(?<=[0-9])[\s'’_](?=[0-9]{3}(?![0-9]))", Options, Timeout.Infinite)]
+    private static partial Regex Gaps();
+
+    [GeneratedRegex(@"(^|(?<=[0-9])\s*[x×*·]\s*)10\s*(\^|\*\*)\s*(?=-?[0-9])", Options, Timeout.Infinite)]
+    private static partial Regex PowerOfTen();
+
+    [GeneratedRegex(
+        @"^(?<minus>-\s*)?((?<whole>[0-9]{1,12})\s+)?(?<above>[0-9]{1,12}(,[0-9]{3}){0,3})\s*(/|in|out of)\s*"
+        + @"(?<below>[0-9]{1,12}(,[0-9]{3}){0,3})(?![0-9.,])\s*(?<rest>.*)$",
+        Options,
+        Timeout.Infinite)]
+    private static partial Regex Fraction();
+}
