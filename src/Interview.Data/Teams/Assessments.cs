@@ -125,6 +125,6 @@ public sealed class Assessments
             row.Version,
             row.Terms,
             row.OpenKeyHash == null ? (int?)null : row.OpenMost,
-            db.Candidates.Count(candidate => candidate.AssessmentId == row.Id),
+            db.Candidates.Count(candidate => candidate.AssessmentId == row.Id && candidate.KeyHash != null),
             db.Candidates.Count(candidate => candidate.AssessmentId == row.Id && candidate.SessionId != null)));
 }

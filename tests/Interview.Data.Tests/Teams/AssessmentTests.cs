@@ -79,6 +79,8 @@ public abstract class AssessmentTests(Database database)
         await database.Candidates.Withdraw(team.Curator, team.Id, withdrawn.Candidate, Learner.Cancel);
         var key = await database.Candidates.Renew(team.Curator, team.Id, renewed.Candidate, Learner.Cancel);
 
+        var counted = await database.Assessments.Find(team.Viewer, team.Id, assessment, Learner.Cancel);
+        Assert.Equal(2, counted!.Candidates);
         Assert.Null(await database.Links.Open(withdrawn.Key, browser, Learner.Cancel));
         Assert.Null(await Seats.Start(withdrawn.Key, browser, Learner.Cancel));
         Assert.Null(await Seats.Start(renewed.Key, browser, Learner.Cancel));

@@ -31,7 +31,7 @@ public abstract class QuestionSetTests(Database database)
         var changes = (await Sets.Compare(team.Viewer, team.Id, set, 1, 2, Learner.Cancel))!;
         Assert.Equal(
             [$"{first} > {first}", $" > {second}"],
-            changes.Select(change => $"{change.Before?.Subject} > {change.After?.Subject}"));
+            changes.Cast<PartChange>().Select(change => $"{change.Before?.Subject} > {change.After?.Subject}"));
     }
 
     [Fact]

@@ -8,6 +8,47 @@ internal static class ChangeWords
 {
     public static string Of(SetChange change, PartWords words) => change switch
     {
+        PartChange part => Of(part, words),
+        SectionChange section => Of(section),
+        OrderChange { Section: { } title } => $"{title}: the questions are in another order.",
+        OrderChange => "The sections are in another order.",
+        ApartChange apart => $"{(apart.IsApart ? "Never asked together" : "Can be asked together again")}: "
+            + $"{string.Join(", ", apart.Questions.Select(id => words.Of(new FixedPart(id))))}.",
+        _ => "",
+    };
+
+    private static string Of(SectionChange change) => change switch
+    {
+        { Before: null, After: { } added } =>
+            $"New section: {added.Title}, {Minutes(added)}{(added.IsShuffled ? ", shuffled" : "")}.",
+        { Before: { } gone, After: null } => $"Removed section: {gone.Title}, {Minutes(gone)}.",
+        { Before: { } before, After: { } after } => $"{after.Title}: {string.Join(", ", Differences(before, after))}.",
+        _ => "",
+    };
+
+    private static string Minutes(SetSection section) =>
+        section.Minutes == 1 ? "1 minute" : $"{section.Minutes} minutes";
+
+    private static IEnumerable<string> Differences(SetSection before, SetSection after)
+    {
+        if (before.Title != after.Title)
+        {
+            yield return $"renamed from {before.Title}";
+        }
+
+        if (before.Minutes != after.Minutes)
+        {
+            yield return $"{Minutes(after)} instead of {before.Minutes}";
+        }
+
+        if (before.IsShuffled != after.IsShuffled)
+        {
+            yield return after.IsShuffled ? "now shuffled" : "no longer shuffled";
+        }
+    }
+
+    private static string Of(PartChange change, PartWords words) => change switch
+    {
         { Before: null, After: { } added } => $"Added to {added.Section}: {words.Of(added.Part)}.",
         { Before: { } gone, After: null } => $"Removed from {gone.Section}: {words.Of(gone.Part)}.",
         { Before: { } before, After: { } after } => $"{words.Of(after.Part)}: {Difference(before, after, words)}.",
@@ -31,7 +72,8 @@ internal static class ChangeWords
 
         if (!before.Points.Equals(after.Points))
         {
-            yield return $"{Numbers.Text(after.Points)} points instead of {Numbers.Text(before.Points)}";
+            yield return $"{Numbers.Text(after.Points)} {(after.Points is 1 ? "point" : "points")} instead of "
+                + Numbers.Text(before.Points);
         }
 
         if (before.ContentHash != after.ContentHash)

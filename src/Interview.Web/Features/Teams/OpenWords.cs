@@ -1,0 +1,13 @@
+using Interview.Data.Teams;
+using Interview.Web.Components.Kit;
+
+namespace Interview.Web.Features.Teams;
+
+/// <summary>Whether candidates can start an assessment, in the words of a page.</summary>
+internal static class OpenWords
+{
+    public static string Of(AssessmentTerms terms, DateTimeOffset now) =>
+        now < terms.OpensAt ? $"Opens {Times.Moment(terms.OpensAt)}"
+        : now < terms.ClosesAt ? $"Open until {Times.Moment(terms.ClosesAt)}"
+        : $"Closed since {Times.Moment(terms.ClosesAt)}";
+}
