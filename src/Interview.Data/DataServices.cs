@@ -79,7 +79,7 @@ public static class DataServices
     /// <param name="cancel">Stops it.</param>
     /// <exception cref="DatabaseUnavailableException">It cannot be opened or brought up to date.</exception>
     public static Task PrepareInterviewDatabase(this IServiceProvider services, CancellationToken cancel = default) =>
-        services.GetRequiredService<Preparation>().Run(cancel);
+        services.GetRequiredService<Preparation>().Run(services.GetRequiredService<FrozenQuestions>, cancel);
 
     private static void AddAccounts(IServiceCollection services)
     {

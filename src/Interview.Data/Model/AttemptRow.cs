@@ -3,7 +3,7 @@ using Interview.Practice;
 namespace Interview.Data.Model;
 
 /// <summary>An answer. Rows are only added: a trigger refuses to change one, but for whose it is.</summary>
-internal sealed class AttemptRow
+internal sealed record AttemptRow
 {
     /// <summary>The response of who had the answer shown before any try; no kind of question takes it.</summary>
     public const string GaveUp = "";
@@ -44,4 +44,10 @@ internal sealed class AttemptRow
 
     /// <summary>Whether the schedule of reviews takes notice: not where the learner crams.</summary>
     public required bool MovesSchedule { get; init; }
+
+    /// <summary>
+    /// What a candidate's response was meant to be, where an earlier version misread it; it counts once their team has
+    /// re-scored the question. Null for any other answer.
+    /// </summary>
+    public string? Reread { get; init; }
 }

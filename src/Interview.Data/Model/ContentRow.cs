@@ -9,4 +9,7 @@ internal sealed class ContentRow
     public required string QuestionId { get; init; }
 
     public required string Source { get; init; }
+
+    /// <summary>How the answers to it were read: 0 until those of an earlier version are checked, then 1.</summary>
+    public required int ReaderVersion { get; init; }
 }

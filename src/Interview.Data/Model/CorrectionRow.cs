@@ -10,6 +10,9 @@ internal sealed class CorrectionRow
 
     public required string QuestionId { get; init; }
 
-    /// <summary>The text that marks their answers.</summary>
+    /// <summary>The text that marks their answers: that of the last entry.</summary>
     public required string CorrectedHash { get; init; }
+
+    /// <summary>Each correction so far, as JSON; null where an earlier version made the only one.</summary>
+    public required string? Entries { get; init; }
 }

@@ -15,8 +15,8 @@ internal sealed class FrozenQuestions(IQuestionSource bank)
     /// <summary>Keeps a question's text, where it is not kept yet.</summary>
     public static Task Keep(InterviewDb db, Question question) => db.Database.ExecuteSqlAsync(
         $"""
-        INSERT INTO contents (hash, question_id, source)
-        VALUES ({question.ContentHash}, {question.Id}, {question.Source})
+        INSERT INTO contents (hash, question_id, source, reader_version)
+        VALUES ({question.ContentHash}, {question.Id}, {question.Source}, 1)
         ON CONFLICT DO NOTHING
         """);
 

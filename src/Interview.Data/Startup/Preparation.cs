@@ -1,5 +1,6 @@
 using System.Data.Common;
 using Interview.Data.Model;
+using Interview.Data.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Startup;
@@ -8,8 +9,10 @@ namespace Interview.Data.Startup;
 internal abstract class Preparation(IDbContextFactory<InterviewDb> contexts)
 {
     /// <summary>Prepares the database.</summary>
+    /// <param name="questions">Gives the questions of stored answers; only called at an upgrade.</param>
+    /// <param name="cancel">Stops it.</param>
     /// <exception cref="DatabaseUnavailableException">It cannot be opened or brought up to date.</exception>
-    public async Task Run(CancellationToken cancel)
+    public async Task Run(Func<FrozenQuestions> questions, CancellationToken cancel)
     {
         try
         {
@@ -19,6 +22,7 @@ internal abstract class Preparation(IDbContextFactory<InterviewDb> contexts)
             {
                 RefuseNewer($"{this}", await db.Database.GetAppliedMigrationsAsync(cancel), db);
                 await db.Database.MigrateAsync(cancel);
+                await MisreadAnswers.Repair(db, questions, cancel);
             }
             finally
             {

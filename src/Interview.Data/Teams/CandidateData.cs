@@ -122,6 +122,10 @@ public sealed class CandidateData
         }
     }
 
+    /// <summary>A pick stays as it was saved, since corrections still apply to it.</summary>
+    private static string? Pick(PaperItem item) =>
+        item.Question is ChoiceQuestion or TrueFalseQuestion ? item.Scoring.Saved.Response : null;
+
     private static AttemptRow Attempt(SessionRow session, SessionItemRow asked, PaperItem item) => new()
     {
         Id = Guid.NewGuid(),
@@ -132,10 +136,8 @@ public sealed class CandidateData
         ContentHash = asked.ContentHash,
         Seed = asked.Seed,
         Try = 1,
-        Response = item.Question is ChoiceQuestion or TrueFalseQuestion && item.Response is { } pick
-            ? pick
-            : AttemptRow.GaveUp,
-        Score = item.Score ?? 0,
+        Response = Pick(item) ?? AttemptRow.GaveUp,
+        Score = Pick(item) is null ? item.Score ?? 0 : item.Scoring.Saved.Score,
         Certainty = null,
         At = session.StartedAt,
         Hints = 0,

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Data.Teams.Rescoring;
 using Interview.Practice.Statistics;
 using Interview.Questions;
 using Interview.Questions.Kinds;
@@ -32,10 +33,18 @@ public sealed record ItemReport(
     /// <summary>The highest marks of the question, and of all others together.</summary>
     private static readonly ImmutableArray<double> Highest = [1, 1];
 
+    /// <summary>The correction that counts, or null.</summary>
+    public Correction? Correction { get; init; }
+
+    /// <summary>How many answers an earlier version scored wrongly; they wait for the team to re-score them.</summary>
+    public int Misscored { get; init; }
+
     internal static ItemReport Of(List<(Paper Paper, PaperItem Item)> answers)
     {
         var item = answers[0].Item;
-        var question = item.Question;
+        var correction = item.Scoring.Corrections.LastOrDefault();
+        var question = answers.Select(answer => answer.Item.Question)
+            .FirstOrDefault(one => one.ContentHash == correction?.Text.ContentHash, correction?.Text ?? item.Question);
         var choice = question.Family is null ? question as ChoiceQuestion : null;
         var strong = answers
             .OrderByDescending(answer => Rest(answer.Paper, answer.Item))
@@ -45,12 +54,15 @@ public sealed record ItemReport(
             question,
             item.ContentHash,
             Figures(answers),
-            choice is null ? [] : [.. choice.Options.Select((option, place) => Share(answers, option, place))],
+            choice is null ? [] : [.. choice.Options.Select(option => Share(answers, option))],
             answers.Count < ItemStatistics.LeastForDiscrimination
                 ? null
-                : choice?.Options.Where((option, place) => !option.IsRight && Share(strong, option, place).Share > 0.5)
-                    .FirstOrDefault(),
-            answers.Select(answer => answer.Item.Took).Order().ElementAt((answers.Count - 1) / 2));
+                : choice?.Options.FirstOrDefault(option => !option.IsRight && Share(strong, option).Share > 0.5),
+            answers.Select(answer => answer.Item.Took).Order().ElementAt((answers.Count - 1) / 2))
+        {
+            Correction = correction,
+            Misscored = answers.Count(answer => answer.Item.Scoring.IsMisscored),
+        };
     }
 
     /// <summary>The question beside all others together: so it also works where everybody has other ones.</summary>
@@ -70,14 +82,15 @@ public sealed record ItemReport(
         return highest > 0 ? Math.Min(1, others.Sum(other => other.Score!.Value * other.Points) / highest) : 0;
     }
 
-    private static OptionShare Share(
-        List<(Paper Paper, PaperItem Item)> answers, ChoiceOption option, int place)
-    {
-        var pick = $"{place}";
-        var picked = answers.Count(
-            answer => answer.Item.Response?.Split(',').Contains(pick, StringComparer.Ordinal) == true);
-        return new OptionShare(option, (double)picked / answers.Count);
-    }
+    private static OptionShare Share(List<(Paper Paper, PaperItem Item)> answers, ChoiceOption option) =>
+        new(option, (double)answers.Count(answer => Picks(answer.Item).Contains(option.Text)) / answers.Count);
+
+    /// <summary>By text: an answer that a correction couldn't carry over has its options in other places.</summary>
+    private static IEnumerable<RichText> Picks(PaperItem item) =>
+        item is { Question: ChoiceQuestion choice, Response: { } response }
+            ? choice.Options.Select(option => option.Text)
+                .Where((_, place) => response.Split(',').Contains($"{place}", StringComparer.Ordinal))
+            : [];
 }
 
 /// <summary>How many candidates picked an option.</summary>

@@ -1,3 +1,4 @@
+using Interview.Data.Teams.Rescoring;
 using Interview.Questions;
 
 namespace Interview.Data.Teams;
@@ -19,4 +20,8 @@ public sealed record PaperItem(
     double Points,
     string? Response,
     double? Score,
-    TimeSpan Took);
+    TimeSpan Took)
+{
+    /// <summary>What the score follows from, where no reviewer gives it.</summary>
+    internal Scoring Scoring { get; init; } = new(new Scored(Question, Response, Score ?? 0), Reread: null, []);
+}

@@ -1,6 +1,8 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
+using Interview.Data.Teams.Rescoring;
 using Interview.Questions;
 using Interview.Questions.Kinds.Open;
 using Microsoft.EntityFrameworkCore;
@@ -10,8 +12,11 @@ namespace Interview.Data.Teams;
 /// <summary>Reads and marks the attempts at assessments that are over.</summary>
 internal sealed class Papers(FrozenQuestions questions)
 {
+    /// <summary>How the quiz of every attempt at an assessment begins.</summary>
+    public const string QuizStart = "assessment/";
+
     /// <summary>Stands in the place of a quiz's slug, and finds attempts whose candidate is forgotten.</summary>
-    public static string QuizOf(Guid assessment) => $"assessment/{assessment:n}";
+    public static string QuizOf(Guid assessment) => $"{QuizStart}{assessment:n}";
 
     /// <summary>All attempts, or one.</summary>
     /// <param name="db">The database.</param>
@@ -50,7 +55,7 @@ internal sealed class Papers(FrozenQuestions questions)
         var answers = tries.ToLookup(attempt => (attempt.SessionId!.Value, attempt.Place!.Value));
         var set = await TeamQueries.SetOf(db, assessment, cancel);
         var texts = await questions.Find(db, items, cancel);
-        var corrected = await Corrected(db, assessment.Id, cancel);
+        var corrections = await Corrections(db, assessment.Id, cancel);
         var reviews = await Reviews(db, assessment.Id, over, cancel);
         return
         [
@@ -60,28 +65,46 @@ internal sealed class Papers(FrozenQuestions questions)
                     item,
                     set.Definition.Sections[int.Parse(item.Section, CultureInfo.InvariantCulture) - 1].Points,
                     texts[item.ContentHash],
-                    corrected.GetValueOrDefault(item.ContentHash),
+                    [.. corrections[item.ContentHash]],
                     [.. answers[(item.SessionId, item.Place)].OrderBy(attempt => attempt.Try)],
                     [.. reviews[item.SessionId].Where(mark => mark.Place == item.Place)])),
             ])),
         ];
     }
 
+    /// <summary>The corrections of an assessment, oldest first, by the text that candidates were asked.</summary>
+    public async Task<ILookup<string, Correction>> Corrections(
+        InterviewDb db, Guid assessment, CancellationToken cancel)
+    {
+        var rows = await db.Corrections.Where(row => row.AssessmentId == assessment).ToListAsync(cancel);
+        var corrections = new List<(string Asked, Correction Correction)>();
+        foreach (var row in rows)
+        {
+            foreach (var (index, entry) in CorrectionEntry.Read(row).Index())
+            {
+                var text = await questions.Find(db, row.QuestionId, entry.CorrectedHash, cancel);
+                corrections.Add((row.ContentHash, new Correction(index + 1, text, entry)));
+            }
+        }
+
+        return corrections.ToLookup(one => one.Asked, one => one.Correction, StringComparer.Ordinal);
+    }
+
     private static PaperItem Mark(
         SessionItemRow item,
         double points,
         Question asked,
-        Question? corrected,
+        ImmutableArray<Correction> corrections,
         List<AttemptRow> tries,
         List<ReviewMark> marks)
     {
-        var question = (corrected ?? asked).Draw(unchecked((ulong)item.Seed));
         var answer = tries.LastOrDefault();
-        var response = answer?.Response == AttemptRow.GaveUp ? null : answer?.Response;
-        var score = response is null ? answer?.Score ?? 0
-            : question is OpenQuestion open ? OfReviewers(open, marks)
-            : corrected is not null && question.Read(response).Response is { } readable ? question.Mark(readable).Score
-            : answer!.Score;
+        var saved = new Scored(
+            asked.Draw(unchecked((ulong)item.Seed)),
+            answer?.Response == AttemptRow.GaveUp ? null : answer?.Response,
+            answer?.Score ?? 0);
+        var scoring = new Scoring(saved, answer?.Reread, corrections);
+        var (question, response, score) = scoring.Result;
         return new PaperItem(
             item.Place,
             item.SectionTitle,
@@ -89,8 +112,11 @@ internal sealed class Papers(FrozenQuestions questions)
             item.ContentHash,
             points,
             response,
-            score,
-            TimeSpan.FromMilliseconds(tries.Sum(attempt => (long)(attempt.TookMs ?? 0))));
+            question is OpenQuestion open && response is not null ? OfReviewers(open, marks) : score,
+            TimeSpan.FromMilliseconds(tries.Sum(attempt => (long)(attempt.TookMs ?? 0))))
+        {
+            Scoring = scoring,
+        };
     }
 
     /// <summary>What reviewers found, on average; what candidates find in their own answers doesn't count.</summary>
@@ -111,17 +137,5 @@ internal sealed class Papers(FrozenQuestions questions)
         return reviews
             .SelectMany(review => ReviewMark.Read(review.Marks), (review, mark) => (review.SessionId, Mark: mark))
             .ToLookup(one => one.SessionId!.Value, one => one.Mark);
-    }
-
-    private async Task<Dictionary<string, Question>> Corrected(
-        InterviewDb db, Guid assessment, CancellationToken cancel)
-    {
-        var corrected = new Dictionary<string, Question>(StringComparer.Ordinal);
-        foreach (var row in await db.Corrections.Where(row => row.AssessmentId == assessment).ToListAsync(cancel))
-        {
-            corrected[row.ContentHash] = await questions.Find(db, row.QuestionId, row.CorrectedHash, cancel);
-        }
-
-        return corrected;
     }
 }

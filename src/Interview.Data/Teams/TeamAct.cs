@@ -107,4 +107,7 @@ public enum TeamAct
 
     /// <summary>Kept something whose maker has left, or could no longer make it.</summary>
     KeptLeftover,
+
+    /// <summary>Took back the last correction of a question.</summary>
+    UndidCorrection,
 }

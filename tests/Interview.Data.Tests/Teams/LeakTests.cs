@@ -45,6 +45,9 @@ public abstract class LeakTests(Database database)
         Candidates.SetExtraTime: Curator
         Candidates.Withdraw: Curator
         Corrections.Apply: Curator
+        Corrections.Preview: Curator
+        Corrections.PreviewUndo: Curator
+        Corrections.Undo: Curator
         DeletionRequests.Of: Curator
         InvitationEmails.Claim: Curator
         JoinRules.Of: Owner

@@ -91,34 +91,6 @@ public abstract class ReportTests
     }
 
     [Fact]
-    public async Task A_corrected_key_marks_all_answers_again_and_the_log_says_so()
-    {
-        await using var database = await Open();
-        var team = await Team.Create(database);
-        var mistaken = Choice.Replace("[x] Raft\n- [ ]", "[ ] Raft\n- [x]", StringComparison.Ordinal);
-        var id = await Ask(team, "single-choice", mistaken);
-        var assessment = await team.Assesses(await team.Publishes(new FixedPart(id)));
-        var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);
-        await attempt.Answers(0, "0");
-        await attempt.Submits();
-        var wrong = await Report(team, team.Viewer, attempt);
-
-        Assert.False(await Correct());
-        await Ask(team, "single-choice", Choice, id);
-        database.Clock.Advance(TimeSpan.FromMinutes(1));
-        Assert.True(await Correct());
-
-        Assert.Equal(0, wrong.Candidate.Points);
-        Assert.Equal(1, (await Report(team, team.Viewer, attempt)).Candidate.Points);
-        Assert.Equal(
-            TeamAct.CorrectedQuestion,
-            (await database.Audit.Page(team.Owner, team.Id, 1, 1, Learner.Cancel))!.Single().Act);
-
-        Task<bool> Correct() => database.Corrections.Apply(
-            team.Curator, team.Id, assessment, wrong.Items[0].ContentHash, Learner.Cancel);
-    }
-
-    [Fact]
     public async Task The_best_come_first_and_a_key_that_the_best_contradict_comes_to_the_top()
     {
         await using var database = await Open();
@@ -176,25 +148,9 @@ public abstract class ReportTests
 
     private protected abstract Task<Database> Open();
 
-    /// <summary>Writes a question that a second person publishes, or the new text of one.</summary>
-    private static async Task<string> Ask(Team team, string kind, string body, string? known = null)
-    {
-        var database = team.Database;
-        var id = known ?? database.Own.NewIds().First();
-        var text = $"---\nid: {id}\ntitle: Leaders\nkind: {kind}\ntopic: consensus/raft\nlevel: 3\n---\n\n{body}\n";
-        var reading = database.Own.Read(id, text);
-        Assert.Null(reading.Problem);
-        var question = reading.Question!;
-        await database.TeamItems.Save(team.Curator, team.Id, question, Learner.Cancel);
-        await database.TeamItems.Take(
-            team.Curator, team.Id, id, question.ContentHash, ItemStep.SentToReview, "", Learner.Cancel);
-        Assert.True(await database.TeamItems.Take(
-            team.Reviewer, team.Id, id, question.ContentHash, ItemStep.Published, "", Learner.Cancel));
-
-        // Ids follow the clock.
-        database.Clock.Advance(TimeSpan.FromMilliseconds(1));
-        return id;
-    }
+    /// <summary>Writes a question that a second person publishes.</summary>
+    private static async Task<string> Ask(Team team, string kind, string body) =>
+        (await team.Writes($"kind: {kind}", body)).Id;
 
     private static Task<bool> Mark(Team team, Guid member, Attempt attempt, params int[] found) =>
         team.Database.Reviews.Mark(

@@ -2,6 +2,7 @@ using Interview.Data.Teams;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
+using Interview.Questions;
 using Microsoft.AspNetCore.Identity;
 
 namespace Interview.Data.Tests.Teams;
@@ -75,6 +76,24 @@ internal sealed class Team
         }
 
         return new Team(database, id, members);
+    }
+
+    /// <summary>Writes a question that a second person publishes, or the new text of one.</summary>
+    public async Task<Question> Writes(string keys, string body, string? known = null)
+    {
+        var id = known ?? Database.Own.NewIds().First();
+        var text = $"---\nid: {id}\ntitle: Leaders\n{keys}\ntopic: consensus/raft\nlevel: 3\n---\n\n{body}\n";
+        var reading = Database.Own.Read(id, text);
+        Assert.Null(reading.Problem);
+        var question = reading.Question!;
+        await Database.TeamItems.Save(Curator, Id, question, Learner.Cancel);
+        await Database.TeamItems.Take(Curator, Id, id, question.ContentHash, ItemStep.SentToReview, "", Learner.Cancel);
+        Assert.True(await Database.TeamItems.Take(
+            Reviewer, Id, id, question.ContentHash, ItemStep.Published, "", Learner.Cancel));
+
+        // Ids follow the clock.
+        Database.Clock.Advance(TimeSpan.FromMilliseconds(1));
+        return question;
     }
 
     /// <summary>Publishes a set that asks some questions, for a point each.</summary>

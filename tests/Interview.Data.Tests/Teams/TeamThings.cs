@@ -4,6 +4,7 @@ using Interview.Data.Mocks;
 using Interview.Data.Settings;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.Rescoring;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Sessions;
 using Interview.Questions;
@@ -44,7 +45,7 @@ internal sealed class TeamThings
         await attempt.Submits();
         var deliveries = (await database.Webhooks.Deliveries(team.Owner, team.Id, Learner.Cancel))!;
         var invited = await team.Invites(assessment);
-        database.Bank.Put(SelfGraded.Ask(asked.Id, "A corrected wording"));
+        await Correct(team, assessment, asked);
 
         var interview = await database.CandidateInterviews.Create(
             team.Reviewer, team.Id, attempt.Candidate, "chat", InterviewLevel.Senior, 45, null, Learner.Cancel);
@@ -98,6 +99,15 @@ internal sealed class TeamThings
         return result is false ? null : result;
     }
 
+    /// <summary>Re-scores a question, and gives it yet another text.</summary>
+    private static async Task Correct(Team team, Guid assessment, Question asked)
+    {
+        var corrected = team.Database.Bank.Put(SelfGraded.Ask(asked.Id, "A corrected wording"));
+        await team.Database.Corrections.Apply(
+            team.Curator, team.Id, assessment, new(asked.ContentHash, corrected.ContentHash), "Why", Learner.Cancel);
+        team.Database.Bank.Put(SelfGraded.Ask(asked.Id, "A third wording"));
+    }
+
     /// <summary>A question in review.</summary>
     private static async Task<Question> Item(Team team)
     {
@@ -137,6 +147,7 @@ internal sealed class TeamThings
         { } name when _ids.TryGetValue(name, out var id) => id,
         "id" => _item.Id,
         "question" => _item,
+        "correction" => new CorrectionRequest(_asked.ContentHash, Team.Database.Bank.Find(_asked.Id)!.ContentHash),
         "contentHash" when method.DeclaringType == typeof(Corrections) => _asked.ContentHash,
         "contentHash" when method.DeclaringType == typeof(SetReviews) => _draft,
         "contentHash" => _item.ContentHash,

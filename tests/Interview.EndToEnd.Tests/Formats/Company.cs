@@ -56,8 +56,9 @@ internal sealed class Company(IServiceProvider services)
             owner, team, candidate, "url-shortener", InterviewLevel.Senior, 45, scheduledFor: null, Cancel));
         Assert.NotNull(await Of<ReportLinks>().Share(owner, team, assessment, days: 7, Cancel));
         var corrected = Item.Replace("answer: true", "answer: false", StringComparison.Ordinal);
-        await Publish(owner, colleague, team, asked.Id, corrected);
-        Assert.True(await Of<Corrections>().Apply(owner, team, assessment, asked.ContentHash, Cancel));
+        var today = await Publish(owner, colleague, team, asked.Id, corrected);
+        Assert.True(await Of<Corrections>().Apply(
+            owner, team, assessment, new(asked.ContentHash, today.ContentHash), "The key was wrong", Cancel));
     }
 
     private async Task LetColleaguesJoin(Guid owner, Guid team)

@@ -9,14 +9,22 @@ public sealed class AssessmentOverviewTests
     public void Half_of_the_candidates_reach_the_median()
     {
         var overview = new AssessmentOverview(
-            [Scored(27), Scored(25), Scored(24), Scored(18), Scored(3) with { NeedsReview = true }],
+            [Scored(27), Scored(25), Scored(24), Scored(18), Scored(3)],
             [TimeSpan.FromMinutes(40), TimeSpan.FromMinutes(60), TimeSpan.FromMinutes(47)],
             []);
 
-        Assert.Equal(24.5, overview.MedianPoints);
+        Assert.Equal(24, overview.MedianPoints);
         Assert.Equal(47, overview.MedianMinutes);
         Assert.Equal(30, overview.Highest);
         Assert.Equal(["3", "1", "0", "0", "1"], overview.Spread.Bars.Select(bar => bar.Text));
+    }
+
+    [Fact]
+    public void The_one_score_that_a_reader_can_see_is_no_median()
+    {
+        var overview = new AssessmentOverview([Scored(27), Scored(3) with { NeedsReview = true }], [], []);
+
+        Assert.Equal((null, 1), (overview.MedianPoints, overview.Unmarked));
     }
 
     [Fact]

@@ -37,11 +37,12 @@ internal sealed class HiringTeam
 
     /// <summary>Has a question of its own, which a second person publishes, and gives its id.</summary>
     /// <param name="file">The text of a file of the bank.</param>
-    public async Task<string> Writes(string file)
+    /// <param name="known">The id of the question whose new text it is; null for a new one.</param>
+    public async Task<string> Writes(string file, string? known = null)
     {
         var texts = _app.Services.GetRequiredService<OwnQuestions>();
         var items = _app.Services.GetRequiredService<TeamItems>();
-        var id = texts.NewIds().First();
+        var id = known ?? texts.NewIds().First();
         var question = texts.Read(id, ItemText.WithId(id, ItemText.WithoutId(file))).Question!;
         Assert.True(await items.Save(_owner, Id, question, Cancel));
         var reviewer = (await Joins(TeamRole.Reviewer)).User;

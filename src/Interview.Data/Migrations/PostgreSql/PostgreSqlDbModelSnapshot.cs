@@ -271,6 +271,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("text")
                         .HasColumnName("question_id");
 
+                    b.Property<string>("Reread")
+                        .HasColumnType("text")
+                        .HasColumnName("reread");
+
                     b.Property<string>("Response")
                         .IsRequired()
                         .HasColumnType("text")
@@ -475,6 +479,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("text")
                         .HasColumnName("question_id");
 
+                    b.Property<int>("ReaderVersion")
+                        .HasColumnType("integer")
+                        .HasColumnName("reader_version");
+
                     b.Property<string>("Source")
                         .IsRequired()
                         .HasColumnType("text")
@@ -482,6 +490,10 @@ namespace Interview.Data.Migrations.PostgreSql
 
                     b.HasKey("Hash")
                         .HasName("pk_contents");
+
+                    b.HasIndex("ReaderVersion")
+                        .HasDatabaseName("ix_contents_reader_version")
+                        .HasFilter("reader_version = 0");
 
                     b.ToTable("contents");
                 });
@@ -500,6 +512,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .IsRequired()
                         .HasColumnType("text")
                         .HasColumnName("corrected_hash");
+
+                    b.Property<string>("Entries")
+                        .HasColumnType("text")
+                        .HasColumnName("entries");
 
                     b.Property<string>("QuestionId")
                         .IsRequired()

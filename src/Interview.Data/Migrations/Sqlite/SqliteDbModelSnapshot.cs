@@ -266,6 +266,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("question_id");
 
+                    b.Property<string>("Reread")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("reread");
+
                     b.Property<string>("Response")
                         .IsRequired()
                         .HasColumnType("TEXT")
@@ -470,6 +474,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("question_id");
 
+                    b.Property<int>("ReaderVersion")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("reader_version");
+
                     b.Property<string>("Source")
                         .IsRequired()
                         .HasColumnType("TEXT")
@@ -477,6 +485,10 @@ namespace Interview.Data.Migrations.Sqlite
 
                     b.HasKey("Hash")
                         .HasName("pk_contents");
+
+                    b.HasIndex("ReaderVersion")
+                        .HasDatabaseName("ix_contents_reader_version")
+                        .HasFilter("reader_version = 0");
 
                     b.ToTable("contents");
                 });
@@ -495,6 +507,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .IsRequired()
                         .HasColumnType("TEXT")
                         .HasColumnName("corrected_hash");
+
+                    b.Property<string>("Entries")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("entries");
 
                     b.Property<string>("QuestionId")
                         .IsRequired()

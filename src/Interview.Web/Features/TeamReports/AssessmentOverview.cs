@@ -18,9 +18,11 @@ public sealed class AssessmentOverview
         var takesMarks = items.Any(item => item.Question is OpenQuestion);
         Rows = [.. ranking.Select(one => new RankingRow(one, CandidateStep.Of(one, takesMarks)))];
         Highest = ranking.Select(one => one.Highest).DefaultIfEmpty().Max();
-        MedianPoints = Median(ranking.Where(one => !one.NeedsReview).Select(one => one.Points));
+        Unmarked = ranking.Count(one => one.NeedsReview);
+        MedianPoints = Unmarked == 0 ? Median(ranking.Select(one => one.Points)) : null;
         MedianMinutes = Median(times.Select(time => time.TotalMinutes));
         ToReview = [.. items.Where(item => ItemConcern.Of(item) is not null)];
+        Misscored = [.. items.Where(item => item.Misscored > 0)];
         Spread = ScoreSpread.Of(ranking);
     }
 
@@ -30,7 +32,10 @@ public sealed class AssessmentOverview
     /// <summary>The most points that there are.</summary>
     public double Highest { get; }
 
-    /// <summary>The points that half of the candidates reach; null before any has all marks.</summary>
+    /// <summary>How many candidates have answers without a mark that the reader can see.</summary>
+    public int Unmarked { get; }
+
+    /// <summary>The points that half of the candidates reach; null until all have all marks.</summary>
     public double? MedianPoints { get; }
 
     /// <summary>The time that half of the candidates took at most; null without candidates.</summary>
@@ -38,6 +43,9 @@ public sealed class AssessmentOverview
 
     /// <summary>The questions that need another look; those whose key may be wrong come first.</summary>
     public ImmutableArray<ItemReport> ToReview { get; }
+
+    /// <summary>The questions whose answers an earlier version scored wrongly.</summary>
+    public ImmutableArray<ItemReport> Misscored { get; }
 
     /// <summary>How the scores spread.</summary>
     public BarPlot Spread { get; }

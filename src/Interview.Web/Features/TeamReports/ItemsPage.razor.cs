@@ -9,7 +9,7 @@ namespace Interview.Web.Features.TeamReports;
 public sealed partial class ItemsPage
 {
     private AssessmentStatistics? _statistics;
-    private List<string> _newer = [];
+    private Dictionary<string, Question> _own = [];
 
     [Inject]
     private QuestionBank Bank { get; set; } = null!;
@@ -31,21 +31,10 @@ public sealed partial class ItemsPage
     protected override async Task ReadResults()
     {
         _statistics = await Reports.Statistics(User, Id, AssessmentId);
-        var own = (await Items.Of(User, Id) ?? [])
+        _own = (await Items.Of(User, Id) ?? [])
             .Where(item => item.State == ItemState.Published)
             .ToDictionary(item => item.Question.Id, item => item.Question, StringComparer.Ordinal);
-        _newer =
-        [
-            .. (_statistics?.Items ?? [])
-                .Where(item => IsNewer(Bank.Find(item.Question.Id) ?? own.GetValueOrDefault(item.Question.Id), item))
-                .Select(item => item.ContentHash),
-        ];
     }
 
-    /// <summary>Whether answers can be marked by today's text: it is another one, and asks in the same way.</summary>
-    private static bool IsNewer(Question? today, ItemReport item) =>
-        today is not null
-        && today.ContentHash != item.ContentHash
-        && today.ContentHash != item.Question.ContentHash
-        && (today.Kind, today.OptionCount) == (item.Question.Kind, item.Question.OptionCount);
+    private Question? Today(string id) => Bank.Find(id) ?? _own.GetValueOrDefault(id);
 }

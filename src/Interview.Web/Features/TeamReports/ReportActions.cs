@@ -1,5 +1,6 @@
 using System.Globalization;
 using Interview.Data.Teams;
+using Interview.Data.Teams.Rescoring;
 using Interview.Web.Features.Teams;
 
 namespace Interview.Web.Features.TeamReports;
@@ -13,6 +14,7 @@ internal static class ReportActions
         assessment.MapPost("/candidates/{candidate:guid}/report/decision", Decide);
         assessment.MapPost("/candidates/{candidate:guid}/report/delete", Delete);
         assessment.MapPost("/questions/correct", Correct);
+        assessment.MapPost("/questions/undo", Undo);
         assessment.MapPost("/share/{link:guid}/withdraw", Withdraw);
     }
 
@@ -59,8 +61,17 @@ internal static class ReportActions
     private static async Task<IResult> Correct(
         Guid organization, Guid assessment, IFormCollection form, Corrections corrections, HttpContext context)
     {
+        var request = new CorrectionRequest($"{form["text"]}", $"{form["by"]}") { Same = SameParts.Read(form["same"]) };
+        var isDone = await corrections.Apply(context.Member(), organization, assessment, request, $"{form["reason"]}");
+        return isDone.Then($"{Address(organization, assessment)}/questions#{request.ContentHash}");
+    }
+
+    private static async Task<IResult> Undo(
+        Guid organization, Guid assessment, IFormCollection form, Corrections corrections, HttpContext context)
+    {
         var text = form["text"].ToString();
-        var isDone = await corrections.Apply(context.Member(), organization, assessment, text);
+        var isDone = Number(form["number"]) is { } number
+            && await corrections.Undo(context.Member(), organization, assessment, text, number);
         return isDone.Then($"{Address(organization, assessment)}/questions#{text}");
     }
 

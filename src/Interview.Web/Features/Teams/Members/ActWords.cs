@@ -58,6 +58,7 @@ internal static class ActWords
         TeamAct.AddedInterview => "Added an interview to a candidate's report",
         TeamAct.DecidedCandidate => "Decided about a candidate",
         TeamAct.CorrectedQuestion => "Re-scored a question with its corrected answer",
+        TeamAct.UndidCorrection => "Undid the re-scoring of a question",
         TeamAct.DeletedCandidate => "Deleted a candidate's data",
         TeamAct.SharedReport when entry.Detail == "1" => "Shared the results of an assessment for a day",
         TeamAct.SharedReport => $"Shared the results of an assessment for {entry.Detail} days",
