@@ -24,6 +24,8 @@ public sealed partial class ScenarioPlayer
     private bool _isStaged;
     private bool _isMoved;
 
+    private bool IsLocked => !RendererInfo.IsInteractive;
+
     /// <summary>Nothing is drawn before the run is there: until then, readers see the page as it came.</summary>
     public override async Task SetParametersAsync(ParameterView parameters)
     {
