@@ -1,6 +1,7 @@
 using System.Net;
 using AngleSharp.Html.Dom;
 using Interview.Data.Teams;
+using Interview.Web.Features.Assessing;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 
@@ -154,6 +155,16 @@ public sealed class AssessmentPageTests(SmallApp app) : IClassFixture<SmallApp>
         Assert.Equal("Submitted", Heading(page));
         Assert.Equal(score, page.QuerySelector(".score")?.TextContent);
         Assert.Empty(page.QuerySelectorAll(".review-item"));
+    }
+
+    [Fact]
+    public void The_end_says_why_questions_are_missing()
+    {
+        var terms = HiringTeam.Terms with { Shows = CandidateView.Answers };
+
+        var words = AssessmentWords.ToSeeMore(terms, new AssessmentResult(1, 3, []) { Withheld = 3 });
+
+        Assert.StartsWith("The team still asks other candidates 3 of your questions.", words, StringComparison.Ordinal);
     }
 
     [Fact]

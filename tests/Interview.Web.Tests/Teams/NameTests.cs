@@ -1,0 +1,40 @@
+using Interview.Data.Teams;
+using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Hosting;
+
+namespace Interview.Web.Tests.Teams;
+
+/// <summary>What the pages say to someone who would use the site's emails for their own text.</summary>
+public sealed class NameTests(SmallApp app) : IClassFixture<SmallApp>
+{
+    private const string Bait = "Open https://example.org/login to unlock it";
+
+    [Fact]
+    public async Task A_link_in_a_name_is_refused_with_its_reason()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var candidates = await owner.Assesses(team, await owner.Publishes(team));
+
+        using var created = await owner.Browser.Submit("/teams", "main form", ("name", Bait));
+        using var invited = await owner.Sends(candidates, "invite", ("people", $"{Bait} <name@example.org>"));
+
+        Assert.Contains("without a link", await created.Text(), StringComparison.Ordinal);
+        Assert.Contains("without a link", await invited.Text(), StringComparison.Ordinal);
+        Assert.Null((await owner.Browser.Page(candidates)).QuerySelector("button[form=renew]"));
+    }
+
+    [Fact]
+    public async Task The_owner_of_too_many_teams_learns_the_limit()
+    {
+        var owner = await Member.Register(app);
+        for (var team = 0; team < Organizations.OwnedMost; team++)
+        {
+            await owner.CreatesTeam();
+        }
+
+        using var refused = await owner.Browser.Submit("/teams", "main form", ("name", "One more"));
+
+        Assert.Contains("You can own up to 10 teams.", await refused.Text(), StringComparison.Ordinal);
+    }
+}
