@@ -16,6 +16,14 @@ public sealed record HeldInterview(MockSummary Session, MockInterview Mock, Tall
     public double? Share =>
         Marked.Count * 2 > Mock.Stages.Sum(stage => stage.Rubric.Length) ? Marked.Share : null;
 
+    /// <summary>What it is called: a candidate hears the task when the clock starts.</summary>
+    public string Title => Session switch
+    {
+        { Role: MockRole.Interviewer } or { IsStarted: true } => Mock.Title,
+        { IsAssessed: true } => "Interview with a hiring team",
+        _ => "Mock interview",
+    };
+
     /// <summary>Puts a history together; what the bank has no more is left out.</summary>
     /// <param name="sessions">The interviews in their order.</param>
     /// <param name="marks">What was marked in them, by interview.</param>
