@@ -10,7 +10,7 @@ public sealed class NameTests(SmallApp app) : IClassFixture<SmallApp>
     private const string Bait = "Open https://example.org/login to unlock it";
 
     [Fact]
-    public async Task A_link_in_a_name_is_refused_with_its_reason()
+    public async Task A_link_in_a_name_reaches_no_invitation()
     {
         var owner = await Member.Register(app);
         var team = await owner.CreatesTeam();
@@ -20,8 +20,9 @@ public sealed class NameTests(SmallApp app) : IClassFixture<SmallApp>
         using var invited = await owner.Sends(candidates, "invite", ("people", $"{Bait} <name@example.org>"));
 
         Assert.Contains("without a link", await created.Text(), StringComparison.Ordinal);
-        Assert.Contains("without a link", await invited.Text(), StringComparison.Ordinal);
-        Assert.Null((await owner.Browser.Page(candidates)).QuerySelector("button[form=renew]"));
+        var email = (await invited.Page()).QuerySelector("#invitation")!.TextContent;
+        Assert.Contains("Hi name@example.org,", email, StringComparison.Ordinal);
+        Assert.DoesNotContain("example.org/login", email, StringComparison.Ordinal);
     }
 
     [Fact]
