@@ -137,6 +137,7 @@ public abstract class Database : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
+        await CopyTemplate();
         _services = await Start();
         await _services.PrepareInterviewDatabase(TestContext.Current.CancellationToken);
     }
@@ -163,8 +164,18 @@ public abstract class Database : IAsyncLifetime
         return services.BuildServiceProvider();
     }
 
+    /// <summary>Creates its tables, and closes it again.</summary>
+    protected async Task Migrate()
+    {
+        await using var services = await Start();
+        await services.PrepareInterviewDatabase(CancellationToken.None);
+    }
+
     internal InterviewDb Context() =>
         Services.GetRequiredService<IDbContextFactory<InterviewDb>>().CreateDbContext();
+
+    /// <summary>Unless it's there already, begins as a copy of one that was migrated once for all tests.</summary>
+    protected abstract Task CopyTemplate();
 
     protected abstract Task Drop();
 }

@@ -18,6 +18,7 @@ public sealed class OwnServer : IAsyncDisposable
     private readonly string? _programs = FindPrograms();
     private string? _folder;
     private int _databases;
+    private Lazy<Task<string>>? _template;
 
     public int Port { get; private set; }
 
@@ -25,14 +26,23 @@ public sealed class OwnServer : IAsyncDisposable
         $"Host=127.0.0.1;Port={Port};Username={User};Password={Password};Database={database}";
 
     /// <summary>Makes an empty database and gives its connection string.</summary>
-    public async Task<string> CreateDatabase()
+    public Task<string> CreateDatabase() => CreateDatabase("template1");
+
+    /// <summary>Makes a copy of the template, and gives its connection string.</summary>
+    /// <param name="fill">Fills the template, given its connection string; only the first caller's is run.</param>
+    public async Task<string> CopyDatabase(Func<string, Task> fill)
     {
         await Start();
-        var name = $"test_{Interlocked.Increment(ref _databases)}";
-        await using var source = NpgsqlDataSource.Create(Connection("postgres"));
-        await using var create = source.CreateCommand($"CREATE DATABASE {name}");
-        await create.ExecuteNonQueryAsync(TestContext.Current.CancellationToken);
-        return Connection(name);
+        Interlocked.CompareExchange(ref _template, new(FillTemplate), comparand: null);
+        return await CreateDatabase(await _template.Value);
+
+        async Task<string> FillTemplate()
+        {
+            // A database can be copied only while no one is connected to it.
+            var template = new NpgsqlConnectionStringBuilder(await CreateDatabase()) { Pooling = false };
+            await fill(template.ConnectionString);
+            return template.Database!;
+        }
     }
 
     /// <summary>Starts the server if it does not run; skips the test where PostgreSQL is not installed.</summary>
@@ -71,6 +81,16 @@ public sealed class OwnServer : IAsyncDisposable
     public Task Resume() => Run(
         _programs + "/pg_ctl", "-D", _folder + "/data", "-l", _folder + "/log", "-s", "-w",
         "-o", $"-h 127.0.0.1 -p {Port} -k {_folder} -c max_connections=300", "start");
+
+    private async Task<string> CreateDatabase(string template)
+    {
+        await Start();
+        var name = $"test_{Interlocked.Increment(ref _databases)}";
+        await using var source = NpgsqlDataSource.Create(Connection("postgres"));
+        await using var create = source.CreateCommand($"CREATE DATABASE {name} TEMPLATE {template}");
+        await create.ExecuteNonQueryAsync(TestContext.Current.CancellationToken);
+        return Connection(name);
+    }
 
     private async Task StartNew()
     {

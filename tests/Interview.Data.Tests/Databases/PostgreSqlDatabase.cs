@@ -10,6 +10,9 @@ public sealed class PostgreSqlDatabase(OwnServer server) : Database
     public override async Task<DatabaseOptions> Options() => new(
         DatabaseProvider.PostgreSQL, _connection ??= await server.CreateDatabase());
 
+    protected override async Task CopyTemplate() => _connection ??= await server.CopyDatabase(
+        template => new PostgreSqlDatabase(server) { _connection = template }.Migrate());
+
     /// <summary>Ends the connections, too: a pool would keep them, and the server has so many only.</summary>
     protected override async Task Drop()
     {

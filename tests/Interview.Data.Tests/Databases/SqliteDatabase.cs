@@ -5,6 +5,8 @@ namespace Interview.Data.Tests.Databases;
 /// <summary>A file in a folder that does not exist yet.</summary>
 public sealed class SqliteDatabase : Database
 {
+    private static readonly Lazy<Task<byte[]>> Template = new(ReadTemplate);
+
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("interview-");
 
     public string File => Path.Combine(_folder.FullName, "data", "interview.db");
@@ -12,10 +14,27 @@ public sealed class SqliteDatabase : Database
     public override Task<DatabaseOptions> Options() =>
         Task.FromResult(new DatabaseOptions(DatabaseProvider.Sqlite, $"Data Source={File}"));
 
+    protected override async Task CopyTemplate()
+    {
+        if (!Directory.Exists(Path.GetDirectoryName(File)))
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(File)!);
+            await System.IO.File.WriteAllBytesAsync(File, await Template.Value, CancellationToken.None);
+        }
+    }
+
     protected override Task Drop()
     {
         SqliteConnection.ClearAllPools();
         _folder.Delete(recursive: true);
         return Task.CompletedTask;
+    }
+
+    private static async Task<byte[]> ReadTemplate()
+    {
+        await using var template = new SqliteDatabase();
+        await template.Migrate();
+        SqliteConnection.ClearAllPools(); // the last connection to close moves the log into the file
+        return await System.IO.File.ReadAllBytesAsync(template.File, CancellationToken.None);
     }
 }

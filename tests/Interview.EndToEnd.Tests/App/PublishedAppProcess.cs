@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using Interview.Web.Tests.Startup;
 
 namespace Interview.EndToEnd.Tests.App;
 
@@ -6,27 +6,15 @@ namespace Interview.EndToEnd.Tests.App;
 public sealed class PublishedAppProcess : AppProcess
 {
     private readonly DirectoryInfo _published = Directory.CreateTempSubdirectory("interview-published-");
+    private string _folder = "";
 
     /// <inheritdoc/>
-    protected override string Program => Path.Combine(_published.FullName, "Interview.Web");
+    protected override string Program => Path.Combine(_folder, "Interview.Web");
 
     /// <inheritdoc/>
     public override async ValueTask InitializeAsync()
     {
-        // What is built already, and not compiled ahead of time: that takes a minute and changes no file that is sent.
-        var start = new ProcessStartInfo("dotnet",
-        [
-            "publish", Repository.Web, "--no-build", "-c", Repository.Configuration, "-o", _published.FullName,
-            "-p:PublishReadyToRun=false", "-nr:false",
-        ])
-        {
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-        };
-        using var publish = Process.Start(start)!;
-        var said = await publish.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
-        await publish.WaitForExitAsync(TestContext.Current.CancellationToken);
-        Assert.True(publish.ExitCode == 0, said);
+        _folder = await PublishedApp.Folder(_published.FullName);
         await base.InitializeAsync();
     }
 

@@ -15,10 +15,10 @@ internal static class Repository
     private static DirectoryInfo Framework => new(AppContext.BaseDirectory.TrimEnd(Path.DirectorySeparatorChar));
 
     /// <summary>Debug or Release, as the tests were built.</summary>
-    public static string Configuration => Framework.Parent!.Name;
+    private static string Configuration => Framework.Parent!.Name;
 
     /// <summary>The project of the app.</summary>
-    public static string Web => Path.Combine(Root, "src", "Interview.Web");
+    private static string Web => Path.Combine(Root, "src", "Interview.Web");
 
     /// <summary>The app, built in the same configuration as the tests.</summary>
     public static string BuiltApp => Path.Combine(Web, "bin", Configuration, Framework.Name, "Interview.Web");

@@ -15,6 +15,9 @@ public sealed class OtherConfigurationTests
     [Fact]
     public async Task Another_process_in_the_other_configuration_gives_the_same_bytes()
     {
+        Assert.SkipUnless(
+            Environment.GetEnvironmentVariable("RELEASE") == "1",
+            "It compiles the library a second time, so it runs before a release: set RELEASE=1.");
         var project = Path.Combine(Rewriting.Folder, "..", "Interview.Simulation.Digests");
         var output = Directory.CreateTempSubdirectory("digests-");
         try

@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using Interview.Data.Sessions;
 using Interview.Questions;
+using Interview.Web.Hosting;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.AspNetCore.TestHost;
@@ -77,6 +78,8 @@ public class App : WebApplicationFactory<Program>
         .ConfigureLogging(logging => logging.ClearProviders())
         .ConfigureTestServices(services =>
         {
+            // The search's index and the runs of scenarios are then made by the tests that use them.
+            services.Remove(services.Single(one => one.ImplementationFactory?.Method.ReturnType == typeof(Warmup)));
             if (Content == Whole)
             {
                 services.AddSingleton(_ => WholeBank.Value);

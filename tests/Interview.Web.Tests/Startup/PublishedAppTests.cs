@@ -1,5 +1,4 @@
 using System.Net;
-using System.Runtime.CompilerServices;
 using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Startup;
@@ -15,9 +14,8 @@ public sealed class PublishedAppTests : IDisposable
     [Fact]
     public async Task A_published_app_has_all_that_it_needs_whatever_folder_it_is_started_from()
     {
-        await Publish();
         using var app = AppProcess.Start(
-            Path.Combine(_folder, "Interview.Web.dll"),
+            Path.Combine(await PublishedApp.Folder(_folder), "Interview.Web.dll"),
             "--urls=http://127.0.0.1:0",
             $"--ConnectionStrings:Interview=Data Source={Path.Combine(_folder, "data", "interview.db")}");
         try
@@ -48,19 +46,5 @@ public sealed class PublishedAppTests : IDisposable
             Assert.Equal("max-age=31536000, immutable", answer.Headers.CacheControl!.ToString());
             Assert.False(answer.Headers.Contains("Server"), "The answer names its server.");
         }
-    }
-
-    /// <summary>Publishes what is built: the tests' own output was built from it.</summary>
-    private async Task Publish([CallerFilePath] string thisFile = "")
-    {
-        var project = Path.GetFullPath("../../../src/Interview.Web", Path.GetDirectoryName(thisFile)!);
-        var configuration = AppContext.BaseDirectory.Contains("/Release/", StringComparison.Ordinal)
-            ? "Release" : "Debug";
-        using var publish = AppProcess.Run(
-            "dotnet", _folder, "publish", project, "--no-build", "-p:PublishReadyToRun=false", "-c", configuration,
-            "-o", _folder, "-nr:false");
-        var said = await publish.StandardOutput.ReadToEndAsync(Cancel);
-        await publish.WaitForExitAsync(Cancel);
-        Assert.True(publish.ExitCode == 0, said);
     }
 }

@@ -1,0 +1,32 @@
+using System.Diagnostics;
+using System.Runtime.CompilerServices;
+
+namespace Interview.Web.Tests.Startup;
+
+/// <summary>The app as operators get it. tests/run publishes it once for all tests, and names the folder.</summary>
+internal static class PublishedApp
+{
+    /// <summary>The folder of the published app.</summary>
+    /// <param name="own">Where to publish it for a test that runs by itself.</param>
+    /// <param name="thisFile">Leads to the project.</param>
+    public static async Task<string> Folder(string own, [CallerFilePath] string thisFile = "")
+    {
+        if (Environment.GetEnvironmentVariable("PUBLISHED_APP") is { Length: > 0 } published)
+        {
+            return published;
+        }
+
+        // What is built already, and not compiled ahead of time: that takes a minute and changes no file that is sent.
+        var isRelease = AppContext.BaseDirectory.Contains("/Release/", StringComparison.Ordinal);
+        string[] arguments =
+        [
+            "publish", Path.GetFullPath("../../../../src/Interview.Web", thisFile), "--no-build", "-o", own,
+            "-c", isRelease ? "Release" : "Debug", "-p:PublishReadyToRun=false", "-nr:false",
+        ];
+        using var publish = Process.Start(new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true })!;
+        var said = await publish.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
+        await publish.WaitForExitAsync(TestContext.Current.CancellationToken);
+        Assert.True(publish.ExitCode == 0, said);
+        return own;
+    }
+}
