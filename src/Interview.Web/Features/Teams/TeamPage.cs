@@ -1,11 +1,12 @@
 using Interview.Data.Teams;
+using Interview.Web.Components;
 using Interview.Web.Features.Visitors;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Features.Teams;
 
 /// <summary>A page of a team. For people who don't belong to it, there is no such team.</summary>
-public abstract class TeamPage : ComponentBase
+public abstract class TeamPage : DeferredComponent
 {
     /// <summary>The team's id.</summary>
     [Parameter]

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text;
+using Interview.Web.Components;
 using Interview.Web.Features.Scenarios.Search;
 using Interview.Web.Features.Visitors;
 using Microsoft.AspNetCore.Components;
@@ -8,7 +9,7 @@ namespace Interview.Web.Features.Try;
 
 /// <summary>A page on which a visitor pastes a text and reads what follows from it: a form, no circuit.</summary>
 /// <typeparam name="TResult">What follows from the text.</typeparam>
-public abstract class TryPage<TResult> : ComponentBase
+public abstract class TryPage<TResult> : DeferredComponent
     where TResult : class
 {
     private IFormCollection? _form;

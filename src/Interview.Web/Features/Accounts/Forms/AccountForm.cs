@@ -1,3 +1,4 @@
+using Interview.Web.Components;
 using Interview.Web.Features.Accounts.Logging;
 using Interview.Web.Features.Accounts.SigningIn;
 using Microsoft.AspNetCore.Components;
@@ -6,7 +7,7 @@ using Microsoft.AspNetCore.Identity;
 namespace Interview.Web.Features.Accounts.Forms;
 
 /// <summary>A page with a form about an account. It is static: the form is a post, and its answer a page.</summary>
-public abstract class AccountForm : ComponentBase
+public abstract class AccountForm : DeferredComponent
 {
     private (string? From, string? Email) _counted;
 
