@@ -53,7 +53,6 @@ observer.observe(dialog, { attributeFilter: ["class"] });
 
 // A server that is being stopped still takes a connection, and is gone a moment later.
 async function reloadOnceItAnswers() {
-  KeptText.leaveWhatEndedTheConnection();
   let isThere = false;
   while (!isThere || isLeaving()) {
     await new Promise((resolve) => setTimeout(resolve, 1000));
@@ -86,51 +85,58 @@ document.addEventListener("submit", (event) => {
   }
 }, true);
 
-// A page can be read and filled in before it is live. Its first live rendering then replaces every field: what was typed or
-// picked by then, and the focus, move over to the new ones.
-const firstFields = new WeakSet(document.querySelectorAll("input, select, textarea"));
-const filledEarly = new Set();
-let focusedEarly = null;
+// A live part whose form works without the circuit can be filled in before it's live. Its first live rendering replaces
+// every field: what was typed or picked by then, and the focus, move over to the new field with the same id.
+const early = new Map();
+for (const use of ["input", "focusin"]) {
+  document.addEventListener(use, ({ target }) => {
+    if (target.id && target.closest("[data-early]")) {
+      early.set(target, { hasFocus: true, isFilled: use === "input" || early.get(target)?.isFilled });
+      early.forEach((was, field) => { was.hasFocus = field === target; });
+      firstRendering.observe(document.body, { childList: true, subtree: true });
+    }
+  }, true);
+}
+
 const firstRendering = new MutationObserver(() => {
-  const replaced = [...filledEarly].filter((field) => !field.isConnected);
-  replaced.forEach((field) => {
-    filledEarly.delete(field);
-    moveOver(field, successorOf(field));
-  });
-  if (focusedEarly && !focusedEarly.isConnected) {
-    if (document.activeElement === document.body) {
-      successorOf(focusedEarly)?.focus();
+  for (const [field, { hasFocus, isFilled }] of [...early].filter(([one]) => !one.isConnected)) {
+    early.delete(field);
+    const [next, what] = [document.getElementById(field.id), isPick(field) ? "checked" : "value"];
+    if (next && isFilled && next[what] !== field[what]) {
+      next[what] = field[what];
+      next.dispatchEvent(new Event("change", { bubbles: true }));
     }
 
-    focusedEarly = null;
+    if (hasFocus && document.activeElement === document.body) {
+      next?.focus();
+    }
   }
-});
-document.addEventListener("focusin", ({ target }) => {
-  focusedEarly = firstFields.has(target) ? target : null;
-});
-document.addEventListener("input", ({ target }) => {
-  if (firstFields.has(target)) {
-    filledEarly.add(target);
-  }
-}, true);
-firstRendering.observe(document.body, { childList: true, subtree: true });
 
-function successorOf(field) {
-  return [...document.getElementsByName(field.name)].find((other) =>
-    other.type === field.type && (!isPick(field) || other.value === field.value));
-}
+  if (early.size === 0) {
+    firstRendering.disconnect();
+  }
+});
 
 function isPick(field) {
   return field.matches("[type=radio], [type=checkbox]");
 }
 
-function moveOver(field, successor) {
-  const what = isPick(field) ? "checked" : "value";
-  if (successor && !successor.matches(":disabled") && successor[what] !== field[what]) {
-    successor[what] = field[what];
-    successor.dispatchEvent(new Event("input", { bubbles: true }));
-    successor.dispatchEvent(new Event("change", { bubbles: true }));
+// A disabled fieldset doesn't reach a fold, which would close again once the page is live.
+document.addEventListener("click", (event) => {
+  if (event.target.closest(".live:disabled summary")) {
+    event.preventDefault();
   }
+});
+
+// <send-form>: sends the form around it, now that the circuit has put the last choices into its fields.
+class SendForm extends HTMLElement {
+  connectedCallback() {
+    queueMicrotask(() => this.closest("form").requestSubmit());
+  }
+}
+
+if (!customElements.get("send-form")) {
+  customElements.define("send-form", SendForm);
 }
 
 document.addEventListener("click", (event) => {
@@ -169,6 +175,9 @@ class CountDown extends HTMLElement {
     const text = `${Math.floor(left / 60)}:${String(left % 60).padStart(2, "0")}`;
     this.textContent = `${text} left`;
     this.toggleAttribute("data-late", left < 300);
+    if (this.#end > 0 && this.#end <= performance.now()) {
+      this.dispatchEvent(new Event("timeup", { bubbles: true }));
+    }
   }
 }
 
@@ -204,7 +213,11 @@ document.addEventListener("keydown", (event) => {
     return;
   }
 
-  if (/^[1-9]$/.test(key) && !isTyping) {
+  const number = isTyping ? null : numberField(scope, key);
+  if (number) {
+    number.focus(); // the digit lands in it
+    number.setSelectionRange(number.value.length, number.value.length);
+  } else if (/^[1-9]$/.test(key) && !isTyping) {
     const choice = ofGroup(scope, key);
     if (choice && !choice.closest("fieldset:disabled")) {
       event.preventDefault();
@@ -227,7 +240,7 @@ document.addEventListener("keydown", (event) => {
 
 // A learner can turn off what digits do while nothing has the focus: speech input types them by accident.
 function mayActAlone(key) {
-  return !/^[1-9]$/.test(key) || document.documentElement.dataset.singleKeys !== "off";
+  return !/^[0-9]$/.test(key) || document.documentElement.dataset.singleKeys !== "off";
 }
 
 // What a key picks in a group; a group within it has keys of its own.
@@ -236,10 +249,15 @@ function ofGroup(scope, key) {
     .find((choice) => choice.closest("[data-keys]") === scope);
 }
 
+// Where a group asks for a number, digits begin it.
+function numberField(scope, key) {
+  return /^[0-9]$/.test(key) ? scope.querySelector("[data-digits]:enabled") : null;
+}
+
 // Where nothing has the focus yet: the first group with a use for the key. Home and End still scroll the page.
 function scopeOf(key) {
-  return /^([1-9]|ArrowLeft|ArrowRight| )$/.test(key)
-    ? [...document.querySelectorAll("[data-keys]")].find((scope) => ofGroup(scope, key)) ?? null
+  return /^([0-9]|ArrowLeft|ArrowRight| )$/.test(key)
+    ? [...document.querySelectorAll("[data-keys]")].find((scope) => ofGroup(scope, key) ?? numberField(scope, key)) ?? null
     : null;
 }
 
@@ -378,40 +396,6 @@ document.addEventListener("click", async (event) => {
     status.textContent = "Selected: copy it with your keyboard.";
   }
 });
-
-// <kept-text name="...">: what is typed into the field before it outlives a reload in this tab until an answer is saved.
-// If the connection ends as soon as the text is sent again, the text stays in the field, and is sent once it is changed.
-class KeptText extends HTMLElement {
-  static #sent = null;
-
-  static leaveWhatEndedTheConnection() {
-    if (KeptText.#sent && performance.now() - KeptText.#sent.at < 10000) {
-      sessionStorage.setItem(KeptText.#sent.mark, "");
-    }
-  }
-
-  connectedCallback() {
-    const name = this.getAttribute("name");
-    const mark = `${name}/left`;
-    const field = this.previousElementSibling;
-    const kept = sessionStorage.getItem(name);
-    field.addEventListener("input", () => {
-      sessionStorage.setItem(name, field.value);
-      sessionStorage.removeItem(mark);
-    });
-    if (kept && field.value === "" && !field.matches(":disabled")) {
-      field.value = kept;
-      if (sessionStorage.getItem(mark) === null) {
-        KeptText.#sent = { mark, at: performance.now() };
-        field.dispatchEvent(new Event("change", { bubbles: true }));
-      }
-    }
-  }
-}
-
-if (!customElements.get("kept-text")) {
-  customElements.define("kept-text", KeptText);
-}
 
 // <saving-note name="..." heard="3">: says that a choice is being saved until the server has heard of it. One of which it
 // never did is named after the reload.

@@ -18,9 +18,9 @@ class UnsentChoice extends HTMLElement {
 }
 
 function choose(fields, choice) {
-  const values = fields.length === 1 ? [choice] : choice.split(",");
+  const values = choice.split(",");
   if (values.length !== fields.length) {
-    return; // a text with commas: <saving-note> asks for it again
+    return; // a word with a comma: <saving-note> asks for it again
   }
 
   fields.forEach((field, place) => {

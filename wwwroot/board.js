@@ -35,7 +35,7 @@ class WhiteBoard extends HTMLElement {
   #steering = null; // what an arrow key that is held does
   #left = new AbortController();
 
-  get value() { return this.#desk.sketch.value; }
+  get value() { return this.#desk.value; }
 
   set value(text) {
     const drawing = parse(text);

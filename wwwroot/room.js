@@ -1,8 +1,7 @@
-// The room of a mock interview. Its forms are sent without leaving the page, what is typed is saved as it is typed, and
-// the parts with an id follow the server: the partner's page, another tab and this one show the same.
+// The room of a mock interview. Its forms are sent without leaving the page, and the parts with an id follow the server:
+// the partner's page, another tab and this one show the same.
 
 import "./room/clock.js";
-import { Draft } from "./room/draft.js";
 import { replace, shape, tokens } from "./room/parts.js";
 
 const parts = ["task", "stages", "clock", "moves", "Notes", "Sizing"];
@@ -19,10 +18,14 @@ async function load(address, options) {
   }
 }
 
+function type(field, text) {
+  field.value = text;
+  field.dispatchEvent(new Event("input", { bubbles: true }));
+}
+
 // <mock-room data-follows="address">: the address streams the number of each change; who practices alone needs none.
 class MockRoom extends HTMLElement {
   #left = new AbortController();
-  #drafts = [];
   #isStale = false;
   #isRefreshing = false;
   #hasInterrupted = false;
@@ -35,7 +38,7 @@ class MockRoom extends HTMLElement {
     this.addEventListener("keydown", (event) => this.#sayOnEnter(event), { signal });
     // Timers and streams rest while a phone sleeps.
     document.addEventListener("visibilitychange", () => document.hidden || this.#refresh(), { signal });
-    this.#drafts = [...this.querySelectorAll("form[data-draft]")].map((form) => new Draft(form, signal));
+    this.#tieBoard(signal);
     const seconds = setInterval(() => this.#tick(), 1000);
     signal.addEventListener("abort", () => clearInterval(seconds));
     if (this.dataset.follows) {
@@ -48,6 +51,21 @@ class MockRoom extends HTMLElement {
 
   disconnectedCallback() {
     this.#left.abort();
+  }
+
+  // The whiteboard is saved as the hidden field beside it, which may have been given an unsent drawing already.
+  #tieBoard(signal) {
+    const board = this.querySelector("form white-board");
+    const field = board?.closest("form").elements.text;
+    if (board) {
+      const show = () => board.setAttribute("value", field.value);
+      field.addEventListener("change", show, { signal });
+      board.addEventListener("change", () => {
+        field.value = board.value;
+        field.dispatchEvent(new Event("input", { bubbles: true }));
+      }, { signal });
+      show();
+    }
   }
 
   // A browser connects again by itself, but not after an error such as a proxy sends while the server restarts.
@@ -99,10 +117,10 @@ class MockRoom extends HTMLElement {
     const body = new FormData(form, submitter);
     const words = form.elements.text?.value ?? "";
     if (words) {
-      form.reset(); // what is typed from now on is said next
+      type(form.elements.text, ""); // what is typed from now on is said next
     }
 
-    await Promise.all(this.#drafts.map((draft) => draft.save())); // the report shows them, and a model reads them
+    await window.drafts.save(); // the report shows them, and a model reads them
     const answer = await load(form.action, { method: "POST", body });
     submitter?.removeAttribute("aria-busy");
     if (answer?.ok && new URL(answer.url).pathname !== location.pathname) {
@@ -126,7 +144,7 @@ class MockRoom extends HTMLElement {
   #giveBack(words) {
     const field = this.querySelector(".say textarea");
     if (words && field) {
-      field.value = [words, field.value].filter(Boolean).join("\n");
+      type(field, [words, field.value].filter(Boolean).join("\n"));
     }
   }
 

@@ -1,4 +1,5 @@
 using Interview.Data.Accounts;
+using Interview.Data.Drafts;
 using Interview.Data.Emails;
 using Interview.Data.Keeping;
 using Interview.Data.Learning;
@@ -43,6 +44,7 @@ public static class DataServices
         AddDatabase(services, options);
         services.TryAddSingleton<IQuestionSource>(provider => provider.GetRequiredService<QuestionBank>());
         AddPractice(services);
+        AddDrafts(services);
         services.AddSingleton(provider => new QuizSessions(
             provider.GetRequiredService<ITransactions>(),
             provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
@@ -267,6 +269,18 @@ public static class DataServices
             provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
             provider.GetRequiredService<LiveChanges>(),
             provider.GetRequiredService<TimeProvider>()));
+
+    private static void AddDrafts(IServiceCollection services)
+    {
+        services.AddSingleton(provider => new FormDrafts(
+            provider.GetRequiredService<ITransactions>(),
+            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
+            provider.GetRequiredService<TimeProvider>()));
+        services.AddSingleton(provider => new TypedAnswers(
+            provider.GetRequiredService<ITransactions>(),
+            provider.GetRequiredService<IQuestionSource>(),
+            provider.GetRequiredService<TimeProvider>()));
+    }
 
     private static void AddPractice(IServiceCollection services)
     {

@@ -1,3 +1,6 @@
+using System.Data.Common;
+using Interview.Data.Startup;
+
 namespace Interview.Data;
 
 /// <summary>The database can't be used; the message is one line for an operator, without passwords.</summary>
@@ -8,4 +11,8 @@ public sealed class DatabaseUnavailableException(string message, Exception inner
         : this(message, new InvalidOperationException(message))
     {
     }
+
+    /// <summary>Whether something failed in the database, which may be away, busy, or full.</summary>
+    public static bool IsCauseOf(Exception reason) =>
+        reason is DatabaseUnavailableException || Preparation.Cause(reason) is DbException;
 }

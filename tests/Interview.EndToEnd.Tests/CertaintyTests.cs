@@ -7,14 +7,10 @@ namespace Interview.EndToEnd.Tests;
 public sealed class CertaintyTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     [Fact]
-    public async Task A_practice_with_certainty_refuses_an_answer_without_it_and_shows_the_calibration_at_the_end()
+    public async Task A_practice_with_certainty_shows_the_calibration_at_the_end()
     {
         var quiz = await QuizPage.Start(Page, withCertainty: true);
         await quiz.Pick(0);
-        await quiz.Primary.ClickAsync();
-        await Expect(quiz.Status).ToHaveTextAsync("Choose how confident you are to save this answer.");
-        Assert.Empty(App.Database.Answers(quiz.Session));
-
         await HowSure("3 · very sure");
         await quiz.Primary.ClickAsync();
         await Expect(quiz.Verdict).ToBeVisibleAsync();
@@ -31,17 +27,20 @@ public sealed class CertaintyTests(Chromium chromium, AppProcess app) : BrowserT
     }
 
     [Fact]
-    public async Task An_exam_with_certainty_saves_an_answer_only_once_the_certainty_is_given()
+    public async Task An_answer_of_an_exam_counts_with_and_without_a_confidence_level()
     {
         var quiz = await QuizPage.Start(Page, "Start the exam", withCertainty: true);
-        await quiz.Pick(2);
-        await Expect(quiz.Status).ToHaveTextAsync("Choose how confident you are to save this answer.");
-        Assert.Empty(App.Database.Answers(quiz.Session));
-
+        var session = quiz.Session;
+        await quiz.PickAndSave(2);
+        await quiz.GoOnTo(2);
+        await quiz.PickAndSave(0);
         await HowSure("2 · fairly sure");
-        await Expect(quiz.Status).ToContainTextAsync("Saved at");
 
-        Assert.Single(App.Database.Answers(quiz.Session));
+        await quiz.Press("Submit");
+        await quiz.Press("Submit exam");
+
+        await Expect(Page.Locator(".calibration tbody tr")).ToHaveCountAsync(1);
+        Assert.Equal([0, 1], App.Database.Answers(session).Select(answer => answer.Place).Distinct());
     }
 
     private Task HowSure(string level) => Page.GetByLabel(level, new() { Exact = true }).CheckAsync();

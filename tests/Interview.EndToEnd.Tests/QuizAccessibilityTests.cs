@@ -14,10 +14,9 @@ public sealed class QuizAccessibilityTests(Chromium chromium, AppProcess app) : 
     {
         var quiz = await QuizPage.Start(Page, withCertainty: true);
         await Look("practice, open");
-        await quiz.Pick(0);
         await quiz.Primary.ClickAsync();
-        await Expect(quiz.Status).ToContainTextAsync("Choose how confident you are");
-        await Look("practice, without certainty");
+        await Expect(quiz.Status).ToContainTextAsync("Choose an answer first");
+        await Look("practice, without an answer");
         await AnswerUntilBothVerdicts(quiz);
         await Page.Locator(".actions .quiet").ClickAsync();
         await Look("practice, asked to stop");

@@ -1,4 +1,4 @@
-import { describe, find, isArrow, isBox, isFull, keyOf, label, newId } from "./drawing.js";
+import { describe, find, isArrow, isBox, isFull, keyOf, label, newId, put, serialize } from "./drawing.js";
 import { Editor } from "./editor.js";
 import { fitted } from "./figures.js";
 import { freeSpot, grid, middle, snap } from "./geometry.js";
@@ -6,6 +6,7 @@ import { Sketch } from "./sketch.js";
 import { View } from "./view.js";
 
 const boxSize = { w: 12 * grid, h: 6 * grid };
+const labeled = (shape, text) => isBox(shape) ? fitted({ ...shape, text }) : { ...shape, text };
 
 // Everything one can do to the drawing, whether with a pointer, a key or a button.
 export class Desk {
@@ -29,7 +30,7 @@ export class Desk {
     this.#canvas = canvas;
     this.#page = page;
     this.view = new View(canvas);
-    this.#editor = new Editor(canvas);
+    this.#editor = new Editor(canvas, () => page.changed());
   }
 
   get drawing() { return this.sketch.drawing; }
@@ -169,6 +170,13 @@ export class Desk {
 
   #name(key) { return describe(this.drawing).get(key).split(", ")[0]; }
 
+  // The drawing as it is saved, with a label that is still being typed.
+  get value() {
+    const shape = this.#editor.isOpen && find(this.drawing, this.#edited);
+    const text = label(this.#editor.text).trimEnd();
+    return shape && text ? serialize(put(this.drawing, labeled(shape, text))) : this.sketch.value;
+  }
+
   edit(key) {
     const shape = find(this.drawing, key);
     if (!shape || this.isReadOnly) {
@@ -189,10 +197,11 @@ export class Desk {
     if (shape && text === "" && !isBox(shape) && !isArrow(shape)) {
       this.sketch.remove(key);
     } else if (shape && text !== shape.text) {
-      this.sketch.put(isBox(shape) ? fitted({ ...shape, text }) : { ...shape, text });
+      this.sketch.put(labeled(shape, text));
     }
 
     this.settle("Label saved");
+    this.#page.changed(); // also where the label is as it was: its letters were saved on the way
     if (staysHere) {
       this.choose(key);
     }

@@ -7,7 +7,8 @@ export class Editor {
   #field = document.createElement("textarea");
   #done = null;
 
-  constructor(canvas) {
+  // Typed is called after each letter.
+  constructor(canvas, typed) {
     this.#canvas = canvas;
     Object.assign(this.#field, { rows: 1, maxLength: lettersMax, enterKeyHint: "done" });
     this.#field.addEventListener("keydown", (event) => this.#press(event));
@@ -19,11 +20,13 @@ export class Editor {
     this.#field.addEventListener("input", (event) => {
       event.stopPropagation();
       this.#grow();
+      typed();
     });
     this.#field.addEventListener("change", (event) => event.stopPropagation()); // the board has an event of that name
   }
 
   get isOpen() { return this.#done !== null; }
+  get text() { return this.#field.value; }
 
   // Done gets the text, and whether the focus stays on the board.
   open(label, text, done) {

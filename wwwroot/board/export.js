@@ -7,7 +7,7 @@ const looks = {
   letters: { fill: "#161a22", stroke: "none" },
   soft: { fill: "#565d6b" },
   wire: { fill: "none", stroke: "#565d6b", "stroke-width": 1.6, "stroke-linecap": "round", "stroke-linejoin": "round" },
-  plate: { fill: "#ffffff", stroke: "none" },
+  backing: { fill: "#ffffff", stroke: "none" },
 };
 
 // What a view shows, all of it, as the text of an SVG file.

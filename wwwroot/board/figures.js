@@ -45,7 +45,7 @@ function arrow({ text }, { from, to, hasReturn }) {
   return {
     area,
     content: [make("path", { class: "trace", d }),
-      ...text.trim() ? [plate(area, "plate"), ...letters(layout, x, area.y, "middle")] : []],
+      ...text.trim() ? [plate(area, "backing"), ...letters(layout, x, area.y, "middle")] : []],
     line: [make("path", { class: "reach", d }), make("path", { class: "wire", d })],
   };
 }

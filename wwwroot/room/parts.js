@@ -7,7 +7,7 @@ const computed = "sizing-sheet > :is(.results, [role=status])"; // by the browse
 // What the server wrote: equal for two parts where nothing has changed.
 export function shape(part) {
   const copy = part.cloneNode(true);
-  copy.querySelectorAll(`${tokens}, progress, ${computed}`).forEach((one) => one.remove());
+  copy.querySelectorAll(`${tokens}, progress, saved-draft, ${computed}`).forEach((one) => one.remove());
   copy.querySelectorAll("round-clock").forEach((clock) => {
     clock.textContent = "";
     clock.removeAttribute("seconds");

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Data.Drafts;
 using Interview.Data.Emails;
 using Interview.Data.Keeping;
 using Interview.Data.Mocks;
@@ -58,6 +59,10 @@ internal static class LearnerTables
             "bookmarks and notes",
             (db, learner) => db.KeptItems.Where(row => row.UserId == learner),
             row => new { row.Item, row.IsBookmarked, row.IsRead, row.Note, row.ChangedAt }),
+        new LearnerTable<DraftRow>(
+            "drafts",
+            (db, learner) => db.Drafts.Where(row => row.UserId == learner),
+            row => new { row.Name, row.Text, row.ChangedAt }),
         new LearnerTable<OwnQuestionRow>(
             "own questions",
             OwnQuestions.OwnedBy,
@@ -127,6 +132,7 @@ internal static class LearnerTables
         await MakeRoomForPlan(db, visitor, account);
         await KeepInterview(db, visitor, account);
         await KeptItems.Join(db, visitor, account);
+        await FormDrafts.Join(db, visitor, account);
         await AssessmentSeats.MoveAll(db, visitor, account);
         await LearnerMocks.MoveInterviewed(db, visitor, account);
         foreach (var table in All)

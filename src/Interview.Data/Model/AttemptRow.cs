@@ -2,7 +2,7 @@ using Interview.Practice;
 
 namespace Interview.Data.Model;
 
-/// <summary>An answer. Rows are only added: a trigger refuses to change one, but for whose it is.</summary>
+/// <summary>An answer. A trigger refuses to change a row, but for whose it is.</summary>
 internal sealed record AttemptRow
 {
     /// <summary>The response of who had the answer shown before any try; no kind of question takes it.</summary>

@@ -26,6 +26,8 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
 
     public DbSet<KeptItemRow> KeptItems => Set<KeptItemRow>();
 
+    public DbSet<DraftRow> Drafts => Set<DraftRow>();
+
     public DbSet<OwnQuestionRow> OwnQuestions => Set<OwnQuestionRow>();
 
     public DbSet<OwnPictureRow> OwnPictures => Set<OwnPictureRow>();
@@ -139,6 +141,7 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
         Describe(modelBuilder.Entity<AttemptRow>());
         Describe(modelBuilder.Entity<SettingsRow>());
         Describe(modelBuilder.Entity<KeptItemRow>());
+        Describe(modelBuilder.Entity<DraftRow>());
         Describe(modelBuilder.Entity<OwnQuestionRow>());
         Describe(modelBuilder.Entity<OwnPictureRow>());
         Describe(modelBuilder.Entity<ProblemReportRow>());
@@ -223,6 +226,13 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
     {
         items.HasKey(item => new { item.UserId, item.Item });
         items.HasOne<UserRow>().WithMany().HasForeignKey(item => item.UserId).OnDelete(DeleteBehavior.Restrict);
+    }
+
+    private static void Describe(EntityTypeBuilder<DraftRow> drafts)
+    {
+        drafts.HasKey(draft => new { draft.UserId, draft.Name });
+        drafts.HasOne<UserRow>().WithMany().HasForeignKey(draft => draft.UserId).OnDelete(DeleteBehavior.Restrict);
+        drafts.HasIndex(draft => draft.ChangedAt);
     }
 
     private static void Describe(EntityTypeBuilder<OwnQuestionRow> questions)

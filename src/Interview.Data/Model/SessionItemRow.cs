@@ -29,4 +29,13 @@ internal sealed class SessionItemRow
 
     /// <summary>Whether the learner had the answer shown: it takes no more tries.</summary>
     public bool IsShown { get; init; }
+
+    /// <summary>The text in the field of a typed answer; null before anything is typed.</summary>
+    public string? Draft { get; init; }
+
+    /// <summary>How often the draft was written.</summary>
+    public int DraftNumber { get; init; }
+
+    /// <summary>How long after the end of the session the draft arrived; null where it came in time.</summary>
+    public int? DraftLateSeconds { get; init; }
 }

@@ -22,7 +22,7 @@ internal sealed class SessionRow
 
     public required DateTimeOffset? Deadline { get; init; }
 
-    /// <summary>When it was handed in; null also where the deadline ended it.</summary>
+    /// <summary>When it was handed in, at the deadline at the latest; null where no page was open by then.</summary>
     public DateTimeOffset? FinishedAt { get; init; }
 
     public int Position { get; init; }
@@ -35,4 +35,7 @@ internal sealed class SessionRow
 
     /// <summary>When the session ended as seen at a given time, or null while it runs.</summary>
     public DateTimeOffset? EndedAt(DateTimeOffset now) => FinishedAt ?? (Deadline <= now ? Deadline : null);
+
+    /// <summary>Whether typed text that arrives at a given time counts.</summary>
+    public bool TakesText(DateTimeOffset now) => EndedAt(now - TypedAnswers.Grace) is null;
 }

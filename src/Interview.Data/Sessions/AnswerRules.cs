@@ -42,7 +42,7 @@ internal static class AnswerRules
         // Only where tries count: an exam takes the same answer again, with another certainty.
         var repeats = session.Mode == QuizMode.Adaptive && IsSame(reading, standing);
         var problem = reading.Problem
-            ?? (repeats ? Unchanged : Unsure(session.AsksCertainty, submission.Certainty));
+            ?? (repeats ? Unchanged : Unsure(submission.Certainty));
         return problem is null ? null : new AnswerResult(AnswerOutcome.Unreadable, standing, problem);
     }
 
@@ -63,9 +63,9 @@ internal static class AnswerRules
     public static double Credit(QuizMode mode, double score, int attempt, int hints) =>
         mode == QuizMode.Adaptive ? SeveralTries.Score(score, attempt - 1 + hints) : score;
 
-    /// <summary>What is wrong with a certainty, or null.</summary>
-    public static string? Unsure(bool asked, Certainty? certainty) =>
-        asked && certainty is null || certainty is { } value && !Enum.IsDefined(value) ? HowSure : null;
+    /// <summary>What is wrong with a certainty, or null. An answer counts without one.</summary>
+    public static string? Unsure(Certainty? certainty) =>
+        certainty is { } value && !Enum.IsDefined(value) ? HowSure : null;
 
     private static bool Repeats(Submission submission, ResponseReading reading, GivenAnswer? standing) =>
         submission.Try == standing?.Try

@@ -23,7 +23,7 @@ public sealed class PracticeCards
         Guid user, Question question, string submitted, Certainty? certainty, CancellationToken cancel = default)
     {
         var reading = question.Read(submitted);
-        if ((reading.Problem ?? AnswerRules.Unsure(asked: false, certainty)) is { } problem)
+        if ((reading.Problem ?? AnswerRules.Unsure(certainty)) is { } problem)
         {
             return new AnswerResult(AnswerOutcome.Unreadable, null, problem);
         }

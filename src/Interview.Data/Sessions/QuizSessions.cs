@@ -117,9 +117,10 @@ public sealed class QuizSessions
     {
         var now = _time.Now();
         var ended = await db.Sessions
-            .Running(user, now)
+            .Running(user, now - TypedAnswers.Grace)
             .Where(row => row.Id == session)
-            .ExecuteUpdateAsync(row => row.SetProperty(it => it.FinishedAt, now));
+            .ExecuteUpdateAsync(rows => rows
+                .SetProperty(it => it.FinishedAt, it => it.Deadline < now ? it.Deadline : now));
         if (ended == 1)
         {
             await WebhookEvents.FinishCandidate(db, session, now);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Data.Drafts;
 using Interview.Practice;
 using Interview.Questions;
 
@@ -31,6 +32,12 @@ public sealed record SessionItem(
 
     /// <summary>How many hints were given.</summary>
     public int Hints { get; init; }
+
+    /// <summary>The text in the field of a typed answer; null before anything is typed.</summary>
+    public Draft? Draft { get; init; }
+
+    /// <summary>What was typed, and isn't the answer; null where there is no such text.</summary>
+    public UncountedText? Uncounted { get; init; }
 
     /// <summary>False where the question was written for an earlier version and cannot be shown any more.</summary>
     public bool CanBeAnswered => Question is not LostQuestion;

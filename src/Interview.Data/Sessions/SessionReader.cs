@@ -1,3 +1,4 @@
+using Interview.Data.Drafts;
 using Interview.Data.Model;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
@@ -87,6 +88,8 @@ internal sealed class SessionReader(
         {
             Reason = item.Reason,
             Hints = item.Hints,
+            Draft = item.Draft is { } typed ? new Draft(typed, item.DraftNumber) : null,
+            Uncounted = UncountedText.Of(item, isAnswered: standing is not null),
         };
     }
 }

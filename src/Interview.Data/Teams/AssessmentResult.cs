@@ -10,4 +10,10 @@ public sealed record AssessmentResult(double? Points, double? Highest, Immutable
 {
     /// <summary>How many questions would be shown by now, if the team didn't still ask them.</summary>
     public int Withheld { get; init; }
+
+    /// <summary>The session of the attempt.</summary>
+    public Guid Session { get; init; }
+
+    /// <summary>Whether the clock ended it.</summary>
+    public bool RanOutOfTime { get; init; }
 }

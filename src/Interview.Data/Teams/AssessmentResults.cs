@@ -1,4 +1,5 @@
 using Interview.Data.Model;
+using Interview.Data.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams;
@@ -34,9 +35,15 @@ public sealed class AssessmentResults
             return null;
         }
 
-        var terms = assessment.Terms;
+        // Who could see a score while typed text still counts could try answers until one fits.
+        var run = await db.Sessions.SingleAsync(one => one.Id == session, cancel);
+        var terms = run.TakesText(now) ? assessment.Terms with { Shows = CandidateView.Nothing } : assessment.Terms;
         var isTold = terms.Shows != CandidateView.Nothing && paper.Items.All(item => item.Score is not null);
-        var result = new AssessmentResult(isTold ? paper.Points : null, isTold ? paper.Highest : null, []);
+        var result = new AssessmentResult(isTold ? paper.Points : null, isTold ? paper.Highest : null, [])
+        {
+            Session = session,
+            RanOutOfTime = run.EndedAt(now) == run.Deadline,
+        };
         if (terms.Shows != CandidateView.Answers || now < terms.ClosesAt)
         {
             return result;
@@ -51,7 +58,8 @@ public sealed class AssessmentResults
     private static async Task<HashSet<string>> QuestionsInUse(
         InterviewDb db, Guid organization, DateTimeOffset now, CancellationToken cancel)
     {
-        var running = db.Sessions.Where(session => session.FinishedAt == null && session.Deadline > now);
+        var ended = now - TypedAnswers.Grace;
+        var running = db.Sessions.Where(session => session.FinishedAt == null && session.Deadline > ended);
         var sets = await db.Assessments
             .Where(row => row.OrganizationId == organization)
             .Where(row => row.Terms.ClosesAt > now || db.Candidates.Any(

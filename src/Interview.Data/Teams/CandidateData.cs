@@ -1,4 +1,5 @@
 using Interview.Data.Accounts;
+using Interview.Data.Drafts;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
 using Interview.Data.Writing;
@@ -80,6 +81,9 @@ public sealed class CandidateData
             await LearnerTables.DeleteRows(db, learner);
         }
 
+        var team = db.Assessments.Where(one => one.Id == row.AssessmentId).Select(one => one.OrganizationId);
+        await FormDrafts.DeleteAbout(
+            db, db.Members.Where(member => team.Contains(member.OrganizationId)).Select(one => one.UserId), row.Id);
         var candidate = db.Candidates.Where(one => one.Id == row.Id);
         await CandidateInterviews.DeleteHeld(db, candidate);
         await candidate.ExecuteDeleteAsync();

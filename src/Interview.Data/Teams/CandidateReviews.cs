@@ -66,7 +66,7 @@ public sealed class CandidateReviews
     private static bool AreComplete(Paper paper, IReadOnlyList<ReviewMark> marks)
     {
         var open = paper.Items
-            .Where(item => item is { Question: OpenQuestion, Response: not null })
+            .Where(item => item.TakesMarks)
             .ToDictionary(item => item.Place, item => ((OpenQuestion)item.Question).Rubric.Length);
         return marks.Select(mark => mark.Place).Order().SequenceEqual(open.Keys.Order())
             && marks.All(mark => mark.Found.Distinct().Count() == mark.Found.Length

@@ -1,5 +1,7 @@
+using Interview.Data.Sessions;
 using Interview.Data.Teams.Rescoring;
 using Interview.Questions;
+using Interview.Questions.Kinds.Open;
 
 namespace Interview.Data.Teams;
 
@@ -24,4 +26,10 @@ public sealed record PaperItem(
 {
     /// <summary>What the score follows from, where no reviewer gives it.</summary>
     internal Scoring Scoring { get; init; } = new(new Scored(Question, Response, Score ?? 0), Reread: null, []);
+
+    /// <summary>What the candidate typed, and isn't the answer; null where there is no such text.</summary>
+    public UncountedText? Uncounted { get; init; }
+
+    /// <summary>Whether reviewers mark it. They decide what a text that arrived late is worth.</summary>
+    public bool TakesMarks => Question is OpenQuestion && (Response is not null || Uncounted is not null);
 }

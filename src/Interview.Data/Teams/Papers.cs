@@ -112,10 +112,13 @@ internal sealed class Papers(FrozenQuestions questions)
             item.ContentHash,
             points,
             response,
-            question is OpenQuestion open && response is not null ? OfReviewers(open, marks) : score,
+            question is OpenQuestion open && (response is not null || marks.Count > 0)
+                ? OfReviewers(open, marks)
+                : score,
             TimeSpan.FromMilliseconds(tries.Sum(attempt => (long)(attempt.TookMs ?? 0))))
         {
             Scoring = scoring,
+            Uncounted = UncountedText.Of(item, isAnswered: saved.Response is not null),
         };
     }
 

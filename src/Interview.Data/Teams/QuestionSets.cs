@@ -82,6 +82,31 @@ public sealed class QuestionSets
             async work => IsTitle(title) && await Change(work, set, title, draft),
             cancel);
 
+    /// <summary>Saves an editor's change together with those that others have made since the editor's basis.</summary>
+    /// <returns>Null without a good title, and where this person can't edit the set.</returns>
+    public Task<SetSaving?> Merge(
+        Guid user, Guid organization, Guid set, SetDraft basis, SetDraft changed, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            await work.Lock();
+            if (!IsTitle(changed.Title) || await Row(work, set).SingleOrDefaultAsync() is not { } row)
+            {
+                return null;
+            }
+
+            // Editors begin an empty set with a section that isn't stored before its first change.
+            var stored = new SetDraft(
+                row.Title, Draft(row) is { Sections.IsEmpty: false } any ? any : basis.Definition);
+            var merge = SetMerge.Of(basis, changed with { Title = changed.Title.Trim() }, stored);
+            if (merge.HasConflict)
+            {
+                return new SetSaving(stored, merge.Draft);
+            }
+
+            await Change(work, set, merge.Draft.Title, merge.Draft.Definition);
+            return new SetSaving(merge.Draft, Refused: null);
+        }, cancel);
+
     /// <summary>What the draft comes to, and what is wrong with it.</summary>
     public Task<SetCheck?> Check(Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
         _door.Read(user, organization, TeamRight.Read, async work =>

@@ -1,4 +1,5 @@
 using Interview.Data.Accounts;
+using Interview.Data.Drafts;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Data.Owning;
@@ -14,7 +15,7 @@ namespace Interview.Data.Teams;
 /// <item>Pages, forms, and downloads end with the right to them: <see cref="TeamDoor"/> asks each time.</item>
 /// <item>Their invitations for new members end with the right to manage.</item>
 /// <item>Their seat in the rooms of the organization's candidates ends with the right to review.</item>
-/// <item>Their trial runs end with the membership.</item>
+/// <item>Their trial runs, and their drafts on its pages, end with the membership.</item>
 /// <item>Keys and the like stay, as others depend on them. <see cref="Leftovers"/> asks an owner about them.</item>
 /// <item>Their marks, notes, and decisions stay, and so do the links of candidates.</item>
 /// </list>
@@ -67,6 +68,7 @@ internal static class TeamEnds
 
         await EndLostRights(db, organization, member);
         await TrialRuns.Delete(db, organization, member);
+        await FormDrafts.DeleteAbout(db, db.Users.Where(row => row.Id == member).Select(row => row.Id), organization);
         return true;
     }
 

@@ -66,6 +66,22 @@ public sealed class TeamItems
     public Task<bool> Save(Guid user, Guid organization, Question question, CancellationToken cancel = default) =>
         _door.Write(user, organization, TeamRight.Curate, work => Save(work, [question]), cancel);
 
+    /// <summary>Saves a new text of a question, unless someone has changed the one that it began as.</summary>
+    /// <param name="user">Who writes.</param>
+    /// <param name="organization">Whose question it is.</param>
+    /// <param name="basis">The content hash of the text that the member began with.</param>
+    /// <param name="question">The new text.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    public Task<bool> Replace(
+        Guid user, Guid organization, string basis, Question question, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            await work.Lock();
+            var key = OwnQuestions.KeyOf(question.Id);
+            return await Rows(work).AnyAsync(row => row.Id == key && row.ContentHash == basis)
+                && await Save(work, [question]);
+        }, cancel);
+
     /// <summary>Takes a question a step further, or comments on it. Nobody publishes a text that they wrote.</summary>
     /// <param name="user">Who does it.</param>
     /// <param name="organization">Whose question it is.</param>

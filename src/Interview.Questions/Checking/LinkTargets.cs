@@ -29,7 +29,7 @@ internal sealed record LinkTargets(
         "/", "/questions", "/questions/import", "/questions/export", "/scenarios", "/history", "/docs", "/guides",
         "/designs", "/mock", "/quizzes", "/quiz/exam", "/plans", "/plans/interview", "/glossary", "/sources",
         "/practice", "/progress", "/settings", "/bookmarks", "/search", "/try", "/try/history", "/try/log",
-        "/try/programs", "/teams", "/api", "/api/v1/openapi.json");
+        "/try/programs", "/teams", "/api", "/api/v1/openapi.json", "/api/v1/openapi-3.0.json");
 
     /// <summary>Reports a link that leads nowhere, and a picture that no words describe.</summary>
     public void Check(LinkUse link, FaultList faults)

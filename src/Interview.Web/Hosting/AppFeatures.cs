@@ -5,6 +5,7 @@ using Interview.Web.Features.Api;
 using Interview.Web.Features.Assessing;
 using Interview.Web.Features.Bookmarks;
 using Interview.Web.Features.Curating;
+using Interview.Web.Features.Drafts;
 using Interview.Web.Features.Guides;
 using Interview.Web.Features.Mocks.Ai;
 using Interview.Web.Features.Mocks.Report;
@@ -52,6 +53,7 @@ internal static class AppFeatures
     public static void MapFeatures(this IEndpointRouteBuilder routes)
     {
         routes.MapQuizStart();
+        routes.MapDrafts();
         routes.MapAccounts();
         routes.MapPracticeStart();
         routes.MapGet("/practice/due", IResult () => new RazorComponentResult<DueReviews>());

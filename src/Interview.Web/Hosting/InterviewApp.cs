@@ -2,12 +2,14 @@ using System.Collections.Immutable;
 using System.IO.Compression;
 using Interview.Data;
 using Interview.Data.Accounts;
+using Interview.Data.Drafts;
 using Interview.Data.Visitors;
 using Interview.Questions;
 using Interview.Web.Components;
 using Interview.Web.Features.Accounts;
 using Interview.Web.Features.Accounts.SecondFactors;
 using Interview.Web.Features.Api;
+using Interview.Web.Features.Drafts;
 using Interview.Web.Features.Preferences;
 using Interview.Web.Features.Scenarios;
 using Interview.Web.Features.Scenarios.Stage;
@@ -88,6 +90,7 @@ internal static class InterviewApp
         app.UseStatusCodePagesWithReExecute("/not-found", createScopeForStatusCodePages: true);
         app.UseMiddleware<FailurePages>();
         app.UseApiProblems();
+        app.UseMiddleware<ReadingWithoutDatabase>();
         app.UseVisitorLocale();
         app.UseRouting();
         app.UseMiddleware<VersionedFiles>();
@@ -101,6 +104,7 @@ internal static class InterviewApp
         app.UseAuthorization();
         app.UseAntiforgery();
         app.UseMiddleware<FormGuard>();
+        app.UseMiddleware<SentDrafts>();
         MapPages(app);
     }
 
@@ -127,6 +131,7 @@ internal static class InterviewApp
             idle,
             services.GetRequiredService<IdleVisitors>(),
             services.GetRequiredService<SignIns>(),
+            services.GetRequiredService<FormDrafts>(),
             services.GetRequiredService<TimeProvider>(),
             services.GetRequiredService<ILogger<RetentionRounds>>()));
     }

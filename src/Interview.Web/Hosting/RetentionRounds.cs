@@ -1,14 +1,20 @@
 using Interview.Data.Accounts;
+using Interview.Data.Drafts;
 using Interview.Data.Visitors;
 
 namespace Interview.Web.Hosting;
 
 /// <summary>
-/// Deletes each day the sign-ins that have expired, and the visitors who have not come back, if an operator has set a
-/// time for that.
+/// Deletes each day the sign-ins and drafts that have expired, and the visitors who have not come back, if an operator
+/// has set a time for that.
 /// </summary>
 internal sealed partial class RetentionRounds(
-    TimeSpan? idle, IdleVisitors visitors, SignIns signIns, TimeProvider time, ILogger<RetentionRounds> log)
+    TimeSpan? idle,
+    IdleVisitors visitors,
+    SignIns signIns,
+    FormDrafts drafts,
+    TimeProvider time,
+    ILogger<RetentionRounds> log)
     : BackgroundService
 {
     private static readonly TimeSpan Between = TimeSpan.FromDays(1);
@@ -37,6 +43,7 @@ internal sealed partial class RetentionRounds(
     /// <summary>Deletes what is due now.</summary>
     public async Task Delete(CancellationToken cancel)
     {
+        await drafts.DeleteExpired(cancel);
         var expired = await signIns.DeleteExpired(cancel);
         LogDeleted(idle is { } limit ? await visitors.Delete(limit, cancel) : 0, expired);
     }

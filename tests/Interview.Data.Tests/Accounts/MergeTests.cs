@@ -39,6 +39,20 @@ public abstract class MergeTests(Database database)
     }
 
     [Fact]
+    public async Task Of_two_drafts_of_one_form_the_later_one_stays()
+    {
+        var (owner, visitor) = ((await Learner.Practising(database)).User, (await Learner.Practising(database)).User);
+        await database.Register(owner);
+        await database.Drafts.Write(owner, "note", new("Earlier", 0), Learner.Cancel);
+        database.Clock.Advance(TimeSpan.FromMinutes(1));
+        await database.Drafts.Write(visitor, "note", new("Later", 0), Learner.Cancel);
+
+        await database.SignIn(owner, visitor);
+
+        Assert.Equal("Later", (await database.Drafts.Find(owner, "note", Learner.Cancel)).Text);
+    }
+
+    [Fact]
     public async Task A_run_under_way_goes_on_in_the_account()
     {
         var owner = await Learner.Practising(database);

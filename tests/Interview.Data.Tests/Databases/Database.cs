@@ -1,5 +1,6 @@
 using Interview.Data.Accounts;
 using Interview.Data.Crash;
+using Interview.Data.Drafts;
 using Interview.Data.Emails;
 using Interview.Data.Keeping;
 using Interview.Data.Learning;
@@ -53,6 +54,8 @@ public abstract class Database : IAsyncLifetime
     public SavedSettings Settings => Services.GetRequiredService<SavedSettings>();
 
     public KeptItems Kept => Services.GetRequiredService<KeptItems>();
+
+    public FormDrafts Drafts => Services.GetRequiredService<FormDrafts>();
 
     public MockSessions Mocks => Services.GetRequiredService<MockSessions>();
 

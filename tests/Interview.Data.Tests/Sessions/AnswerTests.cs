@@ -96,9 +96,9 @@ public abstract class AnswerTests(Database database)
     }
 
     [Theory]
-    [InlineData(null)]
+    [InlineData((Certainty)0)]
     [InlineData((Certainty)4)]
-    public async Task A_session_that_asks_how_sure_one_is_wants_an_answer_to_that(Certainty? certainty)
+    public async Task A_session_that_asks_how_sure_one_is_takes_only_its_levels(Certainty certainty)
     {
         var learner = await Learner.SayingHowSure(database);
 
@@ -108,6 +108,16 @@ public abstract class AnswerTests(Database database)
         Assert.Equal(AnswerOutcome.Unreadable, without.Outcome);
         Assert.Contains("how sure", without.Problem, StringComparison.Ordinal);
         Assert.Equal((AnswerOutcome.Saved, Certainty.High), (with.Outcome, with.Answer!.Certainty));
+    }
+
+    [Fact]
+    public async Task An_answer_counts_without_a_certainty_that_was_asked_for()
+    {
+        var learner = await Learner.SayingHowSure(database);
+
+        var result = await learner.Answers(0, "1");
+
+        Assert.Equal((AnswerOutcome.Saved, 1, null), (result.Outcome, result.Answer!.Score, result.Answer.Certainty));
     }
 
     [Fact]

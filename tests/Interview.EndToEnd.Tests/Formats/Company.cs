@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Accounts;
+using Interview.Data.Drafts;
 using Interview.Data.Emails;
 using Interview.Data.Mocks;
 using Interview.Data.Owning;
@@ -38,6 +39,8 @@ internal sealed class Company(IServiceProvider services)
         var (owner, colleague) = (await Register(), await Register());
         await Rehearse(owner);
         Assert.True(await KeepPicture(owner));
+        Assert.NotNull(await Of<FormDrafts>().Write(
+            owner, "/bookmarks#", new Draft("""{"note":["Ask"]}""", 0), Cancel));
 
         var organizations = Of<Organizations>();
         var team = (await organizations.Create(owner, "Payments", Cancel))!.Value;

@@ -9,6 +9,23 @@ public sealed class AloneTests(Chromium chromium, AppProcess app) : BrowserTest(
     private static readonly string[] StagesBeforeTheLast = ["sizing", "high-level design", "deep dive"];
 
     [Fact]
+    public async Task Notes_and_half_a_question_stay_apart_when_the_next_stage_begins()
+    {
+        var room = await RoomPage.Enter(Page);
+        await room.Notes.FillAsync("Ten at once.");
+        await room.Say.FillAsync("How many clients?");
+        await room.Say.PressAsync("Enter");
+        await Expect(room.Lines).ToContainTextAsync("How many clients?");
+        await room.Say.FillAsync("And what if");
+
+        await room.GoOnTo("sizing");
+        await Page.ReloadAsync();
+
+        await Expect(room.Notes).ToHaveValueAsync("Ten at once.");
+        await Expect(room.Say).ToHaveValueAsync("And what if");
+    }
+
+    [Fact]
     public async Task A_round_takes_no_mouse_from_the_door_to_the_report()
     {
         var room = new RoomPage(Page);

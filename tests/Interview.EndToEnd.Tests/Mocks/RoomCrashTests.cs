@@ -62,7 +62,7 @@ public sealed class RoomCrashTests(Chromium chromium) : BrowserTest(chromium, ne
         await App.Kill();
         await room.Notes.FillAsync(After);
 
-        await Expect(room.NotesState).ToHaveTextAsync("Not saved yet. Trying again…");
+        await Expect(room.NotesState).ToHaveTextAsync("Not saved yet. We keep trying.");
         return room;
     }
 }

@@ -19,7 +19,7 @@ internal sealed class RoomPage(IPage page)
     public ILocator Notes => page.Locator("textarea#Notes");
 
     /// <summary>What the page says about the notes: "Saved", or why not yet.</summary>
-    public ILocator NotesState => page.Locator("form:has(#Notes) .saved");
+    public ILocator NotesState => page.Locator("form:has(#Notes) saved-draft");
 
     public ILocator Board => page.Locator("white-board .sheet");
 

@@ -36,11 +36,38 @@ public sealed class WhiteboardTests(Chromium chromium, AppProcess app) : Browser
         await Expect(Arrow).ToHaveCountAsync(0);
         await Page.Keyboard.PressAsync("Control+Shift+z");
         await Expect(Arrow).ToHaveCountAsync(1);
-        await Expect(Page.Locator(".board .saved")).ToHaveTextAsync("Saved");
+        await Expect(Page.Locator(".board saved-draft")).ToHaveTextAsync("Saved");
 
         await Page.ReloadAsync();
 
         await Expect(Arrow).ToHaveAttributeAsync("aria-label", "Arrow from Gateway to Store");
+    }
+
+    [Fact]
+    public async Task A_box_whose_label_is_still_being_typed_is_there_after_a_reload_without_the_server()
+    {
+        var room = await RoomPage.Enter(Page);
+        Visitor.ExpectLostServer();
+        await Page.RouteAsync("**/papers/*", route => route.AbortAsync());
+        await Page.TabTo(room.Board);
+        await Page.Keyboard.PressAsync("b");
+        await Page.Keyboard.TypeAsync("Gateway");
+
+        await Page.ReloadAsync();
+
+        await Expect(Shape("b1")).ToContainTextAsync("Gateway");
+    }
+
+    [Fact]
+    public async Task The_label_of_an_arrow_covers_no_more_than_its_line()
+    {
+        await DrawByKey();
+        await Arrow.FocusAsync();
+        await Page.Keyboard.PressAsync("Enter");
+        await Page.Keyboard.TypeAsync("reads\n");
+
+        await Expect(Arrow).ToContainTextAsync("reads");
+        Assert.InRange((await Arrow.Locator("rect").Last.BoundingBoxAsync())!.Height, 10, 40);
     }
 
     [Fact]

@@ -94,7 +94,7 @@ public sealed class QuizBarTests : BunitContext
     /// <summary>The bar only reads, so its run needs no database.</summary>
     private IRenderedComponent<QuizBar> Show(Session session, Action<int>? go = null, TimeSpan? timeLeft = null) =>
         Render<QuizBar>(bar => bar
-            .Add(it => it.Run, new QuizRun(null!, null!, TimeProvider.System, Guid.Empty, session))
+            .Add(it => it.Run, new QuizRun(null!, null!, null!, TimeProvider.System, Guid.Empty, session))
             .Add(it => it.TimeLeft, timeLeft)
             .Add(it => it.Go, go ?? (_ => { })));
 

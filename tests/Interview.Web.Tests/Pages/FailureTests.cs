@@ -48,7 +48,7 @@ public sealed class FailureTests(App app) : IClassFixture<App>
     }
 
     [Fact]
-    public async Task A_page_that_fails_names_an_id_and_no_cause()
+    public async Task Without_its_data_a_page_names_an_id_and_no_cause_and_guides_can_still_be_read()
     {
         await using var own = new App();
         var browser = own.CreateClient();
@@ -58,6 +58,11 @@ public sealed class FailureTests(App app) : IClassFixture<App>
         using var answer = await browser.GetAsync(new Uri("/history", UriKind.Relative), Cancel);
 
         await SaysNoCause(answer);
+        await own.Query("ALTER TABLE attempts RENAME TO lost");
+        foreach (var reading in new[] { "/", "/guides", "/guides/replication", "/scenarios/quorum", "/docs" })
+        {
+            Assert.NotNull((await browser.Page(reading)).QuerySelector("main h1"));
+        }
     }
 
     [Fact]

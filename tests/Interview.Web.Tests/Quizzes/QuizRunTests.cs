@@ -52,6 +52,25 @@ public sealed class QuizRunTests(SmallApp app) : IClassFixture<SmallApp>
     }
 
     [Fact]
+    public async Task While_the_database_refuses_an_answer_the_page_says_that_it_is_not_saved_yet()
+    {
+        await app.Query(
+            "CREATE TRIGGER refusal BEFORE INSERT ON attempts BEGIN SELECT RAISE(ABORT, 'no room is left'); END");
+        var run = await Start(QuizMode.Practice);
+        var slowed = new TaskCompletionSource();
+        run.Slowed = slowed.SetResult;
+        await run.Pick(0, "1");
+
+        var check = run.Proceed(0, revealed: false);
+        await slowed.Task;
+        var meanwhile = run.Notice;
+        await app.Query("DROP TRIGGER refusal");
+        await check;
+
+        Assert.Equal(("Not saved yet. We keep trying.", true), (meanwhile?.Text, run.IsRevealed));
+    }
+
+    [Fact]
     public async Task A_double_click_on_check_stays_at_the_feedback()
     {
         var run = await Start(QuizMode.Practice);
@@ -82,7 +101,7 @@ public sealed class QuizRunTests(SmallApp app) : IClassFixture<SmallApp>
 
         await run.Proceed(0, revealed: false);
 
-        Assert.Equal((Notice.NothingPicked, 0), (run.Notice, run.Answered));
+        Assert.Equal(("Choose an answer first.", 0), (run.Notice?.Text, run.Answered));
     }
 
     [Fact]
@@ -143,8 +162,9 @@ public sealed class QuizRunTests(SmallApp app) : IClassFixture<SmallApp>
     {
         var sessions = app.Services.GetRequiredService<QuizSessions>();
         var coach = app.Services.GetRequiredService<Coach>();
+        var typed = app.Services.GetRequiredService<TypedAnswers>();
         return new QuizRun(
-            sessions, coach, time ?? TimeProvider.System, user, (await sessions.Find(user, session, Cancel))!);
+            sessions, typed, coach, time ?? TimeProvider.System, user, (await sessions.Find(user, session, Cancel))!);
     }
 
     /// <summary>Waits until something is repaired, however long that is.</summary>

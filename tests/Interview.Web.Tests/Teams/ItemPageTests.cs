@@ -54,6 +54,26 @@ public sealed class ItemPageTests(SmallApp app) : IClassFixture<SmallApp>
     }
 
     [Fact]
+    public async Task Who_saves_over_a_text_that_they_have_not_seen_is_shown_both_first()
+    {
+        var author = await Member.Register(app);
+        var team = await author.CreatesTeam();
+        var colleague = await author.Invites(team, TeamRole.Curator);
+        using var saved = await author.Sends($"{team}/items/new", "save", ("text", Checked));
+        var edit = $"{saved.Target()}/edit";
+        var basis = (await author.Browser.Page(edit)).QuerySelector("[name=basis]")!.GetAttribute("value")!;
+        using var theirs = await colleague.Sends(edit, "save", ("text", $"{Checked}Theirs.\n"));
+
+        using var refused = await author.Browser.Submit(
+            edit, "form:has([name=basis])", ("text", $"{Checked}Mine.\n"), ("basis", basis));
+
+        var page = await refused.Page();
+        Assert.Contains("Theirs.", page.QuerySelector("#their-text")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains("Mine.", page.QuerySelector("[name=text]")!.TextContent, StringComparison.Ordinal);
+        Assert.NotEqual(basis, page.QuerySelector("[name=basis]")!.GetAttribute("value"));
+    }
+
+    [Fact]
     public async Task A_text_that_is_no_question_is_sent_back_with_what_to_fix()
     {
         var author = await Member.Register(app);

@@ -92,6 +92,27 @@ public sealed class SetEditorTests : BunitContext, IClassFixture<SmallApp>
         editor.WaitForElement("[aria-label='Remove from the group: What W+R>N guarantees']");
     }
 
+    [Fact]
+    public async Task Two_curators_keep_each_others_changes_and_are_asked_where_they_change_the_same()
+    {
+        var open = await Editors();
+        var (one, other) = (open(), open());
+        await Type(one, "minutes-0", 45);
+
+        await Type(other, "section-0", "Basics");
+        Assert.Equal("45", other.Find("[name=minutes-0]").GetAttribute("value"));
+        Assert.Contains("Someone else is editing", other.Markup, StringComparison.Ordinal);
+
+        await Type(one, "section-0", "Core");
+        Assert.Equal("Basics", one.Find("[name=section-0]").GetAttribute("value"));
+        await Press(one, "Use my change instead");
+        one.WaitForAssertion(() => Assert.DoesNotContain("Use my change", one.Markup, StringComparison.Ordinal));
+        Assert.Equal("Core", open().Find("[name=section-0]").GetAttribute("value"));
+    }
+
+    private static Task Type(IRenderedComponent<SetEditor> editor, string field, object value) =>
+        editor.InvokeAsync(() => editor.Find($"[name={field}]").ChangeAsync(new() { Value = $"{value}" }));
+
     private static string Total(IRenderedComponent<SetEditor> editor) => editor.Find(".set-total").TextContent;
 
     /// <summary>Found and used in one turn of the renderer: a save renders the editor at any time.</summary>
@@ -99,18 +120,24 @@ public sealed class SetEditorTests : BunitContext, IClassFixture<SmallApp>
         editor.InvokeAsync(
             () => editor.FindAll("button").Single(button => button.TextContent.Trim() == text).Click());
 
-    private async Task<IRenderedComponent<SetEditor>> Open()
+    private async Task<IRenderedComponent<SetEditor>> Open() => (await Editors())();
+
+    /// <summary>Opens editors of one new set.</summary>
+    private async Task<Func<IRenderedComponent<SetEditor>>> Editors()
     {
         var member = await Member.Register(_app);
         var team = Guid.Parse((await member.CreatesTeam()).Split('/')[^1]);
         var set = await Services.GetRequiredService<QuestionSets>()
             .Create(member.Id, team, "Senior", Xunit.TestContext.Current.CancellationToken);
         var user = new ClaimsPrincipal(new ClaimsIdentity([new Claim(ClaimTypes.NameIdentifier, $"{member.Id}")]));
-        var editor = Render<SetEditor>(it => it
-            .Add(one => one.TeamId, team)
-            .Add(one => one.Set, set!.Value)
-            .AddCascadingValue(Task.FromResult(new AuthenticationState(user))));
-        editor.WaitForElement(".set-total");
-        return editor;
+        return () =>
+        {
+            var editor = Render<SetEditor>(it => it
+                .Add(one => one.TeamId, team)
+                .Add(one => one.Set, set!.Value)
+                .AddCascadingValue(Task.FromResult(new AuthenticationState(user))));
+            editor.WaitForElement(".set-total");
+            return editor;
+        };
     }
 }

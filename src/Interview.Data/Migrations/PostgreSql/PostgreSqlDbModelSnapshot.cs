@@ -616,6 +616,38 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.ToTable("deliveries");
                 });
 
+            modelBuilder.Entity("Interview.Data.Model.DraftRow", b =>
+                {
+                    b.Property<Guid>("UserId")
+                        .HasColumnType("uuid")
+                        .HasColumnName("user_id");
+
+                    b.Property<string>("Name")
+                        .HasColumnType("text")
+                        .HasColumnName("name");
+
+                    b.Property<DateTimeOffset>("ChangedAt")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("changed_at");
+
+                    b.Property<int>("Number")
+                        .HasColumnType("integer")
+                        .HasColumnName("number");
+
+                    b.Property<string>("Text")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("text");
+
+                    b.HasKey("UserId", "Name")
+                        .HasName("pk_drafts");
+
+                    b.HasIndex("ChangedAt")
+                        .HasDatabaseName("ix_drafts_changed_at");
+
+                    b.ToTable("drafts");
+                });
+
             modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>
                 {
                     b.Property<Guid>("Id")
@@ -1292,6 +1324,18 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("text")
                         .HasColumnName("content_hash");
 
+                    b.Property<string>("Draft")
+                        .HasColumnType("text")
+                        .HasColumnName("draft");
+
+                    b.Property<int?>("DraftLateSeconds")
+                        .HasColumnType("integer")
+                        .HasColumnName("draft_late_seconds");
+
+                    b.Property<int>("DraftNumber")
+                        .HasColumnType("integer")
+                        .HasColumnName("draft_number");
+
                     b.Property<int>("Hints")
                         .HasColumnType("integer")
                         .HasColumnName("hints");
@@ -1885,6 +1929,16 @@ namespace Interview.Data.Migrations.PostgreSql
                         .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired()
                         .HasConstraintName("fk_deliveries_webhooks_webhook_id");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.DraftRow", b =>
+                {
+                    b.HasOne("Interview.Data.Model.UserRow", null)
+                        .WithMany()
+                        .HasForeignKey("UserId")
+                        .OnDelete(DeleteBehavior.Restrict)
+                        .IsRequired()
+                        .HasConstraintName("fk_drafts_users_user_id");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>

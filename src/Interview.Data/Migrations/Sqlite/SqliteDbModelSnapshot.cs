@@ -611,6 +611,38 @@ namespace Interview.Data.Migrations.Sqlite
                     b.ToTable("deliveries");
                 });
 
+            modelBuilder.Entity("Interview.Data.Model.DraftRow", b =>
+                {
+                    b.Property<Guid>("UserId")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("user_id");
+
+                    b.Property<string>("Name")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("name");
+
+                    b.Property<long>("ChangedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("changed_at");
+
+                    b.Property<int>("Number")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("number");
+
+                    b.Property<string>("Text")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("text");
+
+                    b.HasKey("UserId", "Name")
+                        .HasName("pk_drafts");
+
+                    b.HasIndex("ChangedAt")
+                        .HasDatabaseName("ix_drafts_changed_at");
+
+                    b.ToTable("drafts");
+                });
+
             modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>
                 {
                     b.Property<Guid>("Id")
@@ -1287,6 +1319,18 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("content_hash");
 
+                    b.Property<string>("Draft")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("draft");
+
+                    b.Property<int?>("DraftLateSeconds")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("draft_late_seconds");
+
+                    b.Property<int>("DraftNumber")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("draft_number");
+
                     b.Property<int>("Hints")
                         .HasColumnType("INTEGER")
                         .HasColumnName("hints");
@@ -1878,6 +1922,16 @@ namespace Interview.Data.Migrations.Sqlite
                         .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired()
                         .HasConstraintName("fk_deliveries_webhooks_webhook_id");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.DraftRow", b =>
+                {
+                    b.HasOne("Interview.Data.Model.UserRow", null)
+                        .WithMany()
+                        .HasForeignKey("UserId")
+                        .OnDelete(DeleteBehavior.Restrict)
+                        .IsRequired()
+                        .HasConstraintName("fk_drafts_users_user_id");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>

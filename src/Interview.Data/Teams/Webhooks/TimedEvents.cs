@@ -1,4 +1,5 @@
 using Interview.Data.Model;
+using Interview.Data.Sessions;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 
@@ -20,11 +21,12 @@ public sealed class TimedEvents
     public async Task Tell(CancellationToken cancel = default)
     {
         var now = _time.Now();
+        var ended = now - TypedAnswers.Grace;
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var sessions = await db.Candidates
             .Where(row => row.SessionId != null && !row.IsFinished)
             .Join(db.Sessions, row => row.SessionId, session => (Guid?)session.Id, (_, session) => session)
-            .Where(session => session.FinishedAt != null || session.Deadline <= now)
+            .Where(session => session.FinishedAt != null || session.Deadline <= ended)
             .Select(session => session.Id)
             .ToListAsync(cancel);
         var assessments = await db.Assessments

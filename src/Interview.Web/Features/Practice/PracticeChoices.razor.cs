@@ -30,6 +30,9 @@ public sealed partial class PracticeChoices(QuestionBank bank, Coach coach, Lear
     private ImmutableArray<string> _kinds = [];
     private int _length = PracticeStart.UsualLength;
 
+    /// <summary>A start goes through the circuit, behind the choices before it that aren't in the form yet.</summary>
+    private int _starts;
+
     /// <summary>The slug of the module to begin with, or null for all.</summary>
     [Parameter]
     public string? Module { get; set; }

@@ -7,6 +7,7 @@ using Interview.Questions.Kinds.Fix;
 using Interview.Questions.Kinds.Open;
 using Interview.Web.Features.Answering;
 using Interview.Web.Features.Answering.Parts;
+using Interview.Web.Features.Drafts;
 using Interview.Web.Features.Quiz;
 using Interview.Web.Features.Visitors;
 using Microsoft.AspNetCore.Components;
@@ -85,7 +86,7 @@ public sealed partial class PracticeCard(QuestionBank bank, PracticeCards cards,
         _shown = AnswerParts.Together(Question, form["answer"]);
         if (_shown.Length == 0)
         {
-            _problem = Notice.NothingPicked.Text;
+            _problem = Notice.NoAnswer(Question).Text;
             return;
         }
 
@@ -107,5 +108,9 @@ public sealed partial class PracticeCard(QuestionBank bank, PracticeCards cards,
         _problem = result.Problem;
         _response = result.Answer?.Response;
         _grade = _response is null ? null : Question.Mark(_response);
+        if (_grade is not null)
+        {
+            await SentDrafts.Clear(Context);
+        }
     }
 }

@@ -1,3 +1,5 @@
+using Interview.Data.Sessions;
+using Interview.Questions;
 using Interview.Web.Components.Kit;
 
 namespace Interview.Web.Features.Quiz;
@@ -7,14 +9,15 @@ namespace Interview.Web.Features.Quiz;
 /// <param name="IsWarning">Whether the learner has to do something.</param>
 public sealed record Notice(string Text, bool IsWarning)
 {
-    public static Notice NothingPicked { get; } = Warning("Choose an answer first.");
-
-    public static Notice NotSure { get; } = Warning("Choose how confident you are to save this answer.");
+    public static Notice NotYetSaved { get; } = Warning("Not saved yet. We keep trying.");
 
     public static Notice TickPoints { get; } =
         new("Check off only what your answer actually says.", IsWarning: false);
 
     public static Notice EarlierStands { get; } = Warning("An empty answer isn't saved. Your earlier one stands.");
+
+    public static Notice NoAnswer(Question question) =>
+        Warning(TypedAnswers.AreAskedBy(question) ? "Type an answer first." : "Choose an answer first.");
 
     public static Notice Warning(string text) => new(text, IsWarning: true);
 

@@ -41,7 +41,7 @@ public sealed partial class QuizRun
     /// <summary>Gives a hint; the answer is worth a third less then.</summary>
     public Task TakeHint(int index) => InTurn(index, async () =>
     {
-        if (await coach.Hint(user, Session.Id, index))
+        if (await _retries.Run(() => coach.Hint(user, Session.Id, index)))
         {
             Replace(Item with { Hints = Item.Hints + 1 });
             Notice = null;
@@ -55,7 +55,7 @@ public sealed partial class QuizRun
     /// <summary>Shows the answer; the question takes no more tries then.</summary>
     public Task ShowAnswer(int index) => InTurn(index, async () =>
     {
-        await coach.Show(user, Session.Id, index);
+        await _retries.Run(() => coach.Show(user, Session.Id, index));
         await Read();
     });
 
@@ -102,8 +102,8 @@ public sealed partial class QuizRun
     {
         if (IsAdaptive && index == Session.Items.Length)
         {
-            await coach.AskNext(user, Session);
-            Session = await sessions.Find(user, Session.Id) ?? Session;
+            await _retries.Run(() => coach.AskNext(user, Session));
+            await Find();
         }
 
         return index < Session.Items.Length;

@@ -1,4 +1,3 @@
-using Interview.Data;
 using Interview.Data.Sessions;
 using Interview.Practice;
 using Interview.Questions;
@@ -13,13 +12,10 @@ namespace Interview.Web.Features.Quiz;
 /// A learner's way through a session, for one page: what is shown, picked and saved. Everything that matters is in the
 /// database; this is what a reload throws away.
 /// </summary>
-public sealed partial class QuizRun(QuizSessions sessions, Coach coach, TimeProvider time, Guid user, Session session)
+public sealed partial class QuizRun(
+    QuizSessions sessions, TypedAnswers typed, Coach coach, TimeProvider time, Guid user, Session session)
 {
-    /// <summary>A minute in all: a database that restarts is back by then, and nobody waits longer.</summary>
-    private const int MostTries = 20;
-
-    private static readonly TimeSpan BetweenTries = TimeSpan.FromSeconds(3);
-
+    private readonly Retries _retries = new(time);
     private Task _last = Task.CompletedTask;
     private long _shownAt = time.GetTimestamp();
 
@@ -36,7 +32,18 @@ public sealed partial class QuizRun(QuizSessions sessions, Coach coach, TimeProv
     public Certainty? Certainty { get; private set; } = session.Items[session.Position].Answer?.Certainty;
 
     /// <summary>What is to be said about the last thing done, or null.</summary>
-    public Notice? Notice { get; private set; } = AnotherTry(session.Mode, session.Items[session.Position]);
+    public Notice? Notice
+    {
+        get => _retries.IsSlow ? Notice.NotYetSaved : field;
+        private set;
+    } = NoticeOf(session.Mode, session.Items[session.Position]);
+
+    /// <summary>Called when the database takes so long that the page has to say so.</summary>
+    public Action? Slowed
+    {
+        get => _retries.Slowed;
+        set => _retries.Slowed = value;
+    }
 
     /// <summary>How many changes of an answer have been heard of and dealt with.</summary>
     public int Heard { get; private set; }
@@ -71,20 +78,13 @@ public sealed partial class QuizRun(QuizSessions sessions, Coach coach, TimeProv
     public Grade? Grade => Item.Answer is { } given ? Item.Question.Mark(given.Response) : null;
 
     /// <summary>What keeps the draft from being saved, or null.</summary>
-    private Notice? Missing => (Draft.Length, IsComplete, Item.Answer) switch
-    {
-        (0, _, null) => Notice.NothingPicked,
-        (0, _, _) => Notice.EarlierStands,
-        (_, false, _) => Notice.NotSure,
-        _ => null,
-    };
+    private Notice? Missing =>
+        Draft.Length > 0 ? null : Item.Answer is null ? Notice.NoAnswer(Item.Question) : Notice.EarlierStands;
 
-    private bool IsComplete => Draft.Length > 0 && (!Session.AsksCertainty || Certainty is not null);
-
-    /// <summary>Takes what is picked or typed for an item; an exam saves it as soon as it is complete.</summary>
+    /// <summary>Takes what is picked or typed for an item; an exam saves it immediately.</summary>
     public Task Pick(int index, string draft) => InTurn(index, async () =>
     {
-        Draft = draft;
+        Draft = IsTypingExam ? Draft : draft;
         await SaveExamAnswer();
     });
 
@@ -98,15 +98,15 @@ public sealed partial class QuizRun(QuizSessions sessions, Coach coach, TimeProv
     /// <summary>Takes what one of several inputs holds.</summary>
     public Task Fill(int index, AnswerPart part) => InTurn(index, async () =>
     {
-        Draft = AnswerParts.With(Item.Question, Draft, part);
+        Draft = IsTypingExam ? Draft : AnswerParts.With(Item.Question, Draft, part);
         await SaveExamAnswer();
     });
 
-    /// <summary>Takes how sure the learner is; an exam saves the answer as soon as it is complete.</summary>
+    /// <summary>Takes how sure the learner is; an exam saves it with the answer.</summary>
     public Task Feel(int index, Certainty certainty) => InTurn(index, async () =>
     {
         Certainty = certainty;
-        await SaveExamAnswer();
+        await (IsTypingExam ? Annotate() : SaveExamAnswer());
     });
 
     /// <summary>
@@ -123,10 +123,6 @@ public sealed partial class QuizRun(QuizSessions sessions, Coach coach, TimeProv
         if (!IsExam && !IsRevealed && Item.CanBeAnswered)
         {
             await Check();
-        }
-        else if (IsExam && Draft.Length > 0 && !IsComplete)
-        {
-            Notice = Missing;
         }
         else if (!IsLast && await IsThere(Index + 1))
         {
@@ -149,7 +145,7 @@ public sealed partial class QuizRun(QuizSessions sessions, Coach coach, TimeProv
     public Task ToggleFlag(int index) => InTurn(index, async () =>
     {
         var flagged = !Item.IsFlagged;
-        if (await sessions.Flag(user, Session.Id, Index, flagged))
+        if (await _retries.Run(() => sessions.Flag(user, Session.Id, Index, flagged)))
         {
             Replace(Item with { IsFlagged = flagged });
         }
@@ -186,7 +182,7 @@ public sealed partial class QuizRun(QuizSessions sessions, Coach coach, TimeProv
     private async Task Check()
     {
         Notice = Missing ?? BeginComparing();
-        if (IsComplete && Notice is null)
+        if (Notice is null)
         {
             await Save();
         }
@@ -195,7 +191,7 @@ public sealed partial class QuizRun(QuizSessions sessions, Coach coach, TimeProv
     private async Task ShowAndRemember(int index)
     {
         // Remembered first: what is on the screen is where a killed server brings the learner back to.
-        if (await sessions.MoveTo(user, Session.Id, index))
+        if (await _retries.Run(() => sessions.MoveTo(user, Session.Id, index)))
         {
             Show(index);
         }
@@ -207,22 +203,32 @@ public sealed partial class QuizRun(QuizSessions sessions, Coach coach, TimeProv
 
     private async Task End()
     {
-        await sessions.Finish(user, Session.Id);
+        await _retries.Run(() => sessions.Finish(user, Session.Id));
         await Read();
     }
 
     private async Task Read()
     {
-        var found = await sessions.Find(user, Session.Id);
+        await Find();
+        Show(Index);
+    }
+
+    private async Task Find()
+    {
+        var found = await _retries.Run(() => sessions.Find(user, Session.Id));
         IsGone = found is null;
         Session = found ?? Session;
-        Show(Index);
     }
 
     private async Task SaveExamAnswer()
     {
+        if (IsTypingExam)
+        {
+            return;
+        }
+
         Notice = IsExam ? Missing : null;
-        if (IsExam && IsComplete)
+        if (IsExam && Notice is null)
         {
             await Save();
         }
@@ -246,7 +252,7 @@ public sealed partial class QuizRun(QuizSessions sessions, Coach coach, TimeProv
         {
             Took = time.GetElapsedTime(_shownAt),
         };
-        var result = await Send(submission);
+        var result = await _retries.Run(() => sessions.Answer(submission));
         switch (result.Outcome)
         {
             case AnswerOutcome.Saved:
@@ -267,22 +273,6 @@ public sealed partial class QuizRun(QuizSessions sessions, Coach coach, TimeProv
         }
     }
 
-    /// <summary>Saves an answer, or goes on trying while the page says that it is being saved.</summary>
-    private async Task<AnswerResult> Send(Submission submission)
-    {
-        for (var tries = 1; ; tries++)
-        {
-            try
-            {
-                return await sessions.Answer(submission);
-            }
-            catch (DatabaseUnavailableException) when (tries < MostTries)
-            {
-                await Task.Delay(BetweenTries, time);
-            }
-        }
-    }
-
     private void Keep(AnswerResult saved)
     {
         var earlier = Item.Answer is { } before && IsAdaptive
@@ -297,18 +287,25 @@ public sealed partial class QuizRun(QuizSessions sessions, Coach coach, TimeProv
         Index = index;
         _shownAt = time.GetTimestamp();
         Draft = DraftOf(Session.Mode, Item);
+        DraftNumber = Item.Draft?.Number ?? 0;
         Found = FoundIn(Item);
         _isComparing = false;
         Certainty = Item.Answer?.Certainty;
-        Notice = AnotherTry(Session.Mode, Item);
+        Notice = NoticeOf(Session.Mode, Item);
         IsAskedToFinish = false;
     }
 
     private void Replace(SessionItem item) =>
         Session = Session with { Items = Session.Items.SetItem(item.Index, item) };
 
-    private static string DraftOf(QuizMode mode, SessionItem item) =>
-        item.Answer is { } given && RuledOutIn(mode, item).IsEmpty
-            ? ShownOptions.FromResponse(item.Question, item.OptionOrder, given.Response)
-            : "";
+    private static Notice? NoticeOf(QuizMode mode, SessionItem item) =>
+        mode == QuizMode.Exam ? Unreadable(item) : AnotherTry(mode, item);
+
+    private static string DraftOf(QuizMode mode, SessionItem item) => item switch
+    {
+        { Draft.Text: var text, IsSettled: false } => text,
+        { Answer: { } given } when RuledOutIn(mode, item).IsEmpty =>
+            ShownOptions.FromResponse(item.Question, item.OptionOrder, given.Response),
+        _ => "",
+    };
 }

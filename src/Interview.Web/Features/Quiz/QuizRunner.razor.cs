@@ -1,9 +1,11 @@
 using Interview.Data.Sessions;
 using Interview.Questions.Kinds.Open;
+using Interview.Web.Features.Drafts;
 using Interview.Web.Features.Practice;
 using Interview.Web.Features.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Authorization;
+using Microsoft.JSInterop;
 
 namespace Interview.Web.Features.Quiz;
 
@@ -23,6 +25,8 @@ public sealed partial class QuizRunner : IDisposable
 
     [CascadingParameter] private Task<AuthenticationState> Authentication { get; set; } = null!;
     [Inject] private QuizSessions Sessions { get; set; } = null!;
+    [Inject] private TypedAnswers Typed { get; set; } = null!;
+    [Inject] private IJSRuntime Script { get; set; } = null!;
     [Inject] private Coach Coach { get; set; } = null!;
     [Inject] private NavigationManager Navigation { get; set; } = null!;
     [Inject] private TimeProvider Time { get; set; } = null!;
@@ -57,7 +61,7 @@ public sealed partial class QuizRunner : IDisposable
         var learner = Owner ?? await Authentication.VisitorId();
         if (learner is { } user && await Sessions.Find(user, SessionId) is { } session)
         {
-            _run = new QuizRun(Sessions, Coach, Time, user, session);
+            _run = new QuizRun(Sessions, Typed, Coach, Time, user, session) { Slowed = StateHasChanged };
             WatchTheClock();
         }
     }
@@ -86,7 +90,7 @@ public sealed partial class QuizRunner : IDisposable
     }
 
     /// <summary>Blazor also renders when an event begins to wait; here there is nothing new to show by then.</summary>
-    protected override bool ShouldRender() => !_isProceeding;
+    protected override bool ShouldRender() => !_isProceeding || _run?.Notice == Notice.NotYetSaved;
 
     private async Task Proceed(int index, bool revealed)
     {
@@ -145,8 +149,21 @@ public sealed partial class QuizRunner : IDisposable
 
     private async Task TimeIsUp()
     {
-        await _run!.Reload();
+        // Once the page has sent its last words, there is nothing to wait for, and the result can be shown.
+        await (await AreDraftsSaved() ? _run!.Finish() : _run!.Reload());
         StateHasChanged();
+    }
+
+    private async Task<bool> AreDraftsSaved()
+    {
+        try
+        {
+            return await Script.InvokeAsync<bool>("drafts.lock", TypedAnswers.Grace, DraftRoutes.OfAnswers(SessionId));
+        }
+        catch (Exception reason) when (reason is JSException or JSDisconnectedException or OperationCanceledException)
+        {
+            return false;
+        }
     }
 
     public void Dispose() => _end?.Dispose();

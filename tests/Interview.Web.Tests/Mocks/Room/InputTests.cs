@@ -48,7 +48,7 @@ public sealed class InputTests(App app) : IClassFixture<App>
 
     [Theory]
     [InlineData(MockSessions.PaperMost, HttpStatusCode.OK)]
-    [InlineData(MockSessions.PaperMost + 1, HttpStatusCode.NotFound)]
+    [InlineData(MockSessions.PaperMost + 1, HttpStatusCode.RequestEntityTooLarge)]
     public async Task A_paper_has_a_limit(int length, HttpStatusCode status)
     {
         var room = await _browser.StartMock();

@@ -6,6 +6,7 @@ using Interview.Data.Visitors;
 using Interview.Questions;
 using Interview.Questions.Mocks;
 using Interview.Simulation.Scenarios;
+using Interview.Web.Features.Drafts;
 using Interview.Web.Features.Mocks.Report;
 using Interview.Web.Features.Visitors;
 using Microsoft.AspNetCore.Mvc;
@@ -21,6 +22,7 @@ internal static class RoomActions
         routes.MapPost("/mock/room/{key}/join", Join);
         routes.MapPost("/mock/sessions/{id:guid}/act", Act);
         routes.MapPost("/mock/sessions/{id:guid}/papers/{paper}", Write);
+        routes.MapPut("/mock/sessions/{id:guid}/papers/{paper}", WriteDraft).WithMetadata(DraftRoutes.Limit);
         routes.MapPost("/mock/sessions/{id:guid}/swap", Swap);
         routes.MapGet("/mock/sessions/{id:guid}/changes", RoomChanges.Stream);
     }
@@ -150,9 +152,29 @@ internal static class RoomActions
     {
         int? basedOn = int.TryParse(form["number"], CultureInfo.InvariantCulture, out var number) ? number : null;
         var text = form["text"].ToString().ReplaceLineEndings("\n");
+        if (text.Length > MockSessions.PaperMost)
+        {
+            return DraftChange.TooLarge;
+        }
+
         return context.User.VisitorId() is { } user
             && await sessions.Write(user, id, paper, text, basedOn) is { } written
             ? TypedResults.Ok(new { written.Number, IsSaved = written.Text == text })
+            : TypedResults.NotFound();
+    }
+
+    private static async Task<IResult> WriteDraft(
+        Guid id, MockPaper paper, DraftChange change, MockSessions sessions, HttpContext context)
+    {
+        var text = string.Concat(change.Values("text"));
+        if (text.Length > MockSessions.PaperMost)
+        {
+            return DraftChange.TooLarge;
+        }
+
+        return context.User.VisitorId() is { } user
+            && await sessions.Write(user, id, paper, text, change.Number) is { } written
+            ? DraftChange.Reply(text, new(written.Text, written.Number), other => new { Text = new[] { other } })
             : TypedResults.NotFound();
     }
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using Interview.Data.Emails;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Keys;
+using Interview.Web.Features.Drafts;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Features.Teams.Inviting;
@@ -67,6 +68,7 @@ public sealed partial class CandidatesPage
         {
             _invitations = [.. people.Zip(links, (person, link) => Write(person, link.Key))];
             (_emails, _form) = (answer.Emails, InviteForm.Empty);
+            await SentDrafts.Clear(Context);
         }
 
         (_known, _hasOthers) = (answer?.Known ?? [], others.Count > 0);

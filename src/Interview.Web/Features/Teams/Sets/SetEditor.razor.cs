@@ -14,13 +14,11 @@ public sealed partial class SetEditor
     private const int UsualMinutes = 30;
 
     private Guid _user;
-    private string _title = "";
-    private SetDefinition _draft = SetDefinition.Empty;
+    private SetEditing _editing = null!;
     private SetDefinition? _removedFrom;
     private SetCheck? _check;
     private int? _published;
     private bool _isInReview;
-    private string? _problem;
     private ImmutableArray<Question> _own = [];
     private PartWords _words = null!;
 
@@ -50,6 +48,10 @@ public sealed partial class SetEditor
     [Inject]
     private NavigationManager Navigation { get; set; } = null!;
 
+    private string Title => _editing.Draft.Title;
+
+    private SetDefinition Draft => _editing.Draft.Definition;
+
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
@@ -59,8 +61,9 @@ public sealed partial class SetEditor
         _own = [.. items.Where(item => item.State == ItemState.Published).Select(item => item.Question)];
         if (await Sets.Find(_user, TeamId, Set) is { } set)
         {
-            _title = set.Title;
-            _draft = set.Draft.Sections.IsEmpty ? WithSection(set.Draft) : set.Draft;
+            _editing = new SetEditing(
+                new SetDraft(set.Title, set.Draft.Sections.IsEmpty ? WithSection(set.Draft) : set.Draft),
+                (basis, changed) => Sets.Merge(_user, TeamId, Set, basis, changed));
             _check = await Sets.Check(_user, TeamId, Set);
         }
     }
@@ -76,35 +79,38 @@ public sealed partial class SetEditor
         set.Sections.Sum(section => 1 + section.Parts.Length) + set.Apart.Sum(group => 1 + group.Length);
 
     private bool IsTaken(string question) =>
-        _draft.Sections.Any(section => section.Parts.Contains(new FixedPart(question)));
+        Draft.Sections.Any(section => section.Parts.Contains(new FixedPart(question)));
 
-    private Task AddSection() => Change(WithSection(_draft));
+    private Task AddSection() => Change(WithSection(Draft));
 
     private Task Change(int place, SetSection section) =>
-        Change(_draft with { Sections = _draft.Sections.SetItem(place, section) });
+        Change(Draft with { Sections = Draft.Sections.SetItem(place, section) });
 
     private Task Move(int place, int step) =>
-        Change(_draft with { Sections = _draft.Sections.Moved(place, step) });
+        Change(Draft with { Sections = Draft.Sections.Moved(place, step) });
 
-    private Task Remove(int place) => Change(_draft with { Sections = _draft.Sections.RemoveAt(place) });
+    private Task Remove(int place) => Change(Draft with { Sections = Draft.Sections.RemoveAt(place) });
 
-    private Task Rename(string? title)
+    private Task Rename(string? title) => Saved(_editing.Change(_editing.Draft with { Title = title ?? "" }));
+
+    private Task Change(SetDefinition draft)
     {
-        _title = title ?? "";
-        return Change(_draft);
+        _removedFrom = Size(draft) < Size(Draft) ? Draft : null;
+        return Saved(_editing.Change(_editing.Draft with { Definition = draft }));
     }
 
-    private async Task Change(SetDefinition draft)
+    private async Task Saved(Task saving)
     {
-        _removedFrom = Size(draft) < Size(_draft) ? _draft : null;
-        (_draft, _published, _isInReview) = (draft, null, false);
-        var isSaved = await Sets.Save(_user, TeamId, Set, _title, draft);
-        _problem = isSaved ? null : "Not saved. Give the set a title, and check that you can still edit it.";
+        (_published, _isInReview) = (null, false);
+        var own = Draft;
+        await saving;
+        _removedFrom = SetMerge.AreEqual(own, Draft) ? _removedFrom : null; // an undo would take back theirs, too
         _check = await Sets.Check(_user, TeamId, Set) ?? _check;
     }
 
     private async Task Publish()
     {
+        await _editing.Saving;
         var check = await Sets.Publish(_user, TeamId, Set);
         _check = check ?? _check;
         _published = check?.Version;

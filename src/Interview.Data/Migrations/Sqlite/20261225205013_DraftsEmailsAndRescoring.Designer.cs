@@ -12,8 +12,8 @@ using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 namespace Interview.Data.Migrations.Sqlite
 {
     [DbContext(typeof(SqliteDb))]
-    [Migration("20261225195924_QueueEmails")]
-    partial class QueueEmails
+    [Migration("20261225205013_DraftsEmailsAndRescoring")]
+    partial class DraftsEmailsAndRescoring
     {
         /// <inheritdoc />
         protected override void BuildTargetModel(ModelBuilder modelBuilder)
@@ -269,6 +269,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("question_id");
 
+                    b.Property<string>("Reread")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("reread");
+
                     b.Property<string>("Response")
                         .IsRequired()
                         .HasColumnType("TEXT")
@@ -473,6 +477,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("question_id");
 
+                    b.Property<int>("ReaderVersion")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("reader_version");
+
                     b.Property<string>("Source")
                         .IsRequired()
                         .HasColumnType("TEXT")
@@ -480,6 +488,10 @@ namespace Interview.Data.Migrations.Sqlite
 
                     b.HasKey("Hash")
                         .HasName("pk_contents");
+
+                    b.HasIndex("ReaderVersion")
+                        .HasDatabaseName("ix_contents_reader_version")
+                        .HasFilter("reader_version = 0");
 
                     b.ToTable("contents");
                 });
@@ -498,6 +510,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .IsRequired()
                         .HasColumnType("TEXT")
                         .HasColumnName("corrected_hash");
+
+                    b.Property<string>("Entries")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("entries");
 
                     b.Property<string>("QuestionId")
                         .IsRequired()
@@ -596,6 +612,38 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasDatabaseName("ix_deliveries_webhook_id_id");
 
                     b.ToTable("deliveries");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.DraftRow", b =>
+                {
+                    b.Property<Guid>("UserId")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("user_id");
+
+                    b.Property<string>("Name")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("name");
+
+                    b.Property<long>("ChangedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("changed_at");
+
+                    b.Property<int>("Number")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("number");
+
+                    b.Property<string>("Text")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("text");
+
+                    b.HasKey("UserId", "Name")
+                        .HasName("pk_drafts");
+
+                    b.HasIndex("ChangedAt")
+                        .HasDatabaseName("ix_drafts_changed_at");
+
+                    b.ToTable("drafts");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>
@@ -1274,6 +1322,18 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("content_hash");
 
+                    b.Property<string>("Draft")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("draft");
+
+                    b.Property<int?>("DraftLateSeconds")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("draft_late_seconds");
+
+                    b.Property<int>("DraftNumber")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("draft_number");
+
                     b.Property<int>("Hints")
                         .HasColumnType("INTEGER")
                         .HasColumnName("hints");
@@ -1865,6 +1925,16 @@ namespace Interview.Data.Migrations.Sqlite
                         .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired()
                         .HasConstraintName("fk_deliveries_webhooks_webhook_id");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.DraftRow", b =>
+                {
+                    b.HasOne("Interview.Data.Model.UserRow", null)
+                        .WithMany()
+                        .HasForeignKey("UserId")
+                        .OnDelete(DeleteBehavior.Restrict)
+                        .IsRequired()
+                        .HasConstraintName("fk_drafts_users_user_id");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.EmailRow", b =>

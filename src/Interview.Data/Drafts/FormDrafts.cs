@@ -1,0 +1,115 @@
+using Interview.Data.Model;
+using Interview.Data.Writing;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Drafts;
+
+/// <summary>Keeps what people have typed into forms until they send them. Only its writer sees a draft.</summary>
+public sealed class FormDrafts
+{
+    /// <summary>The longest name, in characters.</summary>
+    public const int NameMost = 300;
+
+    /// <summary>The longest draft, in characters.</summary>
+    public const int TextMost = 500_000;
+
+    private const int DraftsMost = 2_000;
+    private const int AllTextsMost = 5_000_000;
+
+    private static readonly TimeSpan KeptFor = TimeSpan.FromDays(30);
+
+    private readonly ITransactions _transactions;
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+    private readonly TimeProvider _time;
+
+    internal FormDrafts(ITransactions transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
+    {
+        (_transactions, _contexts, _time) = (transactions, contexts, time);
+    }
+
+    /// <summary>A person's draft of a form; an empty one where there is none.</summary>
+    public async Task<Draft> Find(Guid user, string name, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return await Named(db, user, name).Select(row => new Draft(row.Text, row.Number)).SingleOrDefaultAsync(cancel)
+            ?? Draft.None;
+    }
+
+    /// <summary>Replaces a draft, unless it has changed since the writer saw it.</summary>
+    /// <param name="user">Who writes.</param>
+    /// <param name="name">The form.</param>
+    /// <param name="draft">The new text, with the number of the one that it replaces.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <returns>The draft that stands now; null where there is no room for this one.</returns>
+    public Task<Draft?> Write(Guid user, string name, Draft draft, CancellationToken cancel = default) =>
+        _transactions.Run(async db =>
+        {
+            await db.LockUser(user);
+            var known = Named(db, user, name);
+            var before = await known.Select(row => new Draft(row.Text, row.Number)).SingleOrDefaultAsync();
+            if (before is not null && (before.Text == draft.Text || before.Number != draft.Number))
+            {
+                return before;
+            }
+
+            if (name.Length > NameMost || !await HasRoom(db, user, name, draft.Text.Length))
+            {
+                return null;
+            }
+
+            await known.ExecuteDeleteAsync();
+            var after = draft with { Number = (before?.Number ?? 0) + 1 };
+            db.Drafts.Add(new DraftRow
+            {
+                UserId = user,
+                Name = name,
+                Text = after.Text,
+                Number = after.Number,
+                ChangedAt = _time.Now(),
+            });
+            await db.SaveChangesAsync();
+            return after;
+        }, cancel);
+
+    /// <summary>Empties the draft of a form that was sent, unless more was typed since.</summary>
+    public Task Clear(Guid user, string name, int number, CancellationToken cancel = default) => _transactions.Run(
+        db => Named(db, user, name).Where(row => row.Number == number)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Text, "")),
+        cancel);
+
+    /// <summary>Deletes the drafts that have not changed for 30 days, and says how many there were.</summary>
+    public Task<int> DeleteExpired(CancellationToken cancel = default)
+    {
+        var oldest = _time.Now() - KeptFor;
+        return _transactions.Run(db => db.Drafts.Where(row => row.ChangedAt < oldest).ExecuteDeleteAsync(), cancel);
+    }
+
+    /// <summary>Deletes some people's drafts of the forms that have an id in their name.</summary>
+    internal static Task DeleteAbout(InterviewDb db, IQueryable<Guid> users, Guid subject)
+    {
+        var id = subject.ToString();
+        return db.Drafts.Where(row => users.Contains(row.UserId) && row.Name.Contains(id)).ExecuteDeleteAsync();
+    }
+
+    /// <summary>Where a visitor and their account both have a draft of a form, the later one stays.</summary>
+    internal static async Task Join(InterviewDb db, Guid visitor, Guid account)
+    {
+        foreach (var (user, other) in new[] { (visitor, account), (account, visitor) })
+        {
+            await db.Drafts
+                .Where(row => row.UserId == user && db.Drafts.Any(
+                    later => later.UserId == other && later.Name == row.Name && later.ChangedAt >= row.ChangedAt))
+                .ExecuteDeleteAsync();
+        }
+    }
+
+    private static IQueryable<DraftRow> Named(InterviewDb db, Guid user, string name) =>
+        db.Drafts.Where(row => row.UserId == user && row.Name == name);
+
+    private static async Task<bool> HasRoom(InterviewDb db, Guid user, string name, int length)
+    {
+        var others = await db.Drafts
+            .Where(row => row.UserId == user && row.Name != name).Select(row => row.Text.Length).ToListAsync();
+        return length <= TextMost && others.Count < DraftsMost && others.Sum() + length <= AllTextsMost;
+    }
+}

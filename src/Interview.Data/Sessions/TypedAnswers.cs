@@ -1,0 +1,161 @@
+using Interview.Data.Drafts;
+using Interview.Data.Model;
+using Interview.Data.Writing;
+using Interview.Practice;
+using Interview.Questions;
+using Interview.Questions.Kinds.Cloze;
+using Interview.Questions.Kinds.Numeric;
+using Interview.Questions.Kinds.Open;
+using Interview.Questions.Kinds.Predict;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Sessions;
+
+/// <summary>
+/// Saves answers while they're typed. In an exam, the text in the field is the answer at every moment, so nothing is
+/// left to do when time runs out. In practice, it waits to be checked.
+/// </summary>
+public sealed class TypedAnswers
+{
+    /// <summary>The longest text, in characters.</summary>
+    public const int TextMost = 2 * OpenQuestion.MaxLength;
+
+    private readonly ITransactions _transactions;
+    private readonly FrozenQuestions _questions;
+    private readonly TimeProvider _time;
+
+    internal TypedAnswers(ITransactions transactions, IQuestionSource bank, TimeProvider time)
+    {
+        (_transactions, _questions, _time) = (transactions, new FrozenQuestions(bank), time);
+    }
+
+    /// <summary>How long after the deadline text still counts: the page sends it when its clock shows zero.</summary>
+    public static TimeSpan Grace { get; } = TimeSpan.FromSeconds(15);
+
+    /// <summary>Whether the answer to a question is typed, not picked.</summary>
+    public static bool AreAskedBy(Question question) => question
+        is OpenQuestion or NumericQuestion or ClozeQuestion { Words.IsEmpty: true }
+        or PredictQuestion { Drill.Choices.IsEmpty: true };
+
+    /// <summary>
+    /// Replaces the draft of an item, unless it has changed since the writer saw it. Text that arrives too late is kept
+    /// beside the answer, and doesn't count.
+    /// </summary>
+    /// <param name="browser">Whose session it is, or in whose browser a candidate's attempt runs.</param>
+    /// <param name="session">The session.</param>
+    /// <param name="place">The item's index.</param>
+    /// <param name="draft">The new text, with the number of the one that it replaces.</param>
+    /// <param name="submission">What the item's question has to read for a text.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <returns>The draft that stands now; null where this person has no such item.</returns>
+    public Task<Draft?> Write(
+        Guid browser,
+        Guid session,
+        int place,
+        Draft draft,
+        Func<Question, string, string> submission,
+        CancellationToken cancel = default) =>
+        _transactions.Run(async db =>
+        {
+            if (draft.Text.Length > TextMost
+                || await Find(db, browser, session, place) is not var (row, item, question))
+            {
+                return null;
+            }
+
+            if (item.Draft is { } before && (before == draft.Text || item.DraftNumber != draft.Number))
+            {
+                return new Draft(before, item.DraftNumber);
+            }
+
+            var now = _time.Now();
+            var late = row.TakesText(now) ? null : (int?)(now - row.EndedAt(now))!.Value.TotalSeconds;
+            await db.SessionItems.Where(one => one.SessionId == session && one.Place == place)
+                .ExecuteUpdateAsync(rows => rows
+                    .SetProperty(one => one.Draft, draft.Text)
+                    .SetProperty(one => one.DraftNumber, item.DraftNumber + 1)
+                    .SetProperty(one => one.DraftLateSeconds, late));
+            if (row.Mode == QuizMode.Exam && late is null)
+            {
+                await Answer(db, row, item, question, submission(question, draft.Text), now);
+            }
+
+            return draft with { Number = item.DraftNumber + 1 };
+        }, cancel);
+
+    /// <summary>Adds to a typed answer of an exam what only its page knows; false where there is none.</summary>
+    /// <param name="user">Whose session it is.</param>
+    /// <param name="session">The session.</param>
+    /// <param name="place">The item's index.</param>
+    /// <param name="certainty">How sure the learner is, or null.</param>
+    /// <param name="took">How much longer the question was looked at.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    public Task<bool> Annotate(
+        Guid user, Guid session, int place, Certainty? certainty, TimeSpan took, CancellationToken cancel = default) =>
+        _transactions.Run(async db =>
+        {
+            if (await Find(db, user, session, place) is not ({ Mode: QuizMode.Exam } row, var item, _)
+                || !row.TakesText(_time.Now())
+                || await TakeBack(db, item) is not { } last)
+            {
+                return false;
+            }
+
+            var given = new Submission(row.UserId, session, place, last.Try, last.Response, certainty ?? last.Certainty)
+            {
+                Took = last.Took + took,
+            };
+            await AttemptLog.Add(db, AnswerRecorder.Attempt(given, row, item, last.Response, last.Score, last.At));
+            return true;
+        }, cancel);
+
+    /// <summary>A text that is no answer leaves none: the one before it was only half typed.</summary>
+    private static async Task Answer(
+        InterviewDb db, SessionRow session, SessionItemRow item, Question question, string text, DateTimeOffset now)
+    {
+        var last = await TakeBack(db, item);
+        if (question.Read(text).Response is { } response)
+        {
+            var given = new Submission(session.UserId, session.Id, item.Place, Try: 1, text, last?.Certainty)
+            {
+                Took = last?.Took,
+            };
+            var score = question.Mark(response).Score;
+            await AttemptLog.Add(db, AnswerRecorder.Attempt(given, session, item, response, score, now));
+        }
+    }
+
+    /// <summary>Deletes the tries of an item, as a row for each pause in typing would tell nothing.</summary>
+    private static async Task<LastTry?> TakeBack(InterviewDb db, SessionItemRow item)
+    {
+        var rows = db.Attempts.Where(row => row.SessionId == item.SessionId && row.Place == item.Place);
+        if (await rows.OrderBy(row => row.Try).ToListAsync() is not [.., var last] tries)
+        {
+            return null;
+        }
+
+        await rows.ExecuteDeleteAsync();
+        var took = TimeSpan.FromMilliseconds(tries.Sum(row => (long)(row.TookMs ?? 0)));
+        return new LastTry(last.Try, last.Response, last.Score, last.Certainty, last.At, took);
+    }
+
+    private async Task<AskedItem?> Find(InterviewDb db, Guid user, Guid session, int place)
+    {
+        await db.LockSession(session);
+        var row = await db.Sessions.SingleOrDefaultAsync(one => one.Id == session && (one.UserId == user
+            || db.Candidates.Any(candidate => candidate.SessionId == session && candidate.BrowserId == user)));
+        var item = await db.SessionItems.SingleOrDefaultAsync(one => one.SessionId == session && one.Place == place);
+        if (row is null || item is null)
+        {
+            return null;
+        }
+
+        var question = (await _questions.Find(db, item.QuestionId, item.ContentHash)).Draw(unchecked((ulong)item.Seed));
+        return AreAskedBy(question) ? new AskedItem(row, item, question) : null;
+    }
+
+    private sealed record AskedItem(SessionRow Session, SessionItemRow Item, Question Question);
+
+    private sealed record LastTry(
+        int Try, string Response, double Score, Certainty? Certainty, DateTimeOffset At, TimeSpan Took);
+}

@@ -1,0 +1,64 @@
+using Interview.Data.Owning;
+using Interview.Data.Teams;
+using Microsoft.AspNetCore.Components;
+
+namespace Interview.Web.Features.Teams.Items;
+
+/// <summary>Saves a question of a team, unless that would replace a text that its writer hasn't seen.</summary>
+public sealed partial class EditItemPage
+{
+    private const string Overtaken = "Not saved yet: someone else changed this question while you were editing. "
+        + "Copy what you need from their version, then save again to replace it.";
+
+    private string _id = "";
+    private string? _text;
+    private string? _basis;
+    private string? _theirs;
+    private string? _problem;
+
+    /// <summary>The question's name in addresses; null for a new one.</summary>
+    [Parameter]
+    public string? Slug { get; set; }
+
+    [Inject]
+    private TeamItems Items { get; set; } = null!;
+
+    [Inject]
+    private OwnQuestions Own { get; set; } = null!;
+
+    [Inject]
+    private NavigationManager Navigation { get; set; } = null!;
+
+    /// <inheritdoc/>
+    protected override async Task Read()
+    {
+        _id = Slug is null ? Own.NewIds().First() : ItemIds.Of(Slug);
+        (_text, _basis) = Slug is null ? (ItemText.Example, null) : await Stored();
+    }
+
+    private async Task<(string? Text, string? Hash)> Stored() =>
+        await Items.Find(User, Id, _id) is { Question: var question }
+            ? (ItemText.WithoutId(question.Source), question.ContentHash)
+            : default;
+
+    private async Task Save()
+    {
+        var form = await Context.Request.ReadFormAsync();
+        _text = form["text"].ToString();
+        _basis = Slug is not null && form["basis"] is [{ Length: > 0 } basis] ? basis : _basis;
+        var read = Own.Read(_id, ItemText.WithId(_id, _text));
+        if (read.Question is { } question
+            && await (_basis is null ? Items.Save(User, Id, question) : Items.Replace(User, Id, _basis, question)))
+        {
+            Navigation.NavigateTo($"{Start}/items/{ItemIds.SlugOf(_id)}");
+        }
+        else if (read.Question is not null && await Stored() is ({ } theirs, var hash) && hash != _basis)
+        {
+            (_theirs, _basis, _problem) = (theirs, hash, Overtaken);
+        }
+        else
+        {
+            _problem = $"Not saved. {read.Problem} {read.Advice}";
+        }
+    }
+}

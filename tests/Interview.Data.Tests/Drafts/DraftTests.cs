@@ -1,0 +1,142 @@
+using System.Runtime.CompilerServices;
+using Interview.Data.Drafts;
+using Interview.Data.Sessions;
+using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Sessions;
+using Interview.Practice;
+using Interview.Questions;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Data.Tests.Drafts;
+
+/// <summary>Text that is saved while it's typed: answers, and forms.</summary>
+public abstract class DraftTests(Database database)
+{
+    private const string Right = "7.568 s";
+
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
+
+    private static readonly Lazy<Question> Number = new(() => Bank().Find("concurrency/redlock-validity")!);
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private FormDrafts Forms => database.Drafts;
+
+    private TypedAnswers Answers => database.Services.GetRequiredService<TypedAnswers>();
+
+    [Fact]
+    public async Task In_an_exam_the_answer_is_what_the_field_holds_and_keeps_its_certainty()
+    {
+        var learner = await Start(QuizMode.Exam);
+        await Type(learner, "9", basedOn: 0);
+        Assert.True(await Answers.Annotate(learner.User, learner.Session, 0, Certainty.High, Limit, Cancel));
+
+        await Type(learner, Right, basedOn: 1);
+        var whole = (await learner.Sees()).Items[0];
+        await Type(learner, "no idea", basedOn: 2);
+        var unreadable = (await learner.Sees()).Items[0];
+
+        Assert.Equal((1, Right, Certainty.High), (whole.Answer!.Try, whole.Answer.Response, whole.Answer.Certainty));
+        Assert.Equal((null, new UncountedText("no idea", Late: null)), (unreadable.Answer, unreadable.Uncounted));
+    }
+
+    [Fact]
+    public async Task In_practice_a_typed_answer_waits_to_be_checked()
+    {
+        var learner = await Start(QuizMode.Practice);
+
+        await Type(learner, Right, basedOn: 0);
+
+        var item = (await learner.Sees()).Items[0];
+        Assert.Equal((new Draft(Right, 1), null), (item.Draft, item.Answer));
+    }
+
+    [Theory]
+    [InlineData(14, Right, null)]
+    [InlineData(15, "9 s", 15)]
+    public async Task Text_counts_for_fifteen_seconds_after_the_deadline(int seconds, string answer, int? late)
+    {
+        var learner = await Start(QuizMode.Exam);
+        await Type(learner, "9", basedOn: 0);
+        database.Clock.Advance(Limit + TimeSpan.FromSeconds(seconds));
+
+        await Type(learner, Right, basedOn: 1);
+
+        var item = (await learner.Sees()).Items[0];
+        Assert.Equal((answer, late), (item.Answer!.Response, (int?)item.Uncounted?.Late?.TotalSeconds));
+    }
+
+    [Fact]
+    public async Task Once_the_page_has_ended_an_exam_at_its_deadline_no_more_text_counts()
+    {
+        var learner = await Start(QuizMode.Exam);
+        database.Clock.Advance(Limit + TimeSpan.FromSeconds(1));
+        await learner.Finishes();
+
+        await Type(learner, Right, basedOn: 0);
+
+        var session = await learner.Sees();
+        Assert.Equal((session.Deadline, null), (session.FinishedAt, session.Items[0].Answer));
+    }
+
+    [Fact]
+    public async Task An_answer_is_written_only_by_its_learner_and_only_over_what_they_saw()
+    {
+        var learner = await Start(QuizMode.Exam);
+        await Type(learner, Right, basedOn: 0);
+
+        Assert.Equal(new Draft(Right, 1), await Type(learner, "1", basedOn: 0));
+        Assert.Null(await Type((await Start(QuizMode.Exam)).With(learner.Session), "1", basedOn: 1));
+    }
+
+    [Fact]
+    public async Task The_draft_of_a_form_that_was_sent_is_empty_and_still_stops_an_older_page()
+    {
+        var user = await database.Visitors.Create(Cancel);
+        await Forms.Write(user, "note", new Draft("First", 0), Cancel);
+        await Forms.Clear(user, "note", number: 0, Cancel);
+        Assert.Equal(new Draft("First", 1), await Forms.Find(user, "note", Cancel));
+
+        await Forms.Clear(user, "note", number: 1, Cancel);
+
+        Assert.Equal(new Draft("", 1), await Forms.Write(user, "note", new Draft("Older", 0), Cancel));
+    }
+
+    [Fact]
+    public async Task The_draft_of_a_form_has_a_limit_and_is_kept_for_thirty_days()
+    {
+        var user = await database.Visitors.Create(Cancel);
+        Assert.Null(await Forms.Write(user, "note", new Draft(new('x', FormDrafts.TextMost + 1), 0), Cancel));
+        await Forms.Write(user, "old", new Draft("Old", 0), Cancel);
+        database.Clock.Advance(TimeSpan.FromDays(29));
+        await Forms.Write(user, "new", new Draft("New", 0), Cancel);
+        database.Clock.Advance(TimeSpan.FromDays(2));
+
+        await Forms.DeleteExpired(Cancel);
+
+        Assert.Equal(Draft.None, await Forms.Find(user, "old", Cancel));
+        Assert.Equal(new Draft("New", 1), await Forms.Find(user, "new", Cancel));
+    }
+
+    private static QuestionBank Bank([CallerFilePath] string thisFile = "") =>
+        QuestionBank.Load(Path.GetFullPath("../../../../content", thisFile));
+
+    private Task<Draft?> Type(Learner learner, string text, int basedOn) =>
+        Answers.Write(learner.User, learner.Session, 0, new Draft(text, basedOn), (_, typed) => typed, Cancel);
+
+    private async Task<Learner> Start(QuizMode mode)
+    {
+        var learner = await Learner.Practising(database);
+        var quiz = Learner.FourQuestions(database) with
+        {
+            TimeLimit = Limit,
+            Sections = [new QuizSection("A", "Numbers", [database.Bank.Put(Number.Value)])],
+        };
+        return learner.With(await database.Sessions.Start(learner.User, quiz, mode, asksCertainty: true, Cancel));
+    }
+}
+
+public sealed class DraftsOnSqlite(SqliteDatabase database) : DraftTests(database), IClassFixture<SqliteDatabase>;
+
+public sealed class DraftsOnPostgreSql(PostgreSqlDatabase database)
+    : DraftTests(database), IClassFixture<PostgreSqlDatabase>;

@@ -1,0 +1,77 @@
+using Interview.EndToEnd.Tests.Browser;
+using Microsoft.Playwright;
+
+namespace Interview.EndToEnd.Tests.EveryPage;
+
+/// <summary>Pages whose circuit takes its time.</summary>
+[Collection(nameof(Filled))]
+public sealed class ConnectingTests(Chromium chromium, FilledApp app) : TourTest(chromium, app)
+{
+    /// <summary>The controls of live parts that look ready and need the circuit.</summary>
+    private const string DeadControls = """
+        () => {
+          const marks = document.createTreeWalker(document.body, NodeFilter.SHOW_COMMENT);
+          const parts = [];
+          while (marks.nextNode()) {
+            const { data } = marks.currentNode;
+            if (/^Blazor:.*"type":"server"/.test(data)) {
+              parts.push(new Range());
+              parts.at(-1).setStartAfter(marks.currentNode);
+            } else if (/^Blazor:.*prerenderId/.test(data)) {
+              parts.at(-1).setEndBefore(marks.currentNode);
+            }
+          }
+
+          const controls = "button, input, select, textarea, summary, [role=button], [role=combobox], [tabindex='0']";
+          const works = (one) => one.matches("[data-copy], [readonly], [role=region], [role=group], .scroll-box")
+            || (one.form?.getAttribute("method") === "post" && one.matches("[type=submit], [data-early] [id]"));
+          const waits = (one) => one.matches(":disabled, .mud-disabled, .mud-disabled *")
+            || getComputedStyle(one).pointerEvents === "none";
+          return parts.length === 0 ? ["no live part"] : [...document.querySelectorAll(controls)]
+            .filter((one) => parts.some((part) => part.intersectsNode(one)) && one.checkVisibility())
+            .filter((one) => !works(one) && !waits(one))
+            .map((one) => one.cloneNode().outerHTML);
+        }
+        """;
+
+    private readonly TaskCompletionSource _mayConnect = new();
+
+    [Fact]
+    public async Task Until_a_page_is_live_each_of_its_controls_works_or_is_disabled()
+    {
+        await Page.AddInitScriptAsync("delete Navigator.prototype.serviceWorker"); // it would fetch the scripts
+        await SignIn(Visitor);
+        var pages = await PagesWith("\"type\":\"server\"");
+        await Page.RouteAsync("**/*.js", route => route.FulfillAsync(new() { ContentType = "text/javascript" }));
+        var dead = new List<string>();
+
+        foreach (var address in pages)
+        {
+            await Page.GotoAsync(address); // as it is before its scripts have come
+            dead.AddRange((await Page.EvaluateAsync<string[]>(DeadControls)).Select(one => $"{address}: {one}"));
+        }
+
+        Assert.InRange(pages.Count, 14, int.MaxValue);
+        Assert.True(dead.Count == 0, string.Join('\n', dead.Distinct(StringComparer.Ordinal)));
+    }
+
+    [Fact]
+    public async Task A_column_that_cannot_be_sorted_yet_looks_it_and_then_can()
+    {
+        await SignIn(Visitor);
+        await Page.RouteAsync("**/_blazor/negotiate*", async route =>
+        {
+            await _mayConnect.Task;
+            await route.ContinueAsync();
+        });
+        await Page.GotoAsync("/history");
+        var sort = Page.GetByRole(AriaRole.Button, new() { Name = "Sort" }).Last;
+        await Expect(sort).ToBeDisabledAsync();
+
+        var click = sort.ClickAsync();
+        _mayConnect.SetResult();
+        await click;
+
+        await Page.WaitForURLAsync(address => address.Contains("sort=", StringComparison.Ordinal));
+    }
+}

@@ -1,0 +1,73 @@
+using Interview.EndToEnd.Tests.Browser;
+
+namespace Interview.EndToEnd.Tests.EveryPage;
+
+[Collection(nameof(Filled))]
+public sealed class LookTests(Chromium chromium, FilledApp app) : TourTest(chromium, app)
+{
+    /// <summary>Follows a link, and notes when its page is there.</summary>
+    private const string Follow = """
+        (href) => {
+          window.isLeft = true;
+          Blazor.addEventListener("enhancedload", () => { window.isLeft = false; });
+          document.querySelector("main").appendChild(Object.assign(document.createElement("a"), { href })).click();
+        }
+        """;
+
+    /// <summary>A line for each stylesheet, and for how the first element of each kind looks.</summary>
+    private const string Look = """
+        () => {
+          const looks = new Map([["stylesheets", [...document.styleSheets].map(({ href }) => href).sort().join()]]);
+          for (const element of [...document.querySelectorAll("body *")].reverse()) {
+            const { display, position, color, fontSize, paddingTop, borderTopWidth } = getComputedStyle(element);
+            looks.set(`${element.parentElement.classList} > ${element.localName}.${element.classList}`,
+              [display, position, color, fontSize, paddingTop, borderTopWidth].join());
+          }
+
+          return [...looks];
+        }
+        """;
+
+    [Fact]
+    public async Task A_page_that_a_link_leads_to_looks_as_if_it_were_loaded_anew()
+    {
+        await SignIn(Visitor);
+        var differences = new List<string>();
+
+        // Sorted from the end, so that pages of one kind don't follow each other.
+        foreach (var address in Addresses.OrderBy(one => string.Concat(one.Reverse()), StringComparer.Ordinal))
+        {
+            var before = Page.Url;
+            await Page.EvaluateAsync(Follow, address);
+            await Page.WaitForFunctionAsync("() => !window.isLeft && document.readyState === 'complete'");
+            var linked = await LookOfPage();
+            await Page.ReloadAsync();
+            differences.AddRange(
+                from fresh in await LookOfPage()
+                where linked.GetValueOrDefault(fresh.Key, fresh.Value) != fresh.Value
+                select $"{address}, from {before}: {fresh.Key} is {linked[fresh.Key]}, not {fresh.Value}");
+        }
+
+        Assert.True(differences.Count == 0, string.Join('\n', differences));
+    }
+
+    [Fact]
+    public async Task The_report_of_a_mock_has_the_styles_of_the_room_and_of_its_own_parts()
+    {
+        await SignIn(Visitor);
+
+        await Page.GotoAsync(Addresses.Single(address =>
+            address.StartsWith("/mock/", StringComparison.Ordinal)
+            && address.EndsWith("/report", StringComparison.Ordinal)));
+
+        await Expect(Page.Locator("sizing-sheet .results")).ToHaveCSSAsync("position", "absolute");
+        await Expect(Page.Locator("[data-at]:visible")).ToHaveCountAsync(0);
+    }
+
+    private async Task<Dictionary<string, string>> LookOfPage()
+    {
+        await UntilReady(Page);
+        return (await Page.EvaluateAsync<string[][]>(Look))
+            .ToDictionary(look => look[0], look => look[1], StringComparer.Ordinal);
+    }
+}

@@ -1,0 +1,76 @@
+using System.Collections.Concurrent;
+using Interview.Data.Teams;
+using Interview.EndToEnd.Tests.Browser;
+using Interview.EndToEnd.Tests.Pages;
+using Microsoft.Playwright;
+using Npgsql;
+
+namespace Interview.EndToEnd.Tests.EveryPage;
+
+/// <summary>Every page opens, several times, for each kind of person.</summary>
+public abstract class OpeningTests(Chromium chromium, FilledApp app) : TourTest(chromium, app)
+{
+    private const int Times = 3;
+
+    protected async Task OpenEveryPageAsEveryone()
+    {
+        var people = new Dictionary<string, Visitor>(StringComparer.Ordinal)
+        {
+            ["new visitor"] = Visitor,
+            ["learner"] = await Arrive(),
+            ["candidate"] = await Arrive(),
+        };
+        await (await QuizPage.Start(people["learner"].Page)).Check(0);
+        var attempt = $"/assess/{(await Tour.Invite()).Key}";
+        await people["candidate"].Page.GotoAsync(attempt);
+        await people["candidate"].Page.GetByRole(AriaRole.Button, new() { Name = "Start the clock" }).ClickAsync();
+        await new QuizPage(people["candidate"].Page).IsAt(1);
+        foreach (var role in Enum.GetNames<TeamRole>())
+        {
+            people[role] = await SignIn(await Arrive(), role);
+        }
+
+        string[] addresses = [.. Tour.Addresses, attempt, new Uri(people["learner"].Page.Url).AbsolutePath];
+        var failures = new ConcurrentBag<string>();
+        await Task.WhenAll(people.Select(async person =>
+        {
+            foreach (var address in Enumerable.Repeat(addresses, Times).SelectMany(all => all))
+            {
+                await using var answer = await person.Value.Context.APIRequest.HeadAsync(address);
+                var isThere = person.Key == Tour.Owner && Addresses.Contains(address, StringComparer.Ordinal);
+                if (answer.Status != 200 && (isThere || answer.Status != 404))
+                {
+                    failures.Add($"{address} answers {answer.Status} to the {person.Key}");
+                }
+            }
+        }));
+
+        Assert.True(failures.IsEmpty, string.Join('\n', failures.Distinct(StringComparer.Ordinal)));
+    }
+}
+
+public sealed class OpeningOnPostgreSql(Chromium chromium, FilledPostgreSqlApp app)
+    : OpeningTests(chromium, app), IClassFixture<FilledPostgreSqlApp>
+{
+    [Fact]
+    public async Task Every_page_opens_for_everyone_and_gives_its_connections_back()
+    {
+        await OpenEveryPageAsEveryone();
+
+        await using var source = NpgsqlDataSource.Create(app.Connection);
+        await using var count = source.CreateCommand(
+            "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database()");
+        Assert.InRange((long)(await count.ExecuteScalarAsync(TestContext.Current.CancellationToken))!, 1, 40);
+    }
+}
+
+[Collection(nameof(Filled))]
+public sealed class OpeningOnSqlite(Chromium chromium, FilledApp app) : OpeningTests(chromium, app)
+{
+    [Fact]
+    public Task Every_page_opens_for_everyone() => OpenEveryPageAsEveryone();
+}
+
+/// <summary>The tests that only look at the pages share an app.</summary>
+[CollectionDefinition(nameof(Filled))]
+public sealed class Filled : ICollectionFixture<FilledApp>;

@@ -1,0 +1,237 @@
+using System.Reflection;
+using System.Text.RegularExpressions;
+using Interview.Data.Accounts;
+using Interview.Data.Mocks;
+using Interview.Data.Owning;
+using Interview.Data.Sessions;
+using Interview.Data.Settings;
+using Interview.Data.Teams;
+using Interview.Data.Visitors;
+using Interview.EndToEnd.Tests.App;
+using Interview.EndToEnd.Tests.Pages;
+using Interview.Questions;
+using Interview.Questions.Kinds.Open;
+using Interview.Web.Tests.Assessing;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Identity;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.EndToEnd.Tests.EveryPage;
+
+/// <summary>An address for every page that the app has, and someone who has used them all.</summary>
+internal sealed partial class Tour(IServiceProvider services)
+{
+    /// <summary>Owns the team, and operates and curates the site.</summary>
+    public const string Owner = nameof(TeamRole.Owner);
+
+    /// <summary>Stands in an address for something that isn't there.</summary>
+    public const string Missing = "00000000-0000-0000-0000-000000000000";
+
+    private const string Mock = "url-shortener";
+
+    private static readonly Question Open = Repository.Bank.Questions.OfType<OpenQuestion>().First();
+    private static readonly Question Number = Repository.Bank.Find("concurrency/redlock-validity")!;
+
+    /// <summary>The addresses for a route, or for its beginning up to the last parameter.</summary>
+    private readonly Dictionary<string, string[]> _samples = new(StringComparer.Ordinal)
+    {
+        ["/bookmarks/note/{}"] = ["/bookmarks/note/scenario/quorum"],
+        ["/coverage/{}"] = ["/coverage/replication"],
+        ["/coverage/quizzes/{}"] = ["/coverage/quizzes/consensus"],
+        ["/designs/{}"] = [$"/designs/{Mock}"],
+        ["/docs/{}"] = ["/docs/practice"],
+        ["/emails/off/{}"] = [$"/emails/off/{Missing}"],
+        ["/guides/{}"] = ["/guides/replication"],
+        ["/mock/{}"] = [$"/mock/{Mock}"],
+        ["/mock/reports/{}"] = [$"/mock/reports/{Missing}"],
+        ["/mock/room/{}"] = [$"/mock/room/{Missing}"],
+        ["/plans/{}"] = ["/plans/one-week"],
+        ["/questions/{}/{}"] = [$"/questions/{Open.Id}", $"/questions/{Number.Id}"],
+        ["/questions/import/{}"] = [$"/questions/import/{Missing}"],
+        ["/quiz/{}"] = [$"/quiz/{QuizPage.Slug}"],
+        ["/report/{}"] = ["/report/scenario/quorum"],
+        ["/scenarios/{}"] = ["/scenarios/quorum", "/scenarios/quorum?n=3&w=2&r=2&said=both"],
+    };
+
+    private Guid _owner;
+    private Guid _team;
+    private Guid _assessment;
+
+    /// <summary>The address of every page; a route without a sample fails the test.</summary>
+    public IReadOnlyList<string> Addresses =>
+    [
+        .. typeof(Program).Assembly.GetTypes()
+            .SelectMany(type => type.GetCustomAttributes<RouteAttribute>())
+            .Select(route => Parameter().Replace(route.Template, "{}"))
+            .Where(route => route is not ("/error" or "/not-found"))
+            .Order(StringComparer.Ordinal)
+            .SelectMany(Fill),
+    ];
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public static string EmailOf(string role) => $"{role.ToLowerInvariant()}@example.org";
+
+    public static async Task<Tour> Prepare(IServiceProvider services)
+    {
+        var tour = new Tour(services);
+        tour._owner = await tour.Register(Owner);
+        await tour.Practice();
+        await tour.Rehearse();
+        await tour.FoundTeam();
+        await tour.Assess();
+        return tour;
+    }
+
+    /// <summary>Invites a candidate to an open and a number question, and gives their link.</summary>
+    public async Task<CandidateLink> Invite() => (await Of<Candidates>().Invite(
+        _owner, _team, _assessment, [new NewCandidate("Some Name", $"{Guid.NewGuid():n}@example.org")], Cancel))![0];
+
+    /// <summary>What the team learns about a candidate who has finished.</summary>
+    public async Task<CandidateReport> Report(Guid candidate) =>
+        (await Of<AssessmentReports>().Find(_owner, _team, candidate, Cancel))!;
+
+    private IEnumerable<string> Fill(string route)
+    {
+        var start = route[..(route.LastIndexOf('}') + 1)];
+        return start.Length == 0 ? [route]
+            : _samples.TryGetValue(route, out var own) ? own
+            : _samples.TryGetValue(start, out var samples) ? samples.Select(sample => sample + route[start.Length..])
+            : throw new InvalidOperationException($"{nameof(Tour)} needs a sample for {route}.");
+    }
+
+    private async Task Practice()
+    {
+        var sessions = Of<QuizSessions>();
+        var over = await sessions.Start(_owner, Repository.MainQuiz, QuizMode.Exam, asksCertainty: false, Cancel);
+        await sessions.Answer(new Submission(_owner, over, 0, 1, "0", Certainty: null), Cancel);
+        await sessions.Finish(_owner, over, Cancel);
+        _samples["/quiz/{}/{}/result"] = [$"/quiz/{QuizPage.Slug}/{over}/result"];
+        _samples["/quiz/{}/{}"] = [await Start(Open, QuizMode.Practice), await Start(Number, QuizMode.Exam)];
+        var own = Written();
+        Assert.True(await Of<OwnQuestions>().Add(
+            _owner, [own], new Dictionary<string, ReadOnlyMemory<byte>>(), Cancel));
+        _samples["/questions/own/{}"] = [$"/questions/{own.Id}"];
+    }
+
+    /// <summary>Starts a quiz of one question, and gives its address.</summary>
+    private async Task<string> Start(Question question, QuizMode mode)
+    {
+        var quiz = Repository.MainQuiz;
+        var asked = quiz with { Sections = [quiz.Sections[0] with { Questions = [question] }] };
+        return $"/quiz/{quiz.Slug}/{await Of<QuizSessions>().Start(_owner, asked, mode, asksCertainty: false, Cancel)}";
+    }
+
+    private async Task Rehearse()
+    {
+        var mocks = Of<MockSessions>();
+        var running = await mocks.Create(_owner, Mock, InterviewLevel.Senior, 45, partner: null, Cancel);
+        var over = await mocks.Create(_owner, Mock, InterviewLevel.Senior, 45, partner: null, Cancel);
+        await Note(running, MockEventKind.Started);
+        await Note(over, MockEventKind.Started, MockEventKind.Ended);
+        await mocks.Write(_owner, over, MockPaper.Sizing, "writes = 6M / day", basedOn: null, Cancel);
+        _samples["/mock/sessions/{}"] = [$"/mock/sessions/{running}"];
+        _samples["/mock/sessions/{}/report"] = [$"/mock/sessions/{over}/report"];
+    }
+
+    private async Task Note(Guid interview, params MockEventKind[] kinds)
+    {
+        foreach (var kind in kinds)
+        {
+            Assert.True(await Of<MockSessions>().Add(
+                _owner, interview, _ => [new(MockRole.Interviewer, kind)], Cancel));
+        }
+    }
+
+    private async Task FoundTeam()
+    {
+        var teams = Of<Organizations>();
+        _team = (await teams.Create(_owner, "Payments", Cancel))!.Value;
+        foreach (var role in Enum.GetValues<TeamRole>().Where(role => role != TeamRole.Owner))
+        {
+            var key = await teams.Invite(_owner, _team, role, Cancel);
+            Assert.NotNull(await teams.Join(await Register($"{role}"), key!, Cancel));
+        }
+
+        var item = Written();
+        Assert.True(await Of<TeamItems>().Save(_owner, _team, item, Cancel));
+        _samples["/teams/{}"] = [$"/teams/{_team}"];
+        _samples["/teams/{}/items/{}"] = [$"/teams/{_team}/items/{item.Id.Split('/')[1]}"];
+        _samples["/teams/join/{}"] = [$"/teams/join/{await teams.Invite(_owner, _team, TeamRole.Viewer, Cancel)}"];
+    }
+
+    private async Task Assess()
+    {
+        var sets = Of<QuestionSets>();
+        var set = (await sets.Create(_owner, _team, "Senior", Cancel))!.Value;
+        var section = new SetSection(
+            "Core", 1, 60, IsShuffled: false, [new FixedPart(Open.Id), new FixedPart(Number.Id)]);
+        await sets.Save(_owner, _team, set, "Senior", new SetDefinition([section], []), Cancel);
+        Assert.Empty((await sets.Publish(_owner, _team, set, Cancel))!.Faults);
+        _assessment = (await Of<Assessments>().Create(
+            _owner, _team, set, 1, HiringTeam.Terms, Cancel))!.Value;
+        var (marked, unmarked) = (await Answer(), await Answer());
+        Assert.True(await Of<CandidateReviews>().Mark(_owner, _team, marked, [new(0, [0])], "Clear", Cancel));
+        var held = await Of<CandidateInterviews>().Create(
+            _owner, _team, marked, Mock, InterviewLevel.Senior, 45, scheduledFor: null, Cancel);
+        var room = (await Of<MockSessions>().Find(_owner, held!.Value, Cancel))!;
+        await Of<MockSessions>().Join(await Of<VisitorAccounts>().Create(Cancel), room.InviteKey!, Cancel);
+        await Note(room.Id, MockEventKind.Started, MockEventKind.Ended);
+        var start = $"/teams/{_team}/assessments/{_assessment}";
+        _samples["/teams/{}/sets/{}"] = [$"/teams/{_team}/sets/{set}"];
+        _samples["/teams/{}/sets/{}/changes"] = [$"/teams/{_team}/sets/{set}/changes?from=1"];
+        _samples["/teams/{}/assessments/{}"] = [start];
+        _samples["/teams/{}/assessments/{}/candidates/{}"] =
+            [$"{start}/candidates/{marked}", $"{start}/candidates/{unmarked}"];
+        _samples["/teams/{}/assessments/{}/candidates/{}/report/interviews/{}"] =
+            [$"{start}/candidates/{marked}/report/interviews/{held}"];
+        _samples["/teams/{}/assessments/new"] = [$"/teams/{_team}/assessments/new?set={set}&version=1"];
+        _samples["/assess/{}"] = [$"/assess/{(await Invite()).Key}"];
+        _samples["/reports/{}"] = [$"/reports/{await Of<ReportLinks>().Share(_owner, _team, _assessment, 7, Cancel)}"];
+    }
+
+    private async Task<Guid> Answer()
+    {
+        var (seats, browser) = (Of<AssessmentSeats>(), await Of<VisitorAccounts>().Create(Cancel));
+        var candidate = (await seats.Start((await Invite()).Key, browser, Cancel))!.Value;
+        var seat = (await seats.Find(browser, candidate, Cancel))!;
+        var answer = OpenQuestion.Submission("", "I'd use an outbox.");
+        await Of<QuizSessions>().Answer(new Submission(seat.Learner, seat.Session, 0, 1, answer, null), Cancel);
+        await Of<QuizSessions>().Finish(seat.Learner, seat.Session, Cancel);
+        return candidate;
+    }
+
+    private Question Written()
+    {
+        var id = Of<OwnQuestions>().NewIds().First();
+        return Of<OwnQuestions>().Read(id, $"""
+            ---
+            id: {id}
+            title: Two of three
+            kind: true-false
+            topic: replication/quorum
+            level: 2
+            answer: true
+            ---
+
+            Both quorums share a replica.
+
+            """).Question!;
+    }
+
+    private async Task<Guid> Register(string role)
+    {
+        var id = await Of<VisitorAccounts>().Create(Cancel);
+        await using var scope = services.CreateAsyncScope();
+        var created = await scope.ServiceProvider.GetRequiredService<UserManager<Account>>().CreateAsync(
+            new Account { Id = id, Email = EmailOf(role), EmailConfirmed = true }, HiringTeam.Password);
+        Assert.True(created.Succeeded);
+        return id;
+    }
+
+    private T Of<T>()
+        where T : notnull => services.GetRequiredService<T>();
+
+    [GeneratedRegex("{[^}]*}", RegexOptions.None, 1000)]
+    private static partial Regex Parameter();
+}

@@ -1,0 +1,176 @@
+using System.Text.RegularExpressions;
+using Interview.EndToEnd.Tests.App;
+using Interview.EndToEnd.Tests.Browser;
+using Interview.EndToEnd.Tests.Pages;
+using Microsoft.Playwright;
+
+namespace Interview.EndToEnd.Tests.EveryPage;
+
+/// <summary>Nothing that people type gets lost.</summary>
+public sealed class TypingTests(Chromium chromium, FilledApp app) : TourTest(chromium, app), IClassFixture<FilledApp>
+{
+    private const string Unsaved = "saved-draft:not([data-state=clean], [data-state=saved])";
+
+    [Fact]
+    public async Task Every_field_keeps_its_words_through_a_cut_line_a_reload_and_a_killed_server()
+    {
+        await SignIn(Visitor);
+        Visitor.ExpectLostServer();
+        var pages = await PagesWith("<textarea", "<saved-draft");
+        using var line = new CutLine(App.Address);
+        var stored = new List<string>();
+        foreach (var address in pages)
+        {
+            var far = new Uri(line.Address, address).ToString();
+            await Open(Page, far);
+            if (await Fields(Page).CountAsync() == 0)
+            {
+                continue; // its fields are only to be read
+            }
+
+            await TypeEverywhere("first");
+            await Expect(Page.Locator(Unsaved)).ToHaveCountAsync(0);
+            line.Cut();
+            await TypeEverywhere("second");
+            await Page.GotoAsync("about:blank");
+            line.Mend();
+
+            await HasEveryWord(Page, far);
+            await Expect(Page.Locator(Unsaved)).ToHaveCountAsync(0);
+            stored.AddRange(await Page.Locator("saved-draft[keeper=Tab]").CountAsync() == 0 ? [address] : []);
+        }
+
+        await Page.CloseAsync();
+        await App.Kill();
+        await App.Start();
+        var phone = await SignIn(await Arrive());
+        foreach (var address in stored)
+        {
+            await HasEveryWord(phone.Page, address);
+        }
+
+        Assert.InRange(stored.Count, 14, int.MaxValue);
+    }
+
+    [Fact]
+    public async Task What_is_typed_without_a_pause_until_time_runs_out_is_the_answer()
+    {
+        var (quiz, candidate) = await StartAttempt(Page, App.Address, TimeSpan.FromSeconds(8));
+        var field = quiz.Answer.Locator("textarea");
+        await field.FocusAsync();
+        await Page.EvaluateAsync("addEventListener('input', ({ target }) => sessionStorage.typed = target.value)");
+
+        while (await Page.Locator("textarea:not([readonly])").CountAsync() > 0)
+        {
+            await Page.Keyboard.TypeAsync("letters", new() { Delay = 20 });
+        }
+
+        await Expect(Page.Locator("h1")).ToHaveTextAsync("Time's up");
+        await Expect(Page.Locator("all-saved")).ToContainTextAsync("We saved everything");
+        var item = (await Tour.Report(candidate)).Items[0];
+        var typed = await Page.EvaluateAsync<string>("sessionStorage.typed");
+        Assert.Equal(typed, item.Question.Describe(item.Response!).Plain);
+    }
+
+    [Fact]
+    public async Task What_was_typed_offline_when_time_ran_out_stands_beside_the_answer_as_late()
+    {
+        using var line = new CutLine(App.Address);
+        var (quiz, candidate) = await StartAttempt(Page, line.Address, TimeSpan.FromHours(1));
+        var session = Guid.Parse((await Page.Locator("saved-draft").GetAttributeAsync("href"))!.Split('/')[^2]);
+        await quiz.Answer.Locator("textarea").FillAsync("In time.");
+        await Expect(Page.Locator("saved-draft")).ToHaveTextAsync("Saved");
+        Visitor.ExpectLostServer();
+
+        line.Cut();
+        await quiz.Answer.Locator("textarea").FillAsync("In time. And more.");
+        await Expect(Page.Locator("saved-draft")).ToHaveTextAsync("Not saved yet. We keep trying.");
+        App.Database.EndIn(session, TimeSpan.FromMinutes(-12));
+        line.Mend();
+
+        await Expect(Page.Locator("all-saved")).ToContainTextAsync("We saved everything");
+        var item = (await Tour.Report(candidate)).Items[0];
+        Assert.Equal("In time.", item.Question.Describe(item.Response!).Plain);
+        Assert.Equal(("In time. And more.", 12), (item.Uncounted?.Text, (int?)item.Uncounted?.Late?.TotalMinutes));
+    }
+
+    [Fact]
+    public async Task A_number_that_is_typed_right_before_the_end_is_submitted()
+    {
+        var (quiz, candidate) = await StartAttempt(Page, App.Address, TimeSpan.FromHours(1));
+        await quiz.GoOnTo(2);
+
+        await Page.Keyboard.TypeAsync("75\n"); // without a click into the field
+        await quiz.Press("Submit exam");
+
+        await Expect(Page.Locator("h1")).ToHaveTextAsync("Submitted");
+        Assert.Equal("75 s", (await Tour.Report(candidate)).Items[1].Response);
+    }
+
+    [Fact]
+    public async Task Who_types_on_two_devices_is_told_and_can_keep_both_texts()
+    {
+        const string Note = "/bookmarks/note/scenario/ring";
+        var (laptop, phone) = ((await SignIn(Visitor)).Page, (await SignIn(await Arrive())).Page);
+        await Open(laptop, Note);
+        await Open(phone, Note);
+        await laptop.Locator("textarea").FillAsync("From the laptop");
+        await Expect(laptop.Locator("saved-draft")).ToHaveTextAsync("Draft saved");
+
+        await phone.Locator("textarea").FillAsync("From the phone");
+        await phone.GetByRole(AriaRole.Button, new() { Name = "Keep both" }).ClickAsync();
+        await phone.GetByRole(AriaRole.Button, new() { Name = "Save note" }).ClickAsync();
+
+        await phone.WaitForURLAsync("**/bookmarks");
+        await Open(laptop, Note);
+        await Expect(laptop.Locator("textarea")).ToHaveValueAsync("From the laptop\n\nFrom the phone");
+        await Expect(laptop.Locator("saved-draft")).ToBeEmptyAsync();
+    }
+
+    /// <summary>Where people write: texts, answers, and the titles in a live editor.</summary>
+    private static ILocator Fields(IPage page) =>
+        page.Locator("textarea, input[name=answer][type=text], [data-draft] input[type=text]")
+            .And(page.Locator(":enabled:not([readonly])"));
+
+    private static async Task Open(IPage page, string address)
+    {
+        await page.GotoAsync(address);
+        await UntilReady(page);
+        await page.EvaluateAsync("document.querySelectorAll('details:has(textarea)').forEach(one => one.open = true)");
+    }
+
+    private static async Task HasEveryWord(IPage page, string address)
+    {
+        await Open(page, address);
+        var fields = await Fields(page).AllAsync();
+        Assert.True(fields.Count > 0, $"{address} has no field.");
+        foreach (var (place, field) in fields.Index())
+        {
+            var words = new Regex($" first{place} second{place}$", RegexOptions.None, TimeSpan.FromSeconds(1));
+            await Expect(field, $"Field {place} of {address}").ToHaveValueAsync(words);
+        }
+    }
+
+    /// <summary>Adds a word to each field, and stays in the last one.</summary>
+    private async Task TypeEverywhere(string word)
+    {
+        foreach (var (place, field) in (await Fields(Page).AllAsync()).Index())
+        {
+            await field.PressAsync("Control+End");
+            await Page.Keyboard.TypeAsync($" {word}{place}");
+        }
+    }
+
+    private async Task<(QuizPage Quiz, Guid Candidate)> StartAttempt(IPage page, Uri site, TimeSpan left)
+    {
+        var (link, quiz) = (await Tour.Invite(), new QuizPage(page));
+        await page.GotoAsync(new Uri(site, $"/assess/{link.Key}").ToString());
+        await quiz.Press("Start the clock");
+        await quiz.IsAt(1);
+        var session = (await page.Locator("saved-draft").GetAttributeAsync("href"))!.Split('/')[^2];
+        App.Database.EndIn(Guid.Parse(session), left);
+        await page.ReloadAsync();
+        await quiz.IsAt(1);
+        return (quiz, link.Candidate);
+    }
+}

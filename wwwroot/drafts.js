@@ -1,0 +1,407 @@
+// What people type is saved while they type: every form with a <saved-draft> in it (Features/Drafts). Until the server
+// has it, this browser keeps it, so a reload, a lost line, and a server that is gone cost nothing.
+
+const pauseMs = 500; // in typing, before it is sent
+const waitMostMs = 5000; // for who types without a pause
+const slowMs = 2000; // before the page says that it isn't saved yet
+const retryMs = 3000;
+const answerMostMs = 15000;
+const keptMs = 30 * 24 * 3600 * 1000;
+const keepaliveMost = 60000; // bytes that a browser still sends for a page that has gone
+const prefix = "draft ";
+
+const troubles = {
+  slow: "Not saved yet. We keep trying.",
+  large: "Not saved: this is too long. Shorten it, or copy it somewhere safe.",
+  refused: "Not saved: you can't change this here anymore. This browser keeps your text.",
+};
+
+// The fields of one form, as { name: [values] }, on their way to the server. It outlives the elements that show it.
+class Draft extends EventTarget {
+  static all = new Map();
+  fields = null; // null while they are as the page came
+  number = 0;
+  state = "clean"; // or saving, slow, saved, conflict, large, refused
+  other = null; // in a conflict, what the server has
+  #own = []; // digests of what it has held: a reply may be lost, or another tab may have sent it
+  #timer = 0;
+  #since = 0;
+  #sending = null;
+
+  static at(address, storage = localStorage) {
+    return Draft.all.get(address) ?? Draft.all.set(address, new Draft(address, storage)).get(address);
+  }
+
+  constructor(address, storage) {
+    super();
+    Object.assign(this, { address, storage });
+    const kept = this.#kept;
+    if (kept) {
+      Object.assign(this, { fields: kept.fields, number: kept.number, owner: kept.owner, state: "saving" });
+      this.#own = kept.own;
+    }
+  }
+
+  get isUnsaved() { return !["clean", "saved"].includes(this.state); }
+  get isOnItsWay() { return ["saving", "slow"].includes(this.state); }
+
+  get #kept() {
+    const kept = JSON.parse(this.storage.getItem(prefix + this.address));
+    return Date.now() - kept?.at < keptMs ? kept : this.forget();
+  }
+
+  change(fields) {
+    this.fields = fields;
+    this.#own = [...this.#own.slice(-200), digest(fields)];
+    this.#keep();
+    if (this.state !== "conflict") {
+      this.#since ||= performance.now();
+      this.#enter(this.state === "slow" ? "slow" : "saving");
+      this.#later(Math.min(pauseMs, this.#since + waitMostMs - performance.now()));
+    }
+  }
+
+  // Ends a conflict with the fields that shall stand.
+  resolve(fields) {
+    this.number = this.other.number;
+    this.state = "saving";
+    this.change(fields);
+  }
+
+  forget() {
+    this.storage.removeItem(prefix + this.address);
+    return null;
+  }
+
+  // Ends once the server has it, or can't take it now; says which.
+  async save() {
+    clearTimeout(this.#timer);
+    await (this.#sending ??= this.#send().finally(() => { this.#sending = null; }));
+    return !this.isUnsaved;
+  }
+
+  // Ends once there is no use in waiting longer.
+  async settle() {
+    this.save();
+    while (this.isOnItsWay) {
+      await new Promise((resolve) => this.addEventListener("state", resolve, { once: true }));
+    }
+  }
+
+  // Resolves to { number }, with { other } in a conflict; or to the state that a failure leads to.
+  async transport(fields) {
+    const body = new Blob([JSON.stringify({ fields, number: this.number, owner: this.owner })]);
+    const answer = await fetch(this.address, {
+      method: "PUT",
+      headers: { "Content-Type": "application/json" },
+      body,
+      keepalive: body.size < keepaliveMost,
+      signal: AbortSignal.timeout(answerMostMs),
+    });
+    return answer.ok ? answer.json() : { 400: "refused", 404: "refused", 413: "large" }[answer.status] ?? "slow";
+  }
+
+  async #send() {
+    while (this.isOnItsWay) {
+      const { fields } = this;
+      this.#since = 0;
+      const slow = setTimeout(() => this.#enter("slow"), slowMs);
+      const reply = await this.transport(fields).catch(() => "slow");
+      clearTimeout(slow);
+      if (typeof reply === "string") {
+        this.#enter(reply);
+        this.#later(retryMs);
+        return;
+      }
+
+      this.#take(reply, fields);
+    }
+  }
+
+  #take({ number, other }, sent) {
+    if (other && !this.#own.includes(digest(other))) {
+      this.other = { number, fields: other };
+      this.#enter("conflict");
+      return;
+    }
+
+    this.number = number;
+    if (other || sent !== this.fields) {
+      this.#keep();
+      return;
+    }
+
+    if (this.storage === localStorage && this.#own.includes(digest(this.#kept?.fields))) {
+      this.forget();
+    }
+
+    this.#enter("saved");
+    this.form?.dispatchEvent(new Event("draftsaved", { bubbles: true }));
+  }
+
+  #later(ms) {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.save(), ms);
+  }
+
+  #enter(state) {
+    this.state = state;
+    this.dispatchEvent(new Event("state"));
+  }
+
+  #keep() {
+    const { fields, number, owner, isLive } = this;
+    try {
+      const kept = { fields, number, owner, isLive, own: this.#own, at: Date.now() };
+      this.storage.setItem(prefix + this.address, JSON.stringify(kept));
+    } catch {
+      // No room: the server gets it in a moment.
+    }
+  }
+}
+
+function digest(fields) {
+  const text = JSON.stringify(fields) ?? "";
+  let hash = 0;
+  for (let place = 0; place < text.length; place++) {
+    hash = (Math.imul(hash, 31) + text.charCodeAt(place)) | 0;
+  }
+
+  return hash;
+}
+
+const isPick = (field) => field.matches("[type=radio], [type=checkbox]");
+
+// <saved-draft href="address" number="3">: ties a draft to the form around it. SavedDraft.razor explains its attributes.
+class SavedDraft extends HTMLElement {
+  static observedAttributes = ["number"];
+  draft = null;
+  #left = new AbortController();
+  #isFilling = false;
+  #heard = () => {};
+
+  get form() { return this.closest("form, [data-draft]"); }
+  get #keeper() { return this.getAttribute("keeper"); }
+
+  get inputs() {
+    const only = this.getAttribute("only")?.split(" ");
+    return [...this.form.querySelectorAll(":is(input, select, textarea)[name]")].filter((field) =>
+      only ? only.includes(field.name) : !field.matches("[type=hidden], [type=password], [type=file]"));
+  }
+
+  // The fields may come into the page right after this element.
+  connectedCallback() { queueMicrotask(() => this.isConnected && this.begin()); }
+  disconnectedCallback() { this.#left.abort(); }
+  attributeChangedCallback() { this.#heard({ number: 0 }); }
+
+  begin() {
+    this.#left.abort();
+    this.#left = new AbortController();
+    const { signal } = this.#left;
+    const draft = this.draft = this.#find();
+    const { form } = this;
+    form.addEventListener("input", (event) => this.#type(event), { signal });
+    form.addEventListener("focusout", () => draft.save(), { signal });
+    form.addEventListener("submit", () => this.#keeper === "Tab" && this.#drop(), { signal });
+    draft.addEventListener("state", () => this.#show(), { signal });
+    draft.form = form;
+    this.#fill(draft.fields);
+    this.#show();
+    draft.save();
+
+    // The first live rendering replaces the fields.
+    const waiting = form.querySelector(".live:disabled");
+    const changes = new MutationObserver(() => waiting.isConnected || this.begin());
+    waiting && changes.observe(form, { childList: true, subtree: true });
+    signal.addEventListener("abort", () => changes.disconnect());
+  }
+
+  // The page has the latest text, unless the browser has one that is unsaved or newer.
+  #find() {
+    const draft = Draft.at(this.getAttribute("href"), this.#keeper === "Tab" ? sessionStorage : localStorage);
+    const [number, owner] = [Number(this.getAttribute("number")), this.getAttribute("owner") || undefined];
+    const isOthers = draft.owner !== undefined && draft.owner !== owner;
+    if (isOthers || !(draft.isUnsaved || draft.number > number || this.#keeper === "Tab")) {
+      Object.assign(draft, { number, fields: JSON.parse(this.getAttribute("saved")), state: "clean" });
+    }
+
+    draft.owner = owner;
+    draft.isLive = this.#keeper === "Circuit";
+    if (this.#keeper !== "Server") {
+      draft.transport = draft.isLive ? (fields) => this.#tellCircuit(fields) : async () => ({ number: 0 });
+    }
+
+    return draft;
+  }
+
+  #drop() {
+    this.draft.forget();
+    Draft.all.delete(this.draft.address);
+  }
+
+  #tellCircuit(fields) {
+    // The editor would put the old number back into a field that is being emptied.
+    const changed = this.inputs.filter(({ name, type, value, validity }) =>
+      name in fields && validity.valid && (type !== "number" || value !== ""));
+    return new Promise((resolve) => {
+      this.#heard = resolve;
+      setTimeout(() => resolve("slow"), this.form.disabled ? 0 : retryMs);
+      changed.forEach((field) => field.dispatchEvent(new Event("change", { bubbles: true })));
+      changed.length === 0 && resolve({ number: 0 });
+    });
+  }
+
+  // A live editor gets only what was typed: others may have changed the rest.
+  #type({ target }) {
+    const { draft, inputs } = this;
+    if (this.#isFilling || !inputs.includes(target)) {
+      return;
+    }
+
+    const fields = draft.isLive && draft.isUnsaved ? { ...draft.fields } : {};
+    const read = draft.isLive ? [target] : inputs;
+    read.forEach(({ name }) => { fields[name] = []; });
+    read.filter((field) => !isPick(field) || field.checked)
+      .forEach(({ name, value }) => fields[name].push(value.toWellFormed?.() ?? value));
+    draft.change(fields);
+  }
+
+  #fill(fields) {
+    const taken = {};
+    this.#isFilling = true;
+    for (const field of this.inputs.filter(({ name }) => fields?.[name])) {
+      const values = fields[field.name];
+      const place = taken[field.name] = (taken[field.name] ?? -1) + 1;
+      const [what, value] = isPick(field) ? ["checked", values.includes(field.value)] : ["value", values[place]];
+      if (value !== undefined && field[what] !== value) {
+        field[what] = value;
+        field.closest("details")?.setAttribute("open", "");
+        ["input", "change"].forEach((type) => field.dispatchEvent(new Event(type, { bubbles: true })));
+      }
+    }
+
+    this.#isFilling = false;
+  }
+
+  #show() {
+    const { state, number, fields } = this.draft;
+    const [note, alert] = this.querySelectorAll(":scope > span");
+    const isDraft = this.hasAttribute("discardable") && Object.keys(fields ?? {}).length > 0;
+    const sent = this.querySelector("input");
+    sent?.setAttribute("value", sent.value.replace(/^\d+/, number));
+    this.dataset.state = state;
+    if (this.#keeper === "Tab") {
+      return;
+    }
+
+    if (state === "clean" && isDraft) {
+      note.replaceChildren("This is your draft. ", button("Discard it", () => this.#discard()));
+    } else {
+      note.textContent = { saving: "Saving…", saved: isDraft ? "Draft saved" : "Saved" }[state] ?? "";
+    }
+
+    if (state === "conflict") {
+      this.#ask(alert);
+    } else if (alert.textContent !== (troubles[state] ?? "")) {
+      alert.textContent = state === "large" && this.form.dataset.full || (troubles[state] ?? "");
+    }
+  }
+
+  async #discard() {
+    this.draft.change({});
+    await this.draft.settle();
+    location.assign(location.pathname + location.search);
+  }
+
+  // It was changed in another tab or on another device: what stays is for the person to say.
+  #ask(alert) {
+    const { draft } = this;
+    const other = draft.other.fields;
+    const texts = this.inputs.filter((field) => field.matches("textarea") && other[field.name]?.[0]);
+    const resolve = (fields) => {
+      this.#fill(fields);
+      draft.resolve(fields);
+    };
+    const both = () => resolve(Object.assign({}, draft.fields, ...texts.map(({ name, value }) =>
+      ({ [name]: [value.includes(other[name][0]) ? value : `${other[name][0]}\n\n${value}`] }))));
+    const theirs = () => {
+      resolve(other);
+      return Object.keys(other).length === 0 && this.#discard(); // it was sent there
+    };
+    alert.replaceChildren(
+      "You also changed this somewhere else. ",
+      ...texts.length > 0 ? [button("Keep both", both)] : [],
+      button("Keep this one", () => resolve(draft.fields)),
+      button("Load the other one", theirs));
+  }
+}
+
+function button(words, pressed) {
+  return Object.assign(
+    document.createElement("button"), { type: "button", className: "chip", textContent: words, onclick: pressed });
+}
+
+const shown = () => [...document.querySelectorAll("saved-draft")].filter(({ draft }) => draft);
+const draftsAt = (start) => [...Draft.all.values()].filter(({ address }) => address.startsWith(start));
+const save = async (drafts) => (await Promise.all(drafts.map((draft) => draft.save()))).every(Boolean);
+const saveAll = () => save(draftsAt(""));
+
+// For pages that act on what was typed: both resolve to whether all of it is saved.
+window.drafts = {
+  save: () => save(shown().map(({ draft }) => draft)),
+  lock(address = "") {
+    shown().flatMap((element) => element.inputs).forEach((field) => { field.readOnly = true; });
+    return save(draftsAt(address));
+  },
+};
+
+// <all-saved of="address">: says that nothing typed is left in this browser, once that is true.
+class AllSaved extends HTMLElement {
+  async connectedCallback() {
+    const unsent = draftsAt(this.getAttribute("of"));
+    if (unsent.some((draft) => draft.isOnItsWay)) {
+      this.textContent = "We're still sending your last words. Keep this page open.";
+      await Promise.all(unsent.map((draft) => draft.settle()));
+    }
+
+    this.textContent = unsent.some((draft) => draft.isUnsaved)
+      ? "Your last words in this browser didn't reach us."
+      : "We saved everything, so you can close this page.";
+  }
+}
+
+// What an earlier page couldn't send goes now, wherever it was typed.
+for (const key of Object.keys(localStorage).filter((name) => name.startsWith(prefix))) {
+  if (!JSON.parse(localStorage.getItem(key)).isLive) {
+    Draft.at(key.slice(prefix.length));
+  }
+}
+
+customElements.define("saved-draft", SavedDraft);
+customElements.define("all-saved", AllSaved);
+queueMicrotask(saveAll);
+window.Blazor.addEventListener("enhancedload", () => shown().forEach((element) => element.begin()));
+window.addEventListener("online", saveAll);
+window.addEventListener("pagehide", saveAll);
+document.addEventListener("visibilitychange", saveAll);
+document.addEventListener("timeup", () => window.drafts.lock());
+
+// A button that acts on what was typed waits until that is saved.
+document.addEventListener("click", async (event) => {
+  const pressed = event.target.closest("button");
+  const waits = shown().filter(({ form, draft }) => (draft.isOnItsWay || draft.state === "conflict")
+    && (pressed?.matches("[data-awaits-drafts]") || (pressed?.type === "submit" && pressed.form === form)));
+  if (waits.length === 0 || event.defaultPrevented || pressed.closest("[data-acts]")) {
+    return;
+  }
+
+  event.preventDefault();
+  event.stopPropagation();
+  if (!pressed.hasAttribute("aria-busy")) {
+    pressed.setAttribute("aria-busy", "true");
+    await Promise.all(waits.map(({ draft }) => draft.settle()));
+    pressed.removeAttribute("aria-busy");
+    const conflict = waits.find(({ draft }) => draft.state === "conflict");
+    conflict ? conflict.querySelector("button").focus() : pressed.click();
+  }
+}, true);
