@@ -30,6 +30,17 @@ public sealed class TypedFileTests
     public void A_text_of_another_format_is_not_taken_for_notes(string text) =>
         Assert.Empty(Reading.Of("anki", text).Files);
 
+    [Theory]
+    [InlineData("Spring\n")]
+    [InlineData("Spring\t\n\t\n")]
+    public void A_title_above_the_notes_is_no_question(string title)
+    {
+        var import = Reading.Of("anki", $"{title}Lease\tIt ends\nLock\tIt stays\n");
+
+        Assert.Equal(["lease", "lock"], import.Files.Select(file => file.Name));
+        Assert.Equal(new Note(1, "\"Spring\" was left out. It has no answer."), Assert.Single(import.Notes));
+    }
+
     [Fact]
     public void The_tags_of_a_file_belong_to_each_note() => Assert.Contains(
         "tags:\n  - clocks\n  - raft\n",

@@ -42,7 +42,7 @@ internal sealed class AnkiText(Intake intake)
             return;
         }
 
-        intake.Take(line, note.Name, () => note is { Fields.Length: 1, IsCloze: false }
+        intake.Take(line, note.Name, () => !note.IsCloze && note.Fields.Skip(1).All(string.IsNullOrWhiteSpace)
             ? throw new UnreadableException("It has no answer.")
             : note.ToItem(line, what => intake.Note(line, what), intake.Album.KeepEmbedded));
     }
