@@ -102,10 +102,15 @@ internal static class InterviewApp
         app.UseMiddleware<ZoneNotes>();
         app.UseMiddleware<AccessLog>();
         app.UseAuthorization();
+        UseForms(app);
+        MapPages(app);
+    }
+
+    private static void UseForms(WebApplication app)
+    {
         app.UseAntiforgery();
         app.UseMiddleware<FormGuard>();
         app.UseMiddleware<SentDrafts>();
-        MapPages(app);
     }
 
     private static void UseCircuits(WebApplication app)

@@ -47,7 +47,8 @@ internal sealed partial class ReadingWithoutDatabase(
     private static bool CanBeRead(HttpContext context) =>
         HttpMethods.IsGet(context.Request.Method)
         && !context.Response.HasStarted
-        && (context.Request.Path == "/" || Areas.Any(area => context.Request.Path.StartsWithSegments(area)));
+        && (context.Request.Path == "/"
+            || Areas.Any(area => context.Request.Path.StartsWithSegments(area, StringComparison.OrdinalIgnoreCase)));
 
     [LoggerMessage(LogLevel.Warning, "A page is shown without its visitor's data: {Reason}")]
     private partial void LogAway(string reason);
