@@ -32,7 +32,7 @@ public abstract class TourTest(Chromium chromium, FilledApp app) : BrowserTest(c
     }
 
     /// <summary>The addresses of the pages whose HTML has one of some texts.</summary>
-    protected async Task<List<string>> PagesWith(params string[] texts)
+    protected async Task<IReadOnlyList<string>> PagesWith(params string[] texts)
     {
         var found = new List<string>();
         foreach (var address in Addresses)

@@ -23,7 +23,8 @@ internal static class PublishedApp
             "publish", Path.GetFullPath("../../../../src/Interview.Web", thisFile), "--no-build", "-o", own,
             "-c", isRelease ? "Release" : "Debug", "-p:PublishReadyToRun=false", "-nr:false",
         ];
-        using var publish = Process.Start(new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true })!;
+        using var publish = Process.Start(
+            new ProcessStartInfo("dotnet", arguments) { UseShellExecute = false, RedirectStandardOutput = true })!;
         var said = await publish.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
         await publish.WaitForExitAsync(TestContext.Current.CancellationToken);
         Assert.True(publish.ExitCode == 0, said);
