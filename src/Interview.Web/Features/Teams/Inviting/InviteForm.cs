@@ -38,7 +38,7 @@ internal sealed record InviteForm(string People, string Extra, bool WantsEmails,
 
         var read = PeopleList.Read(People, minutes);
         var problem = !read.Unclear.IsEmpty
-            ? $"No one was invited. Add an email address to: {string.Join("; ", read.Unclear.Take(5))}."
+            ? $"No one was invited. Give each person one email address: {string.Join("; ", read.Unclear.Take(5))}."
             : read.People.IsEmpty ? "Enter a name and an email address."
             : read.People.FirstOrDefault(person => !EmailedNames.IsPlain(person.Name)) is { } linked
                 ? $"No one was invited. Use a name without a link for {linked.Email}."
