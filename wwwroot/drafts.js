@@ -182,6 +182,7 @@ class SavedDraft extends HTMLElement {
 
   get form() { return this.closest("form, [data-draft]"); }
   get #keeper() { return this.getAttribute("keeper"); }
+  get #isDraft() { return this.hasAttribute("discardable") && Object.keys(this.draft.fields ?? {}).length > 0; }
 
   get inputs() {
     const only = this.getAttribute("only")?.split(" ");
@@ -206,6 +207,8 @@ class SavedDraft extends HTMLElement {
     draft.addEventListener("state", () => this.#show(), { signal });
     draft.form = form;
     this.#fill(draft.fields);
+    this.querySelector(":scope > button")?.remove();
+    this.prepend(...this.#isDraft ? [button("Discard draft", () => this.#discard())] : []);
     this.#show();
     draft.save();
 
@@ -284,9 +287,9 @@ class SavedDraft extends HTMLElement {
   }
 
   #show() {
-    const { state, number, fields } = this.draft;
+    const { state, number } = this.draft;
     const [note, alert] = this.querySelectorAll(":scope > span");
-    const isDraft = this.hasAttribute("discardable") && Object.keys(fields ?? {}).length > 0;
+    const isDraft = this.#isDraft;
     const sent = this.querySelector("input");
     sent?.setAttribute("value", sent.value.replace(/^\d+/, number));
     this.dataset.state = state;
@@ -294,12 +297,8 @@ class SavedDraft extends HTMLElement {
       return;
     }
 
-    if (state === "clean" && isDraft) {
-      note.replaceChildren("This is your draft. ", button("Discard it", () => this.#discard()));
-    } else {
-      note.textContent = { saving: "Saving…", saved: isDraft ? "Draft saved" : "Saved" }[state] ?? "";
-    }
-
+    const [clean, saved] = isDraft ? ["This is your draft.", "Draft saved"] : ["", "Saved"];
+    note.textContent = { clean, saving: "Saving…", saved }[state] ?? "";
     if (state === "conflict") {
       this.#ask(alert);
     } else if (alert.textContent !== (troubles[state] ?? "")) {
@@ -308,7 +307,7 @@ class SavedDraft extends HTMLElement {
   }
 
   async #discard() {
-    this.draft.change({});
+    this.draft.state === "conflict" ? this.draft.resolve({}) : this.draft.change({});
     await this.draft.settle();
     location.assign(location.pathname + location.search);
   }
@@ -402,6 +401,6 @@ document.addEventListener("click", async (event) => {
     await Promise.all(waits.map(({ draft }) => draft.settle()));
     pressed.removeAttribute("aria-busy");
     const conflict = waits.find(({ draft }) => draft.state === "conflict");
-    conflict ? conflict.querySelector("button").focus() : pressed.click();
+    conflict ? conflict.querySelector("[role=alert] button").focus() : pressed.click();
   }
 }, true);

@@ -129,6 +129,8 @@ public sealed class BadInputTests(Chromium chromium, AppProcess app) : BrowserTe
         Assert.InRange(await input.FillAll($"{question}/edit"), 2, int.MaxValue);
 
         await Page.GotoAsync($"{question}/edit");
+        await Press("Discard draft");
+        await Expect(Page.GetByLabel("Title")).ToHaveValueAsync("Lease");
         await Page.GetByLabel("Title").FillAsync(BadInput.Text);
         await Press("Save");
         await Expect(Page.Locator("h1")).ToContainTextAsync("<script>ran=1</script>");

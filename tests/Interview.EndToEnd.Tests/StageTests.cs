@@ -134,7 +134,8 @@ public sealed class StageTests(Chromium chromium, AppProcess app) : BrowserTest(
     [Theory]
     [InlineData(1280, 900)]
     [InlineData(390, 844)]
-    public async Task Picture_sentence_and_controls_fit_one_screen_and_the_controls_stay_there_with_open_settings(int width, int height)
+    public async Task Picture_sentence_and_controls_fit_one_screen_and_the_controls_stay_there_with_open_settings(
+        int width, int height)
     {
         await Page.SetViewportSizeAsync(width, height);
         foreach (var scenario in new[] { "quorum", "raft-election", "lease-and-fence", "retry-storm", "partition" })

@@ -70,6 +70,7 @@ public abstract class LeakTests(Database database)
         QuestionSets.Create: Curator
         QuestionSets.Draw: Viewer
         QuestionSets.Find: Viewer
+        QuestionSets.Merge: Curator
         QuestionSets.Of: Viewer
         QuestionSets.Page: Viewer
         QuestionSets.Publish: Curator
@@ -84,6 +85,7 @@ public abstract class LeakTests(Database database)
         SetReviews.Take: Reviewer
         TeamItems.Find: Viewer
         TeamItems.Of: Viewer
+        TeamItems.Replace: Curator
         TeamItems.Save: Curator
         TeamItems.Take: Reviewer
         TeamItems.Text: Viewer
@@ -130,22 +132,27 @@ public abstract class LeakTests(Database database)
     public async Task Each_role_does_what_it_may_and_no_more()
     {
         var lowest = new List<string>();
+        var things = await TeamThings.Of(await Team.Create(database));
+        var before = await Rows();
 
         foreach (var method in Methods)
         {
-            // Each method finds everything as it is at first.
-            var team = await Team.Create(database);
-            var things = await TeamThings.Of(team);
             foreach (var role in Enum.GetValues<TeamRole>())
             {
-                var before = await Rows();
-                if (await Call(things, method, team.As(role), things.Team.Id) is not null)
+                if (await Call(things, method, things.Team.As(role), things.Team.Id) is not null)
                 {
                     lowest.Add($"{Name(method)}: {role}");
                     break;
                 }
 
                 Assert.Equal(before, await Rows());
+            }
+
+            // Each method finds everything as it is at first.
+            if (!before.SequenceEqual(await Rows(), StringComparer.Ordinal))
+            {
+                things = await TeamThings.Of(await Team.Create(database));
+                before = await Rows();
             }
         }
 

@@ -168,6 +168,8 @@ internal sealed class TeamThings
         "decision" => Decision.Advance,
         "terms" => _terms,
         "draft" => SetDefinition.Empty,
+        "basis" when method.DeclaringType == typeof(TeamItems) => _item.ContentHash,
+        "basis" or "changed" => new SetDraft("Some words", SetDefinition.Empty),
         "imported" => new ImportedSet(null, "Some words", SetDefinition.Empty, [_item]),
         "people" => new List<NewCandidate> { new("Some Name", "name@example.org") },
         "inviting" => new InvitationRequest([new("Other Name", "other@example.org")]) { Name = "Some words" },

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Interview.Data.Crash;
+using Interview.Data.Sessions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Webhooks;
 using Interview.Data.Tests.Databases;
@@ -37,6 +38,9 @@ public abstract class WebhookTests(Database database)
         var (team, assessment) = await Assessment();
         await Attempt.Start(database, (await team.Invites(assessment)).Key);
         database.Clock.Advance(TimeSpan.FromMinutes(30));
+        await database.TimedEvents.Tell(Learner.Cancel);
+        Assert.Empty(await Events()); // the last words may still be on their way
+        database.Clock.Advance(TypedAnswers.Grace);
         await database.TimedEvents.Tell(Learner.Cancel);
         Assert.Equal(["candidate.finished"], await Events());
 

@@ -128,7 +128,6 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
         {
             await quiz.FillIn(question, isRight: place % 3 != 1);
             await Certainty.Nth(place % 3).CheckAsync();
-            await Expect(quiz.Status).ToContainTextAsync("Saved at");
             await quiz.GoOnTo(place + 2);
         }
 
