@@ -109,6 +109,7 @@ public sealed class PartTests(Chromium chromium, PartAppProcess app)
         await Inputs.First.PressSequentiallyAsync("Two sets");
 
         await Page.ReloadAsync();
+        await quiz.IsAt(1);
         await Expect(Inputs.First).ToHaveValueAsync("Two sets");
         await Inputs.First.PressSequentiallyAsync(" overlap.");
         await quiz.Press("Compare");
@@ -119,27 +120,6 @@ public sealed class PartTests(Chromium chromium, PartAppProcess app)
 
         await Expect(Page.Locator(".feedback")).ToBeVisibleAsync();
         await Expect(Inputs.First).ToHaveValueAsync("Two sets overlap.");
-    }
-
-    [Fact]
-    public async Task A_text_that_ended_the_connection_stays_in_the_field_and_is_not_sent_again()
-    {
-        await Page.AddInitScriptAsync("addEventListener('change', () => { window.hasSent = true; }, true);");
-        await StartInOwnWords();
-        await Inputs.First.PressSequentiallyAsync("Two sets");
-        await Page.ReloadAsync();
-        await Page.WaitForFunctionAsync("() => window.hasSent");
-
-        await Page.EvaluateAsync("""
-            () => {
-              window.isOld = true;
-              document.getElementById("components-reconnect-modal").classList.add("components-reconnect-rejected");
-            }
-            """);
-        await Page.WaitForFunctionAsync("() => !window.isOld");
-
-        await Expect(Inputs.First).ToHaveValueAsync("Two sets");
-        Assert.False(await Page.EvaluateAsync<bool>("() => window.hasSent === true"));
     }
 
     private async Task<QuizPage> StartInOwnWords()

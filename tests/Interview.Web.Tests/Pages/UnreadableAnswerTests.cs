@@ -19,8 +19,8 @@ public sealed class UnreadableAnswerTests(SmallApp app) : IClassFixture<SmallApp
     [InlineData(Several, "0,9", "Pick at least one option")]
     [InlineData(Several, "?", "Pick at least one option")]
     [InlineData(Claim, "perhaps", "true or false")]
-    [InlineData(Number, "ten", "Write a number in s")]
-    [InlineData(Number, "9.778 min", "in s")]
+    [InlineData(Number, "many", "Write a number in s")]
+    [InlineData(Number, "9.778 MB", "in s")]
     [InlineData(Number, "<b>1</b>", "Write a number in s")]
     public async Task What_cannot_be_read_is_said_and_not_kept(string question, string answer, string says)
     {

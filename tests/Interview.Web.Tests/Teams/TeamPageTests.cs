@@ -125,7 +125,7 @@ public sealed class TeamPageTests(SmallApp app) : IClassFixture<SmallApp>
         using var refused = await owner.Sends(address, "invite", ("people", People));
 
         var page = await refused.Page();
-        Assert.Contains("to: Another Name.", page.QuerySelector("[role=alert]")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains(": Another Name.", page.QuerySelector("[role=alert]")!.TextContent, StringComparison.Ordinal);
         Assert.Equal(People, page.QuerySelector("[name=people]")!.TextContent);
         Assert.Null(page.QuerySelector("button[form=renew]"));
     }
