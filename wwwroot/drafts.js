@@ -328,7 +328,8 @@ class SavedDraft extends HTMLElement {
       return Object.keys(other).length === 0 && this.#discard(); // it was sent there
     };
     alert.replaceChildren(
-      "You also changed this somewhere else. ",
+      "You also changed this somewhere else.",
+      document.createElement("br"),
       ...texts.length > 0 ? [button("Keep both", both)] : [],
       button("Keep this one", () => resolve(draft.fields)),
       button("Load the other one", theirs));
