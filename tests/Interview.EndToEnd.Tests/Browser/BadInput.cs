@@ -109,6 +109,7 @@ internal sealed partial class BadInput(IPage page)
               form.noValidate = true;
               form.removeAttribute("data-enhance");
               form.removeAttribute("data-toggles");
+              return drafts.save(); // else the click waits for it, and the form goes later
             }
             """);
         var button = form.Locator("button:not([type=button]):enabled:visible");

@@ -204,6 +204,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
         await _page.GotoAsync($"/bookmarks/note/{Item}");
         await _page.GetByLabel("Your note").FillAsync("W + R > N");
         await _pages.Press("Save note");
+        await _page.WaitForURLAsync("**/bookmarks");
         await _page.GotoAsync($"/report/{Item}");
         await _page.GetByLabel("Details").FillAsync("The source is gone.");
         await _pages.Press("Send report");
