@@ -104,11 +104,12 @@ const firstRendering = new MutationObserver(() => {
     const [next, what] = [document.getElementById(field.id), isPick(field) ? "checked" : "value"];
     if (next && isFilled && next[what] !== field[what]) {
       next[what] = field[what];
-      next.dispatchEvent(new Event("change", { bubbles: true }));
+      ["input", "change"].forEach((type) => next.dispatchEvent(new Event(type, { bubbles: true })));
     }
 
-    if (hasFocus && document.activeElement === document.body) {
-      next?.focus();
+    if (next && hasFocus && document.activeElement === document.body) {
+      next.focus();
+      field.matches("textarea") && next.setSelectionRange(field.selectionStart, field.selectionEnd);
     }
   }
 

@@ -213,7 +213,7 @@ class SavedDraft extends HTMLElement {
     draft.save();
 
     // The first live rendering replaces the fields.
-    const waiting = form.querySelector(".live:disabled");
+    const waiting = form.querySelector(".live:disabled, [data-early]");
     const changes = new MutationObserver(() => waiting.isConnected || this.begin());
     waiting && changes.observe(form, { childList: true, subtree: true });
     signal.addEventListener("abort", () => changes.disconnect());
