@@ -36,6 +36,7 @@ internal static class Axe
     public static async Task<IReadOnlyList<string>> Findings(IPage page, string state, bool inAllWays = false)
     {
         var findings = new List<string>();
+        await Expect(page.Locator(".live:disabled")).ToHaveCountAsync(0); // its elements are replaced by then
         await page.EvaluateAsync(Script);
         foreach (var (width, theme) in inAllWays ? All : Usual)
         {
