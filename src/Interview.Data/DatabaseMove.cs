@@ -1,5 +1,5 @@
+using Interview.Data.Backups;
 using Interview.Data.Model;
-using Interview.Data.Moving;
 using Interview.Data.Startup;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,11 +1,12 @@
 using System.Collections.Immutable;
+using Interview.Data.Bookmarks;
 using Interview.Data.Drafts;
 using Interview.Data.Emails;
-using Interview.Data.Keeping;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
-using Interview.Data.Owning;
-using Interview.Data.Teams;
+using Interview.Data.Questions;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Members;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
 

@@ -1,4 +1,4 @@
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Practice.Learning;
 using Interview.Practice.Memory;
 

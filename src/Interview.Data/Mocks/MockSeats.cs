@@ -1,5 +1,5 @@
 using Interview.Data.Model;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Members;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Mocks;

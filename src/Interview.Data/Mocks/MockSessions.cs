@@ -4,8 +4,9 @@ using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using Interview.Data.Live;
 using Interview.Data.Model;
-using Interview.Data.Settings;
-using Interview.Data.Teams;
+using Interview.Data.Preferences;
+using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Reports;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 

@@ -1,4 +1,4 @@
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 
 namespace Interview.Data.Mocks;
 

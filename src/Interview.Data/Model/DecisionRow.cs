@@ -1,4 +1,4 @@
-using Interview.Data.Teams;
+using Interview.Data.Teams.Reports;
 
 namespace Interview.Data.Model;
 

@@ -1,4 +1,4 @@
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 
 namespace Interview.Data.Model;
 

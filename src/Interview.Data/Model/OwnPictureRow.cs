@@ -1,4 +1,4 @@
-using Interview.Data.Owning;
+using Interview.Data.Questions;
 
 namespace Interview.Data.Model;
 

@@ -1,5 +1,5 @@
-using Interview.Data.Owning;
-using Interview.Data.Teams;
+using Interview.Data.Questions;
+using Interview.Data.Teams.Items;
 
 namespace Interview.Data.Model;
 

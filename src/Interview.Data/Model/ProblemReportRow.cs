@@ -1,4 +1,4 @@
-using Interview.Data.Reports;
+using Interview.Data.Problems;
 
 namespace Interview.Data.Model;
 

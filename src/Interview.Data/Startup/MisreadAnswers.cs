@@ -1,6 +1,6 @@
 using Interview.Data.Model;
 using Interview.Data.Sessions;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 using Interview.Questions;
 using Interview.Questions.Kinds.Cloze;
 using Interview.Questions.Kinds.Numeric;

@@ -1,4 +1,5 @@
 using Interview.Data.Model;
+using Interview.Data.Teams.Sets;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams;

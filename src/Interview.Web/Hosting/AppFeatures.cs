@@ -11,17 +11,17 @@ using Interview.Web.Features.Mocks.Ai;
 using Interview.Web.Features.Mocks.Report;
 using Interview.Web.Features.Mocks.Room;
 using Interview.Web.Features.Operating;
-using Interview.Web.Features.Owning;
 using Interview.Web.Features.Plans;
 using Interview.Web.Features.Practice;
+using Interview.Web.Features.Problems;
 using Interview.Web.Features.Questions;
+using Interview.Web.Features.Questions.Own;
 using Interview.Web.Features.Quiz;
 using Interview.Web.Features.Reminders;
-using Interview.Web.Features.Reporting;
 using Interview.Web.Features.Scenarios;
 using Interview.Web.Features.Search;
-using Interview.Web.Features.TeamReports;
 using Interview.Web.Features.Teams;
+using Interview.Web.Features.Teams.Reports;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Interview.Web.Hosting;
@@ -46,7 +46,7 @@ internal static class AppFeatures
             .AddSingleton<BankSearch>()
             .AddSingleton<OwnSearch>()
             .AddScoped<VisitorProgress>()
-            .AddSingleton<ReportLimits>()
+            .AddSingleton<ProblemLimits>()
             .AddScoped<Curators>();
 
     /// <summary>The addresses beside those of pages.</summary>

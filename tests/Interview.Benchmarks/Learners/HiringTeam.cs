@@ -1,7 +1,9 @@
 using Interview.Benchmarks.Apps;
 using Interview.Data;
 using Interview.Data.Accounts;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Sets;
 using Interview.Data.Visitors;
 using Interview.Questions;
 using Microsoft.AspNetCore.Identity;

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Interview.Data.Crash;
 using Interview.Data.Mocks;
-using Interview.Data.Settings;
-using Interview.Data.Teams;
+using Interview.Data.Preferences;
+using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Sessions;

@@ -1,5 +1,5 @@
+using Interview.Data.Preferences;
 using Interview.Data.Sessions;
-using Interview.Data.Settings;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
 using Interview.Practice.Planning;

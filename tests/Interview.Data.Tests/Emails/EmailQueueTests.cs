@@ -1,8 +1,9 @@
 using System.Text;
 using Interview.Data.Crash;
 using Interview.Data.Emails;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Teams;

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Practice.Planning;
 
 namespace Interview.Data.Tests.Formats;

@@ -1,6 +1,7 @@
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
+using Interview.Questions;
 
 namespace Interview.Data.Tests.Learning;
 
@@ -41,7 +42,7 @@ public abstract class FirstRunTests(Database database)
             quiz.Slug, [.. quiz.Questions.Select(question => question.Id)], Learner.Cancel));
     }
 
-    private async Task<Learner> Start(Questions.Quiz quiz)
+    private async Task<Learner> Start(Quiz quiz)
     {
         var learner = await Learner.Practising(database);
         return learner.With(

@@ -1,5 +1,5 @@
 using Interview.Data.Mocks;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 
 namespace Interview.Data.Tests.Mocks;
 

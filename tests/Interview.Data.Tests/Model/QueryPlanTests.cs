@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Text.RegularExpressions;
-using Interview.Data.Reports;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
+using Interview.Data.Problems;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;

@@ -1,4 +1,4 @@
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;

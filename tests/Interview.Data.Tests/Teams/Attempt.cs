@@ -1,5 +1,5 @@
 using Interview.Data.Sessions;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
 

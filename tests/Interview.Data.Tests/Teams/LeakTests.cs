@@ -1,5 +1,6 @@
 using System.Reflection;
 using Interview.Data.Teams;
+using Interview.Data.Teams.Members;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
 using Interview.Data.Tests.Sessions;

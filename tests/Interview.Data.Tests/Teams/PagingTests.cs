@@ -1,5 +1,6 @@
 using Interview.Data.Crash;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
 using Microsoft.Extensions.DependencyInjection;

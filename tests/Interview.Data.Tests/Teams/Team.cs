@@ -1,4 +1,7 @@
 using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;

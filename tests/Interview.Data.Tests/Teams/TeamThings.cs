@@ -1,10 +1,14 @@
 using System.Reflection;
 using Interview.Data.Crash;
 using Interview.Data.Mocks;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Keys;
-using Interview.Data.Teams.Rescoring;
+using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Sessions;
 using Interview.Questions;

@@ -1,8 +1,10 @@
 using Interview.Data;
 using Interview.Data.Accounts;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Reports;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;

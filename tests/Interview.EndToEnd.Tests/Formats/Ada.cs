@@ -1,5 +1,5 @@
 using System.Globalization;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Data.Tests.Formats;
 using Interview.EndToEnd.Tests.Accounts;
 using Interview.EndToEnd.Tests.App;

@@ -1,6 +1,6 @@
 using System.Net;
 using AngleSharp.Html.Dom;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 using Interview.Web.Features.Assessing;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;

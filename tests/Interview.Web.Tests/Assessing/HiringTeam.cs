@@ -1,5 +1,8 @@
 using Interview.Data.Accounts;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Sets;
 using Interview.Data.Visitors;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,5 +1,5 @@
 using System.Net;
-using Interview.Data.Keeping;
+using Interview.Data.Bookmarks;
 using Interview.Web.Features.Search;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;

@@ -1,5 +1,5 @@
 using Interview.Data.Plans;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Practice.Planning;
 using Interview.Questions;
 using Interview.Web.Features.Plans;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Interview.Data.Learning;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Practice.Learning;
 using Interview.Practice.Memory;
 using Interview.Practice.Ratings;

@@ -1,12 +1,12 @@
 using Interview.Architecture.Tests;
 using Interview.Web.Features.Accounts;
-using Interview.Web.Features.Accounts.Mails;
+using Interview.Web.Features.Accounts.Emails;
 using Interview.Web.Features.Accounts.Providers;
 using Interview.Web.Features.Accounts.SecondFactors;
 using Interview.Web.Features.Curating;
 using Interview.Web.Features.Mocks.Ai;
 using Interview.Web.Features.Operating;
-using Interview.Web.Features.Owning;
+using Interview.Web.Features.Questions.Own;
 using Interview.Web.Features.Teams.Webhooks;
 using Interview.Web.Hosting;
 using Microsoft.AspNetCore.Builder;

@@ -1,4 +1,4 @@
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Questions;
 using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.Open;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using Interview.Web.Features.Accounts.Mails;
+using Interview.Web.Features.Accounts.Emails;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Api;
 using Interview.Web.Tests.Hosting;

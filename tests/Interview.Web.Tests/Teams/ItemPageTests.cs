@@ -5,7 +5,7 @@ using Interview.Questions.Tests;
 using Interview.Web.Features.Teams.Items;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
-using Interview.Web.Tests.TeamReports;
+using Interview.Web.Tests.Teams.Reports;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Teams;

@@ -1,5 +1,6 @@
 using Interview.Data.Accounts;
 using Interview.Data.Teams;
+using Interview.Data.Teams.Sets;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Identity;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams;
+using Interview.Data.Teams.Members;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 

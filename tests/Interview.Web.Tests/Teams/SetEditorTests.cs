@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using Bunit;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Sets;
 using Interview.Questions;
 using Interview.Web.Features.Search;
 using Interview.Web.Features.Teams.Sets;

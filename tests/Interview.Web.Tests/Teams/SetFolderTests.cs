@@ -1,7 +1,8 @@
 using System.Text;
 using System.Text.Json;
-using Interview.Data.Owning;
-using Interview.Data.Teams;
+using Interview.Data.Questions;
+using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Sets;
 using Interview.Exchange;
 using Interview.Web.Features.Teams.Items;
 using Interview.Web.Features.Teams.Sets.Files;

@@ -1,6 +1,8 @@
 using System.Net;
 using AngleSharp.Html.Dom;
 using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Sets;
 using Interview.Web.Features.Teams.Sets;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;

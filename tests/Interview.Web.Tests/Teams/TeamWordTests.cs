@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Sets;
 using Interview.Questions.Tests;
 using Interview.Web.Features.Teams;
 using Interview.Web.Features.Teams.Sets;

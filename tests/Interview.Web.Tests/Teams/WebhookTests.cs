@@ -1,6 +1,6 @@
 using System.Net;
 using Interview.Data.Sessions;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Webhooks;
 using Interview.Data.Visitors;
 using Interview.Web.Features.Teams.Webhooks;

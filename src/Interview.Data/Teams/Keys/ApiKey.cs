@@ -1,3 +1,5 @@
+using Interview.Data.Teams.Members;
+
 namespace Interview.Data.Teams.Keys;
 
 /// <summary>A key that works, as the owners of its organization see it.</summary>

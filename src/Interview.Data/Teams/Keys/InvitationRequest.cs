@@ -1,4 +1,5 @@
 using Interview.Data.Emails;
+using Interview.Data.Teams.Assessing;
 
 namespace Interview.Data.Teams.Keys;
 

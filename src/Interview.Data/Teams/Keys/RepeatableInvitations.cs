@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Interview.Data.Emails;
 using Interview.Data.Model;
+using Interview.Data.Teams.Assessing;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Keys;

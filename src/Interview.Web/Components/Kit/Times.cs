@@ -1,5 +1,5 @@
 using System.Globalization;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 
 namespace Interview.Web.Components.Kit;
 

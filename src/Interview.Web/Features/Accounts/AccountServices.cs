@@ -1,9 +1,9 @@
 using Interview.Data.Accounts;
 using Interview.Web.Features.Accounts.Addresses;
 using Interview.Web.Features.Accounts.Authenticators;
+using Interview.Web.Features.Accounts.Emails;
 using Interview.Web.Features.Accounts.Forms;
 using Interview.Web.Features.Accounts.Logging;
-using Interview.Web.Features.Accounts.Mails;
 using Interview.Web.Features.Accounts.OwnData;
 using Interview.Web.Features.Accounts.Passkeys;
 using Interview.Web.Features.Accounts.Passwords;

@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.Text.Json.Serialization;
 using Interview.Data.Emails;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 using Interview.Web.Features.Teams.Inviting;
 
 namespace Interview.Web.Features.Api;

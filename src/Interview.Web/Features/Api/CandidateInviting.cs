@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
 using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.Members;
 using Interview.Web.Features.Accounts.Forms;
 using Interview.Web.Features.Assessing;
 using Interview.Web.Features.Teams.Inviting;

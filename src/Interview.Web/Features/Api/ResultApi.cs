@@ -1,6 +1,6 @@
 using System.ComponentModel;
-using Interview.Data.Teams;
 using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.Reports;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Interview.Web.Features.Api;

@@ -1,4 +1,5 @@
 using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Visitors;
 using Interview.Web.Features.Accounts.Forms;
 using Interview.Web.Features.Visitors;

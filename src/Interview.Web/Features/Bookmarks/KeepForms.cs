@@ -1,4 +1,4 @@
-using Interview.Data.Keeping;
+using Interview.Data.Bookmarks;
 using Interview.Data.Visitors;
 using Interview.Web.Features.Accounts.Forms;
 using Interview.Web.Features.Search;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Interview.Data.Keeping;
+using Interview.Data.Bookmarks;
 using Interview.Web.Components.Kit;
 using Interview.Web.Features.Search;
 using Microsoft.AspNetCore.WebUtilities;

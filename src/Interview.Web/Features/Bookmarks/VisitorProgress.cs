@@ -1,5 +1,5 @@
 using System.Collections.Frozen;
-using Interview.Data.Keeping;
+using Interview.Data.Bookmarks;
 using Interview.Data.Learning;
 using Interview.Practice.Learning;
 using Interview.Web.Features.Visitors;

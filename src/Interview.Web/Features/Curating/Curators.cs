@@ -1,6 +1,6 @@
 using System.Security.Claims;
 using Interview.Data.Accounts;
-using Interview.Web.Features.Accounts.Mails;
+using Interview.Web.Features.Accounts.Emails;
 using Interview.Web.Features.Accounts.SigningIn;
 using Microsoft.AspNetCore.Identity;
 

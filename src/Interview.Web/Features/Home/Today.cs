@@ -1,6 +1,6 @@
 using Interview.Data.Learning;
+using Interview.Data.Preferences;
 using Interview.Data.Sessions;
-using Interview.Data.Settings;
 using Interview.Web.Components.Kit;
 using Interview.Web.Features.Plans;
 using Interview.Web.Features.Practice;

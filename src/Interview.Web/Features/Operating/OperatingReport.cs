@@ -3,7 +3,7 @@ using System.Reflection;
 using Interview.Data;
 using Interview.Data.Operating;
 using Interview.Web.Components.Kit;
-using Interview.Web.Features.Accounts.Mails;
+using Interview.Web.Features.Accounts.Emails;
 using Interview.Web.Hosting;
 
 namespace Interview.Web.Features.Operating;

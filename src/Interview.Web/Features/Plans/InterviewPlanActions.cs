@@ -1,7 +1,7 @@
 using System.Globalization;
 using Interview.Data.Plans;
+using Interview.Data.Preferences;
 using Interview.Data.Sessions;
-using Interview.Data.Settings;
 using Interview.Data.Visitors;
 using Interview.Practice.Planning;
 using Interview.Questions;

@@ -3,7 +3,7 @@ using Ical.Net.CalendarComponents;
 using Ical.Net.DataTypes;
 using Ical.Net.Serialization;
 using Interview.Data.Plans;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 
 namespace Interview.Web.Features.Plans;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Plans;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Questions;
 
 namespace Interview.Web.Features.Plans;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Questions;
 using Interview.Questions.Kinds.Drills;
 using Interview.Web.Features.Practice;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 
 namespace Interview.Web.Features.Practice;
 

@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
 using Interview.Data.Learning;
-using Interview.Data.Owning;
+using Interview.Data.Questions;
 using Interview.Data.Sessions;
 using Interview.Practice.Choosing;
 using Interview.Practice.Drawing;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Learning;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Practice.Choosing;
 using Interview.Questions;
 using Interview.Web.Components.Kit;

@@ -1,4 +1,4 @@
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Web.Hosting;
 
 namespace Interview.Web.Features.Preferences;

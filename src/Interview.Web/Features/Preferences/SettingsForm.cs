@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Practice.Memory;
 
 namespace Interview.Web.Features.Preferences;

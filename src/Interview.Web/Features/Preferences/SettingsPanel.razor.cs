@@ -1,4 +1,4 @@
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 using MudBlazor;

@@ -1,4 +1,4 @@
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Web.Components.Kit;
 using Interview.Web.Features.Visitors;
 using Interview.Web.Hosting;

@@ -1,5 +1,5 @@
 using Interview.Data.Learning;
-using Interview.Data.Owning;
+using Interview.Data.Questions;
 using Interview.Data.Sessions;
 using Interview.Questions;
 using Interview.Web.Components.Kit;

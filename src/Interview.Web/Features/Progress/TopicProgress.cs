@@ -1,4 +1,4 @@
-using Interview.Data.Owning;
+using Interview.Data.Questions;
 using Interview.Practice;
 
 namespace Interview.Web.Features.Progress;

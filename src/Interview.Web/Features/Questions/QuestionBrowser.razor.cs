@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
-using Interview.Data.Keeping;
+using Interview.Data.Bookmarks;
 using Interview.Data.Learning;
 using Interview.Practice.Learning;
 using Interview.Questions;

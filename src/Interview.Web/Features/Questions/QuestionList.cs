@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Keeping;
+using Interview.Data.Bookmarks;
 using Interview.Questions;
 using Interview.Web.Components.Kit;
 using Interview.Web.Features.Bookmarks;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Interview.Data.Learning;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Practice.Drawing;
 using Interview.Questions;
 using Interview.Questions.Kinds.Drills;

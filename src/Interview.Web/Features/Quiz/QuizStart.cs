@@ -1,5 +1,5 @@
+using Interview.Data.Preferences;
 using Interview.Data.Sessions;
-using Interview.Data.Settings;
 using Interview.Data.Visitors;
 using Interview.Questions;
 using Interview.Web.Features.Visitors;

@@ -1,8 +1,8 @@
 using Interview.Data.Emails;
 using Interview.Data.Learning;
+using Interview.Data.Preferences;
 using Interview.Data.Reminders;
-using Interview.Data.Settings;
-using Interview.Web.Features.Accounts.Mails;
+using Interview.Web.Features.Accounts.Emails;
 using Interview.Web.Features.Practice;
 
 namespace Interview.Web.Features.Reminders;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Owning;
+using Interview.Data.Questions;
 using Interview.Data.Sessions;
 using Interview.Practice;
 using Interview.Questions;

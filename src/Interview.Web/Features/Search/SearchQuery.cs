@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Interview.Data.Keeping;
+using Interview.Data.Bookmarks;
 using Interview.Practice.Learning;
 using Interview.Questions;
 using Interview.Web.Components.Kit;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams;
+using Interview.Data.Teams.Members;
 
 namespace Interview.Web.Features.Teams;
 

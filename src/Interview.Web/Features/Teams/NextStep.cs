@@ -1,4 +1,8 @@
 using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Sets;
 
 namespace Interview.Web.Features.Teams;
 

@@ -1,4 +1,4 @@
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 using Interview.Web.Components.Kit;
 
 namespace Interview.Web.Features.Teams;

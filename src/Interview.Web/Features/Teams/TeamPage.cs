@@ -1,4 +1,5 @@
 using Interview.Data.Teams;
+using Interview.Data.Teams.Members;
 using Interview.Web.Components;
 using Interview.Web.Features.Visitors;
 using Microsoft.AspNetCore.Components;

@@ -1,5 +1,5 @@
 using Interview.Data.Mocks;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Questions;
 using Interview.Questions.Mocks;
 

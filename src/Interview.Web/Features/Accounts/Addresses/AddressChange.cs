@@ -1,5 +1,5 @@
 using Interview.Data.Accounts;
-using Interview.Web.Features.Accounts.Mails;
+using Interview.Web.Features.Accounts.Emails;
 using Interview.Web.Features.Accounts.SigningIn;
 using Interview.Web.Features.Visitors;
 using Microsoft.AspNetCore.Identity;

@@ -1,4 +1,4 @@
-using Interview.Web.Features.Accounts.Mails;
+using Interview.Web.Features.Accounts.Emails;
 using Microsoft.AspNetCore.Identity;
 
 namespace Interview.Web.Features.Accounts.Passkeys;

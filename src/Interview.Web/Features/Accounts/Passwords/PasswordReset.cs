@@ -1,5 +1,5 @@
 using Interview.Data.Accounts;
-using Interview.Web.Features.Accounts.Mails;
+using Interview.Web.Features.Accounts.Emails;
 using Interview.Web.Features.Accounts.SigningIn;
 using Microsoft.AspNetCore.Identity;
 

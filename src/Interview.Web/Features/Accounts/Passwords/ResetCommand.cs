@@ -1,5 +1,5 @@
 using Interview.Data;
-using Interview.Web.Features.Accounts.Mails;
+using Interview.Web.Features.Accounts.Emails;
 
 namespace Interview.Web.Features.Accounts.Passwords;
 

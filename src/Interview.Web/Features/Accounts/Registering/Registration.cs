@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using Interview.Data.Accounts;
 using Interview.Data.Visitors;
-using Interview.Web.Features.Accounts.Mails;
+using Interview.Web.Features.Accounts.Emails;
 using Interview.Web.Features.Accounts.SigningIn;
 using Interview.Web.Features.Visitors;
 using Microsoft.AspNetCore.DataProtection;

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Security.Claims;
 using Interview.Data.Accounts;
-using Interview.Data.Settings;
-using Interview.Data.Teams;
+using Interview.Data.Preferences;
+using Interview.Data.Teams.Members;
 using Interview.Web.Features.Accounts.Authenticators;
 using Interview.Web.Features.Accounts.Logging;
 using Interview.Web.Features.Accounts.Providers;

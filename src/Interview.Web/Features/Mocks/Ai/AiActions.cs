@@ -45,7 +45,7 @@ internal static class AiActions
         QuestionBank bank,
         MockSessions sessions,
         HttpContext context) =>
-        Ask(id, model, bank, sessions, context, ReportActions.Address(id), async (mock, session) =>
+        Ask(id, model, bank, sessions, context, MockReportActions.Address(id), async (mock, session) =>
         {
             var papers = await sessions.Papers(session, cancel: context.RequestAborted);
             var marks = await model.Review(mock, session, papers, context.RequestAborted);

@@ -3,7 +3,7 @@ using Ical.Net.CalendarComponents;
 using Ical.Net.DataTypes;
 using Ical.Net.Serialization;
 using Interview.Data.Mocks;
-using Interview.Web.Features.Accounts.Mails;
+using Interview.Web.Features.Accounts.Emails;
 
 namespace Interview.Web.Features.Mocks.Room;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Interview.Data.Mocks;
-using Interview.Data.Settings;
+using Interview.Data.Preferences;
 using Interview.Data.Visitors;
 using Interview.Questions;
 using Interview.Questions.Mocks;

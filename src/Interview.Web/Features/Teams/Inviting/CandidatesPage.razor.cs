@@ -1,6 +1,6 @@
 using System.Globalization;
 using Interview.Data.Emails;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
 using Interview.Web.Features.Drafts;
 using Microsoft.AspNetCore.Components;

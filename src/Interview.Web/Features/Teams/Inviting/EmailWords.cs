@@ -1,5 +1,5 @@
 using Interview.Data.Emails;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 using Interview.Web.Components.Kit;
 
 namespace Interview.Web.Features.Teams.Inviting;

@@ -1,8 +1,9 @@
 using System.Globalization;
 using Interview.Data.Emails;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
-using Interview.Web.Features.Accounts.Mails;
+using Interview.Data.Teams.Members;
+using Interview.Web.Features.Accounts.Emails;
 using Interview.Web.Features.Assessing;
 
 namespace Interview.Web.Features.Teams.Inviting;

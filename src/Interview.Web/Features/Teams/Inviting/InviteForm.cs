@@ -1,5 +1,6 @@
 using System.Globalization;
 using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 
 namespace Interview.Web.Features.Teams.Inviting;
 

@@ -1,4 +1,5 @@
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Sets;
 using Interview.Web.Components.Kit;
 using Microsoft.AspNetCore.Components;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 using Interview.Web.Features.Accounts.Forms;
 
 namespace Interview.Web.Features.Teams.Inviting;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 
 namespace Interview.Web.Features.Teams.Inviting;
 

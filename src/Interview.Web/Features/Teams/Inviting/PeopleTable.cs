@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using CsvHelper;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 
 namespace Interview.Web.Features.Teams.Inviting;
 

@@ -1,5 +1,5 @@
-using Interview.Data.Owning;
-using Interview.Data.Teams;
+using Interview.Data.Questions;
+using Interview.Data.Teams.Items;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Features.Teams.Items;

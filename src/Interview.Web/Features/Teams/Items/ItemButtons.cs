@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Teams;
+using Interview.Data.Teams.Items;
 
 namespace Interview.Web.Features.Teams.Items;
 

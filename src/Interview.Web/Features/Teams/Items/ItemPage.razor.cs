@@ -1,4 +1,4 @@
-using Interview.Data.Teams;
+using Interview.Data.Teams.Items;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Features.Teams.Items;

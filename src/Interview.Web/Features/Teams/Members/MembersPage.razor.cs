@@ -1,5 +1,6 @@
 using Interview.Data.Teams;
-using Interview.Web.Features.Accounts.Mails;
+using Interview.Data.Teams.Members;
+using Interview.Web.Features.Accounts.Emails;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Features.Teams.Members;

@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Sets;
 using Interview.Questions;
 using Interview.Web.Components.Kit;
 

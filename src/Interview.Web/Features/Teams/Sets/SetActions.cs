@@ -1,4 +1,5 @@
-using Interview.Data.Teams;
+using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Sets;
 using Interview.Web.Features.Teams.Sets.Files;
 
 namespace Interview.Web.Features.Teams.Sets;

@@ -1,4 +1,4 @@
-using Interview.Data.Teams;
+using Interview.Data.Teams.Sets;
 
 namespace Interview.Web.Features.Teams.Sets;
 

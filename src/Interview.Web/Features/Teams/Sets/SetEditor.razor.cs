@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Sets;
 using Interview.Questions;
 using Interview.Web.Features.Visitors;
 using Microsoft.AspNetCore.Components;

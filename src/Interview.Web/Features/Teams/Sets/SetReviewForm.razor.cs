@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Data.Teams;
+using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Sets;
 using Interview.Web.Features.Visitors;
 using Microsoft.AspNetCore.Components;
 

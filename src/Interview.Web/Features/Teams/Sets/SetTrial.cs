@@ -1,5 +1,5 @@
 using Interview.Data.Sessions;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Sets;
 using Interview.Questions;
 
 namespace Interview.Web.Features.Teams.Sets;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Interview.Data.Owning;
-using Interview.Data.Teams;
+using Interview.Data.Questions;
+using Interview.Data.Teams.Sets;
 using Interview.Questions;
 using Interview.Web.Features.Teams.Items;
 

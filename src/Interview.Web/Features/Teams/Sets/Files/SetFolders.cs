@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
-using Interview.Data.Owning;
-using Interview.Data.Teams;
+using Interview.Data.Questions;
+using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Sets;
 using Interview.Exchange;
 using Interview.Questions;
-using Interview.Web.Features.Owning;
+using Interview.Web.Features.Questions.Own;
 using Interview.Web.Features.Scenarios.Search;
 
 namespace Interview.Web.Features.Teams.Sets.Files;

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
-using Interview.Data.Owning;
-using Interview.Data.Teams;
+using Interview.Data.Questions;
+using Interview.Data.Teams.Sets;
 
 namespace Interview.Web.Features.Teams.Sets.Files;
 

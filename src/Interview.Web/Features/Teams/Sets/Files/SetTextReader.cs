@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Interview.Data.Teams;
+using Interview.Data.Teams.Sets;
 
 namespace Interview.Web.Features.Teams.Sets.Files;
 

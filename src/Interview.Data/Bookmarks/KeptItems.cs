@@ -1,0 +1,139 @@
+using System.Collections.Immutable;
+using Interview.Data.Model;
+using Interview.Data.Writing;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Query;
+
+namespace Interview.Data.Bookmarks;
+
+/// <summary>Bookmarks, private notes, and what was read: a learner's own, with or without an account.</summary>
+public sealed class KeptItems
+{
+    /// <summary>The longest note, in characters.</summary>
+    public const int NoteMost = 4000;
+
+    private readonly ITransactions _transactions;
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+    private readonly TimeProvider _time;
+
+    private readonly Func<InterviewDb, Guid, string, Task<KeptItem?>> _find = EF.CompileAsyncQuery(
+        (InterviewDb db, Guid user, string item) => db.KeptItems
+            .Where(row => row.UserId == user && row.Item == item)
+            .Select(row => new KeptItem(row.Item, row.IsBookmarked, row.IsRead, row.Note != null))
+            .FirstOrDefault());
+
+    internal KeptItems(ITransactions transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
+    {
+        (_transactions, _contexts, _time) = (transactions, contexts, time);
+    }
+
+    /// <summary>Everything that a learner keeps, the latest change first.</summary>
+    /// <param name="user">The learner, or null before there is one.</param>
+    /// <param name="cancel">Stops it.</param>
+    public async Task<ImmutableArray<KeptItem>> Of(Guid? user, CancellationToken cancel = default)
+    {
+        if (user is null)
+        {
+            return [];
+        }
+
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return
+        [
+            .. await db.KeptItems
+                .Where(row => row.UserId == user)
+                .OrderByDescending(row => row.ChangedAt)
+                .Select(row => new KeptItem(row.Item, row.IsBookmarked, row.IsRead, row.Note != null))
+                .ToListAsync(cancel),
+        ];
+    }
+
+    /// <summary>What a learner keeps on an item, or null.</summary>
+    public async Task<KeptItem?> Find(Guid user, string item)
+    {
+        await using var db = await _contexts.CreateDbContextAsync();
+        return await _find(db, user, item);
+    }
+
+    /// <summary>A learner's notes on some items, by item.</summary>
+    public async Task<IReadOnlyDictionary<string, string>> Notes(
+        Guid user, IReadOnlyCollection<string> items, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return await db.KeptItems
+            .Where(row => row.UserId == user && items.Contains(row.Item) && row.Note != null)
+            .ToDictionaryAsync(row => row.Item, row => row.Note!, StringComparer.Ordinal, cancel);
+    }
+
+    /// <summary>Bookmarks an item, or takes the bookmark away.</summary>
+    public Task Bookmark(Guid user, string item, bool isBookmarked, CancellationToken cancel = default) =>
+        Change(user, [item], row => row.SetProperty(kept => kept.IsBookmarked, isBookmarked), cancel);
+
+    /// <summary>Marks items as read, or as not read.</summary>
+    public Task Read(Guid user, IReadOnlyCollection<string> items, bool isRead, CancellationToken cancel = default) =>
+        Change(user, items, row => row.SetProperty(kept => kept.IsRead, isRead), cancel);
+
+    /// <summary>Keeps a note in the place of an earlier one; without words there is none.</summary>
+    /// <returns>False where the note is too long: then the earlier one stays.</returns>
+    public async Task<bool> Write(Guid user, string item, string note, CancellationToken cancel = default)
+    {
+        if (note.Length > NoteMost)
+        {
+            return false;
+        }
+
+        var text = string.IsNullOrWhiteSpace(note) ? null : note;
+        await Change(user, [item], row => row.SetProperty(kept => kept.Note, text), cancel);
+        return true;
+    }
+
+    /// <summary>
+    /// Where a visitor and an account keep something on the same item, the account's row takes both: no note is lost.
+    /// </summary>
+    internal static async Task Join(InterviewDb db, Guid visitor, Guid account)
+    {
+        var own = db.KeptItems.Where(row => row.UserId == account);
+        var common = db.KeptItems.Where(
+            row => row.UserId == visitor && own.Select(known => known.Item).Contains(row.Item));
+        foreach (var kept in await common.ToListAsync())
+        {
+            var joined = own.Where(row => row.Item == kept.Item);
+            var note = await joined.Select(row => row.Note).SingleAsync();
+            note = note is null || kept.Note is null || note == kept.Note
+                ? note ?? kept.Note
+                : $"{note}\n\n{kept.Note}";
+            await joined.ExecuteUpdateAsync(row => row
+                .SetProperty(known => known.IsBookmarked, known => known.IsBookmarked || kept.IsBookmarked)
+                .SetProperty(known => known.IsRead, known => known.IsRead || kept.IsRead)
+                .SetProperty(known => known.Note, note));
+        }
+
+        await common.ExecuteDeleteAsync();
+    }
+
+    private Task<int> Change(
+        Guid user,
+        IReadOnlyCollection<string> items,
+        Action<UpdateSettersBuilder<KeptItemRow>> change,
+        CancellationToken cancel) => _transactions.Run(
+        async db =>
+        {
+            // Another device may keep the same item at the same moment.
+            await db.LockUser(user);
+            var now = _time.Now();
+            var rows = db.KeptItems.Where(row => row.UserId == user && items.Contains(row.Item));
+            var known = await rows.Select(row => row.Item).ToListAsync();
+            db.KeptItems.AddRange(items.Except(known, StringComparer.Ordinal)
+                .Select(item => new KeptItemRow { UserId = user, Item = item, ChangedAt = now }));
+            await db.SaveChangesAsync();
+            await rows.ExecuteUpdateAsync(row =>
+            {
+                change(row);
+                row.SetProperty(kept => kept.ChangedAt, now);
+            });
+            return await rows
+                .Where(row => !row.IsBookmarked && !row.IsRead && row.Note == null)
+                .ExecuteDeleteAsync();
+        },
+        cancel);
+}

@@ -1,0 +1,58 @@
+using System.Collections.Immutable;
+using System.Globalization;
+
+namespace Interview.Data.Preferences;
+
+/// <summary>Says on which day something happened to a learner: by the clock of where they were at that time.</summary>
+/// <remarks>
+/// A day ends at 4 in the morning, as people know it from Anki: who practices at half past midnight has not missed the
+/// day before.
+/// </remarks>
+public sealed class LearnerDays
+{
+    private const int MostStays = 50;
+
+    private static readonly TimeSpan End = TimeSpan.FromHours(4);
+
+    private readonly ImmutableArray<(DateTimeOffset Since, TimeZoneInfo? Zone)> _stays;
+
+    private LearnerDays(ImmutableArray<(DateTimeOffset Since, TimeZoneInfo? Zone)> stays)
+    {
+        _stays = stays;
+    }
+
+    /// <summary>The days of who has not been anywhere yet.</summary>
+    public static LearnerDays Unknown { get; } = new([]);
+
+    /// <summary>The day of a moment.</summary>
+    /// <param name="moment">The moment.</param>
+    /// <param name="here">The time zone that counts where nothing is noted.</param>
+    public DateOnly Of(DateTimeOffset moment, TimeZoneInfo here)
+    {
+        var zone = _stays.LastOrDefault(stay => stay.Since <= moment).Zone ?? _stays.FirstOrDefault().Zone ?? here;
+        return DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(moment, zone).DateTime - End);
+    }
+
+    /// <summary>Reads what was noted: a line for each move, with its time in milliseconds and the zone.</summary>
+    internal static LearnerDays Read(string? noted) =>
+        noted is null
+            ? Unknown
+            : new LearnerDays([.. noted.Split('\n').Select(Stay).Where(stay => stay.Zone is not null)]);
+
+    /// <summary>What is noted once a learner is in a zone; null where that is nothing new.</summary>
+    internal static string? Note(string? noted, string zone, DateTimeOffset now)
+    {
+        var stays = noted?.Split('\n') ?? [];
+        return stays is [.., var last] && last.EndsWith($" {zone}", StringComparison.Ordinal)
+            ? null
+            : string.Join('\n', stays.TakeLast(MostStays - 1).Append(string.Create(
+                CultureInfo.InvariantCulture, $"{now.ToUnixTimeMilliseconds()} {zone}")));
+    }
+
+    private static (DateTimeOffset Since, TimeZoneInfo? Zone) Stay(string line)
+    {
+        var end = line.IndexOf(' ', StringComparison.Ordinal);
+        var since = long.Parse(line.AsSpan(0, end), CultureInfo.InvariantCulture);
+        return (DateTimeOffset.FromUnixTimeMilliseconds(since), TimeZones.Find(line[(end + 1)..]));
+    }
+}

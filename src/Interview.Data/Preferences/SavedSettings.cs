@@ -1,0 +1,89 @@
+using Interview.Data.Model;
+using Interview.Data.Writing;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Preferences;
+
+/// <summary>What each learner has chosen, with or without an account.</summary>
+public sealed class SavedSettings
+{
+    private readonly ITransactions _transactions;
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+
+    internal SavedSettings(ITransactions transactions, IDbContextFactory<InterviewDb> contexts)
+    {
+        (_transactions, _contexts) = (transactions, contexts);
+    }
+
+    /// <summary>The settings of a learner; the default ones for somebody who has chosen none.</summary>
+    /// <param name="user">The learner, or null before there is one.</param>
+    /// <param name="cancel">Stops it.</param>
+    public async Task<LearnerSettings> Of(Guid? user, CancellationToken cancel = default)
+    {
+        if (user is null)
+        {
+            return LearnerSettings.Default;
+        }
+
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return (await db.Settings.SingleOrDefaultAsync(row => row.UserId == user, cancel))?.Settings
+            ?? LearnerSettings.Default;
+    }
+
+    /// <summary>Saves the settings of a learner in the place of earlier ones.</summary>
+    /// <param name="user">The learner, who must exist.</param>
+    /// <param name="settings">All of them.</param>
+    /// <param name="cancel">Stops waiting.</param>
+    public Task Save(Guid user, LearnerSettings settings, CancellationToken cancel = default) =>
+        _transactions.Run(db => Save(db, new SettingsRow { UserId = user, Settings = settings }), cancel);
+
+    /// <summary>On which day something happened to a learner.</summary>
+    /// <param name="user">The learner.</param>
+    /// <param name="cancel">Stops it.</param>
+    public async Task<LearnerDays> Days(Guid user, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return LearnerDays.Read(await db.Settings
+            .Where(row => row.UserId == user)
+            .Select(row => row.Zones)
+            .SingleOrDefaultAsync(cancel));
+    }
+
+    /// <summary>Notes in which time zone a learner is, where that is another one than before.</summary>
+    /// <param name="user">The learner.</param>
+    /// <param name="zone">The name of the time zone.</param>
+    /// <param name="now">The time.</param>
+    /// <param name="cancel">Stops waiting.</param>
+    public Task NoteZone(Guid user, string zone, DateTimeOffset now, CancellationToken cancel = default) =>
+        _transactions.Run(db => NoteZone(db, user, zone, now), cancel);
+
+    private static async Task<int> NoteZone(InterviewDb db, Guid user, string zone, DateTimeOffset now)
+    {
+        await db.LockUser(user);
+        var row = await db.Settings.SingleOrDefaultAsync(known => known.UserId == user);
+        if (LearnerDays.Note(row?.Zones, zone, now) is not { } zones
+            || !await db.Users.AnyAsync(known => known.Id == user))
+        {
+            return 0;
+        }
+
+        if (row is not null)
+        {
+            return await db.Settings
+                .Where(known => known.UserId == user)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(known => known.Zones, zones));
+        }
+
+        db.Settings.Add(new SettingsRow { UserId = user, Settings = LearnerSettings.Default, Zones = zones });
+        return await db.SaveChangesAsync();
+    }
+
+    private static async Task<int> Save(InterviewDb db, SettingsRow row)
+    {
+        var isKnown = await db.Settings.AnyAsync(known => known.UserId == row.UserId);
+        db.Entry(row).State = isKnown ? EntityState.Modified : EntityState.Added;
+        db.Entry(row).Property(known => known.RemindedAt).IsModified = false;
+        db.Entry(row).Property(known => known.Zones).IsModified = false;
+        return await db.SaveChangesAsync();
+    }
+}

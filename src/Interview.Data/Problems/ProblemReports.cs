@@ -1,0 +1,88 @@
+using Interview.Data.Model;
+using Interview.Data.Writing;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Problems;
+
+/// <summary>What people found wrong with the bank, until a curator has seen to it.</summary>
+public sealed class ProblemReports
+{
+    /// <summary>The longest report, in characters.</summary>
+    public const int TextMost = 1000;
+
+    /// <summary>How many reports an item can have before a curator closes some.</summary>
+    public const int OpenMost = 50;
+
+    private readonly ITransactions _transactions;
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+    private readonly TimeProvider _time;
+
+    internal ProblemReports(ITransactions transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
+    {
+        (_transactions, _contexts, _time) = (transactions, contexts, time);
+    }
+
+    /// <summary>Takes a report; the same one sent twice is one.</summary>
+    public async Task<ProblemOutcome> Send(
+        string item, ProblemKind kind, string text, CancellationToken cancel = default) =>
+        string.IsNullOrWhiteSpace(text) || text.Length > TextMost
+            ? ProblemOutcome.BadText
+            : await _transactions.Run(db => Add(db, item, kind, text), cancel);
+
+    /// <summary>How many reports are open.</summary>
+    public async Task<int> Count(CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return await Open(db).CountAsync(cancel);
+    }
+
+    /// <summary>A page of the open reports: item by item, the oldest first.</summary>
+    public async Task<IReadOnlyList<ProblemReport>> Page(int page, int size, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return await Open(db)
+            .OrderBy(row => row.Item).ThenBy(row => row.At).ThenBy(row => row.Id)
+            .Skip((page - 1) * size).Take(size)
+            .Select(row => new ProblemReport(row.Id, row.Item, row.Kind, row.Text, row.At))
+            .ToListAsync(cancel);
+    }
+
+    /// <summary>Closes a report, or opens it again.</summary>
+    public Task Close(Guid report, bool isClosed, CancellationToken cancel = default)
+    {
+        DateTimeOffset? at = isClosed ? _time.Now() : null;
+        return _transactions.Run(
+            db => db.ProblemReports.Where(row => row.Id == report)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ClosedAt, at)),
+            cancel);
+    }
+
+    private static IQueryable<ProblemReportRow> Open(InterviewDb db) =>
+        db.ProblemReports.Where(row => row.ClosedAt == null);
+
+    private async Task<ProblemOutcome> Add(InterviewDb db, string item, ProblemKind kind, string text)
+    {
+        var others = Open(db).Where(row => row.Item == item);
+        if (await others.AnyAsync(row => row.Kind == kind && row.Text == text))
+        {
+            return ProblemOutcome.Saved;
+        }
+
+        if (await others.CountAsync() >= OpenMost)
+        {
+            return ProblemOutcome.TooMany;
+        }
+
+        var now = _time.Now();
+        db.ProblemReports.Add(new ProblemReportRow
+        {
+            Id = Guid.CreateVersion7(now),
+            Item = item,
+            Kind = kind,
+            Text = text,
+            At = now,
+        });
+        await db.SaveChangesAsync();
+        return ProblemOutcome.Saved;
+    }
+}

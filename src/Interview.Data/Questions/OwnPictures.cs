@@ -1,0 +1,100 @@
+using System.Text.RegularExpressions;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Questions;
+
+/// <summary>The pictures that learners' own questions show. Nobody but their owner ever sees them.</summary>
+public sealed partial class OwnPictures
+{
+    /// <summary>The most that the pictures of a learner can take together.</summary>
+    public const int MegabytesMost = 20;
+
+    private const string Folder = $"/pictures/{OwnQuestions.Module}/";
+
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+
+    internal OwnPictures(IDbContextFactory<InterviewDb> contexts)
+    {
+        _contexts = contexts;
+    }
+
+    /// <summary>A picture of this learner, or null.</summary>
+    /// <param name="user">The learner, or null before there is one.</param>
+    /// <param name="name">The name of its file.</param>
+    /// <param name="cancel">Stops it.</param>
+    public async Task<byte[]?> Find(Guid? user, string name, CancellationToken cancel = default)
+    {
+        if (user is not { } learner)
+        {
+            return null;
+        }
+
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return await OwnedBy(db, learner)
+            .Where(row => row.Name == name)
+            .Select(row => row.Bytes)
+            .FirstOrDefaultAsync(cancel);
+    }
+
+    /// <summary>All pictures of this learner, by the names of their files.</summary>
+    /// <param name="user">The learner, or null before there is one.</param>
+    /// <param name="cancel">Stops it.</param>
+    public async Task<IReadOnlyDictionary<string, byte[]>> Of(Guid? user, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var rows = await OwnedBy(db, user ?? Guid.Empty).ToListAsync(cancel);
+        return rows.DistinctBy(row => row.Name, StringComparer.Ordinal)
+            .ToDictionary(row => row.Name, row => row.Bytes, StringComparer.Ordinal);
+    }
+
+    /// <summary>The pictures of a learner.</summary>
+    internal static IQueryable<OwnPictureRow> OwnedBy(InterviewDb db, Guid learner) =>
+        db.OwnPictures.Where(row => row.OwnerId == learner && row.OwnerKind == OwnerKind.Learner);
+
+    /// <summary>
+    /// Keeps the pictures of questions that are added, and deletes those that no question shows anymore. False, and
+    /// nothing changes, where there would be more than <see cref="MegabytesMost"/>.
+    /// </summary>
+    /// <remarks>A picture outlives its question until others are added, so that it can be brought back.</remarks>
+    internal static async Task<bool> Keep(
+        InterviewDb db,
+        Guid learner,
+        IEnumerable<string> added,
+        IReadOnlyDictionary<string, ReadOnlyMemory<byte>> pictures)
+    {
+        var texts = await OwnQuestions.OwnedBy(db, learner)
+            .Select(row => row.Source)
+            .Where(text => text.Contains(Folder))
+            .ToListAsync();
+        var shown = texts.Concat(added).SelectMany(text => Shown().Matches(text))
+            .Select(picture => picture.Groups["name"].Value)
+            .ToHashSet(StringComparer.Ordinal);
+        var known = await OwnedBy(db, learner).Select(row => new { row.Id, row.Name, row.Bytes.Length }).ToListAsync();
+        var fresh = pictures.Where(picture => shown.Contains(picture.Key))
+            .ExceptBy(known.Select(row => row.Name), picture => picture.Key, StringComparer.Ordinal)
+            .ToList();
+        var unseen = known.Where(row => !shown.Contains(row.Name)).Select(row => row.Id).ToList();
+        var bytes = known.Where(row => !unseen.Contains(row.Id)).Sum(row => (long)row.Length)
+            + fresh.Sum(picture => (long)picture.Value.Length);
+        if (bytes > MegabytesMost << 20)
+        {
+            return false;
+        }
+
+        await OwnedBy(db, learner).Where(row => unseen.Contains(row.Id)).ExecuteDeleteAsync();
+        db.OwnPictures.AddRange(fresh.Select(picture => new OwnPictureRow
+        {
+            Id = Guid.CreateVersion7(),
+            OwnerKind = OwnerKind.Learner,
+            OwnerId = learner,
+            Name = picture.Key,
+            Bytes = picture.Value.ToArray(),
+        }));
+        return true;
+    }
+
+    [GeneratedRegex(
+        Folder + "(?<name>[A-Za-z0-9_.-]+)", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex Shown();
+}

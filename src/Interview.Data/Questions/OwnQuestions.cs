@@ -1,0 +1,205 @@
+using System.Collections.Immutable;
+using Interview.Data.Model;
+using Interview.Data.Writing;
+using Interview.Questions;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Questions;
+
+/// <summary>Questions that learners brought along. Nobody but their owner ever finds them.</summary>
+public sealed class OwnQuestions : IDisposable
+{
+    /// <summary>Stands in the place of a module in the ids of these questions.</summary>
+    public const string Module = "own";
+
+    /// <summary>The most questions that a learner can have.</summary>
+    public const int Most = 2000;
+
+    private const string Prefix = Module + "/";
+
+    private readonly ITransactions _transactions;
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+    private readonly TimeProvider _time;
+    private readonly OwnTexts _texts;
+
+    internal OwnQuestions(
+        ITransactions transactions,
+        IDbContextFactory<InterviewDb> contexts,
+        IQuestionSource bank,
+        TimeProvider time)
+    {
+        (_transactions, _contexts, _time) = (transactions, contexts, time);
+        _texts = new OwnTexts(bank);
+    }
+
+    /// <summary>Whether a question's id is that of a learner's own.</summary>
+    public static bool IsOwn(string id) => id.StartsWith(Prefix, StringComparison.Ordinal);
+
+    /// <summary>Ids for new questions; they keep the order in which they are given.</summary>
+    public IEnumerable<string> NewIds()
+    {
+        for (var next = _time.Now(); ; next = next.AddMilliseconds(1))
+        {
+            yield return IdOf(Guid.CreateVersion7(next));
+        }
+    }
+
+    /// <summary>Reads a text as a question; nothing is kept yet.</summary>
+    /// <param name="id">One of <see cref="NewIds"/>, or the id of the question that is changed.</param>
+    /// <param name="text">The text, as a file of the bank would have it, with this id.</param>
+    public OwnReading Read(string id, string text) => _texts.Read(id, text);
+
+    /// <summary>A learner's own questions, in the order in which they were added.</summary>
+    /// <param name="user">The learner, or null before there is one.</param>
+    /// <param name="cancel">Stops it.</param>
+    public async Task<ImmutableArray<Question>> Of(Guid? user, CancellationToken cancel = default)
+    {
+        if (user is not { } learner)
+        {
+            return [];
+        }
+
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var kept = await OwnedBy(db, learner)
+            .OrderBy(row => row.Id)
+            .Select(row => new { row.Id, row.ContentHash })
+            .ToListAsync(cancel);
+        var known = kept.ToDictionary(row => row.Id, row => _texts.Known(row.ContentHash));
+        var unknown = known.Where(question => question.Value is null).Select(question => question.Key).ToList();
+        foreach (var row in await OwnedBy(db, learner).Where(row => unknown.Contains(row.Id)).ToListAsync(cancel))
+        {
+            known[row.Id] = _texts.Read(IdOf(row.Id), row.Source).Question;
+        }
+
+        return [.. kept.Select(row => known[row.Id]).OfType<Question>()];
+    }
+
+    /// <summary>A question of this learner, or null.</summary>
+    public async Task<Question?> Find(Guid? user, string id, CancellationToken cancel = default)
+    {
+        if (user is not { } learner || KeyOf(id) is not { } key)
+        {
+            return null;
+        }
+
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var row = await OwnedBy(db, learner).SingleOrDefaultAsync(row => row.Id == key, cancel);
+        return row is null ? null : _texts.Known(row.ContentHash) ?? _texts.Read(id, row.Source).Question;
+    }
+
+    /// <summary>
+    /// Keeps questions with their pictures; false, and none is kept, where there would be more than <see cref="Most"/>,
+    /// or more pictures than <see cref="OwnPictures.MegabytesMost"/>.
+    /// </summary>
+    /// <param name="user">Whose they are.</param>
+    /// <param name="questions">What <see cref="Read"/> gave.</param>
+    /// <param name="pictures">The pictures that they show, by the names of their files.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    public Task<bool> Add(
+        Guid user,
+        IReadOnlyCollection<Question> questions,
+        IReadOnlyDictionary<string, ReadOnlyMemory<byte>> pictures,
+        CancellationToken cancel = default)
+    {
+        var now = _time.Now();
+        var rows = questions.Select(question => new OwnQuestionRow
+        {
+            Id = KeyOf(question.Id) ?? throw new ArgumentException(
+                $"{question.Id} is not a learner's own question.", nameof(questions)),
+            OwnerKind = OwnerKind.Learner,
+            OwnerId = user,
+            Source = question.Source,
+            ContentHash = question.ContentHash,
+            ChangedAt = now,
+        }).ToList();
+        return _transactions.Run(async db =>
+        {
+            // Another tab may add some at the same moment.
+            await db.LockUser(user);
+            var keys = rows.ConvertAll(row => row.Id);
+            if (await OwnedBy(db, user).CountAsync() + rows.Count > Most
+                || !await db.Users.AnyAsync(row => row.Id == user)
+                || await db.OwnQuestions.AnyAsync(row => keys.Contains(row.Id))
+                || !await OwnPictures.Keep(db, user, rows.Select(row => row.Source), pictures))
+            {
+                return false;
+            }
+
+            db.OwnQuestions.AddRange(rows);
+            await db.SaveChangesAsync();
+            return true;
+        }, cancel);
+    }
+
+    /// <summary>The same for questions without new pictures.</summary>
+    /// <param name="user">Whose they are.</param>
+    /// <param name="questions">What <see cref="Read"/> gave.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    public Task<bool> Add(Guid user, IReadOnlyCollection<Question> questions, CancellationToken cancel = default) =>
+        Add(user, questions, ImmutableDictionary<string, ReadOnlyMemory<byte>>.Empty, cancel);
+
+    /// <summary>Keeps a question's new text; false where this learner has no such question.</summary>
+    /// <param name="user">Whose it is.</param>
+    /// <param name="question">What <see cref="Read"/> gave for the new text.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    public Task<bool> Change(Guid user, Question question, CancellationToken cancel = default)
+    {
+        var (key, now) = (KeyOf(question.Id), _time.Now());
+        return _transactions.Run(async db => await OwnedBy(db, user)
+            .Where(row => row.Id == key)
+            .ExecuteUpdateAsync(row => row
+                .SetProperty(it => it.Source, question.Source)
+                .SetProperty(it => it.ContentHash, question.ContentHash)
+                .SetProperty(it => it.ChangedAt, now)) == 1, cancel);
+    }
+
+    /// <summary>Deletes questions of this learner; answers to them stay, with the text that was answered.</summary>
+    /// <returns>How many there were.</returns>
+    public Task<int> Delete(Guid user, IEnumerable<string> ids, CancellationToken cancel = default)
+    {
+        var keys = ids.Select(KeyOf).OfType<Guid>().ToList();
+        return _transactions.Run(
+            db => OwnedBy(db, user).Where(row => keys.Contains(row.Id)).ExecuteDeleteAsync(), cancel);
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => _texts.Dispose();
+
+    /// <summary>The question that a row holds; null where today's reader no longer understands it.</summary>
+    internal Question? Restore(OwnQuestionRow row) =>
+        _texts.Known(row.ContentHash) ?? _texts.Read(IdOf(row.Id), row.Source).Question;
+
+    /// <summary>The questions of a learner.</summary>
+    internal static IQueryable<OwnQuestionRow> OwnedBy(InterviewDb db, Guid learner) =>
+        db.OwnQuestions.Where(row => row.OwnerId == learner && row.OwnerKind == OwnerKind.Learner);
+
+    /// <summary>
+    /// Empties the texts of own questions that a learner was asked. The rows stay: answers point at them until they are
+    /// deleted, too.
+    /// </summary>
+    internal static async Task ForgetAsked(InterviewDb db, Guid learner)
+    {
+        var asked = db.Attempts.Where(row => row.UserId == learner).Select(row => row.ContentHash).Concat(
+            from item in db.SessionItems
+            join session in db.Sessions on item.SessionId equals session.Id
+            where session.UserId == learner
+            select item.ContentHash);
+        var contents = db.Contents
+            .Where(content => content.QuestionId.StartsWith(Prefix) && asked.Contains(content.Hash));
+
+        // Members who try a question set are asked the same texts as candidates: those are the organization's.
+        var keys = (await contents.Select(content => content.QuestionId).ToListAsync())
+            .Select(KeyOf).OfType<Guid>().ToList();
+        var shared = (await db.OwnQuestions
+            .Where(row => row.OwnerKind == OwnerKind.Organization && keys.Contains(row.Id))
+            .Select(row => row.Id)
+            .ToListAsync()).ConvertAll(IdOf);
+        await contents.Where(content => !shared.Contains(content.QuestionId))
+            .ExecuteUpdateAsync(rows => rows.SetProperty(content => content.Source, ""));
+    }
+
+    internal static string IdOf(Guid key) => $"{Prefix}{key:N}";
+
+    internal static Guid? KeyOf(string id) =>
+        IsOwn(id) && Guid.TryParseExact(id[Prefix.Length..], "N", out var key) && IdOf(key) == id ? key : null;
+}

@@ -1,0 +1,94 @@
+using Interview.Data.Model;
+using Interview.Data.Writing;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Assessing;
+
+/// <summary>What candidates find behind the links that they get.</summary>
+public sealed class AssessmentLinks
+{
+    private readonly ITransactions _transactions;
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+    private readonly TimeProvider _time;
+
+    internal AssessmentLinks(ITransactions transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
+    {
+        (_transactions, _contexts, _time) = (transactions, contexts, time);
+    }
+
+    /// <summary>What a link offers; null where it does not work. Nothing changes by opening it.</summary>
+    /// <param name="key">The secret part of the link.</param>
+    /// <param name="browser">The learner who opens it, or null before there is one.</param>
+    /// <param name="cancel">Stops it.</param>
+    public async Task<AssessmentOffer?> Open(string key, Guid? browser, CancellationToken cancel = default)
+    {
+        var (hash, now) = (LinkKey.HashOf(key), _time.Now());
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var candidate = await db.Candidates.SingleOrDefaultAsync(row => row.KeyHash == hash, cancel);
+        var assessment = await (candidate is { AssessmentId: var id }
+            ? db.Assessments.Where(row => row.Id == id)
+            : db.Assessments.Where(row => row.OpenKeyHash == hash)).SingleOrDefaultAsync(cancel);
+        if (assessment is null)
+        {
+            return null;
+        }
+
+        var attempt = candidate?.SessionId;
+        var session = await db.Sessions.SingleOrDefaultAsync(row => row.Id == attempt, cancel);
+        var organization = await db.Organizations.SingleAsync(row => row.Id == assessment.OrganizationId, cancel);
+        return new AssessmentOffer(
+            candidate?.Id,
+            organization.Name,
+            assessment.Terms,
+            assessment.Terms.Minutes + (candidate?.ExtraMinutes ?? 0),
+            (await TeamQueries.SetOf(db, assessment, cancel)).Definition.Questions,
+            session switch
+            {
+                null when assessment.Terms.AreOpenAt(now) => AttemptState.Ready,
+                null => AttemptState.Shut,
+                _ when session.EndedAt(now) is not null => AttemptState.Over,
+                _ when candidate?.BrowserId == browser => AttemptState.Here,
+                _ => AttemptState.Elsewhere,
+            })
+        {
+            DeletionAskedAt = candidate?.DeletionAskedAt,
+        };
+    }
+
+    /// <summary>
+    /// Gives somebody who came by the public link a link of their own; the same browser gets one candidate, not two.
+    /// </summary>
+    /// <returns>The secret part of the new link; null where the public one is used up, shut, or gone.</returns>
+    public Task<string?> Enroll(
+        string openKey, Guid browser, string name, string email, CancellationToken cancel = default) =>
+        _transactions.Run(async db =>
+        {
+            var (hash, now) = (LinkKey.HashOf(openKey), _time.Now());
+            var person = new NewCandidate(name, email);
+            if (!Candidates.IsGood(person)
+                || await db.Assessments.SingleOrDefaultAsync(row => row.OpenKeyHash == hash) is not { } assessment
+                || !assessment.Terms.AreOpenAt(now))
+            {
+                return null;
+            }
+
+            var number = await TeamQueries.NextNumber(db, assessment.Id);
+            var link = new CandidateLink(Guid.CreateVersion7(now), LinkKey.New());
+            var newHash = LinkKey.HashOf(link.Key);
+            var enrolled = db.Candidates.Where(row => row.AssessmentId == assessment.Id && row.IsFromOpenLink);
+            if (await enrolled.Where(row => row.BrowserId == browser).OrderBy(row => row.Number).Take(1)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, newHash)) == 1)
+            {
+                return link.Key;
+            }
+
+            if (await enrolled.CountAsync() >= assessment.OpenMost)
+            {
+                return null;
+            }
+
+            db.Candidates.Add(Candidates.Row(link, assessment.Id, number, person, browser));
+            await db.SaveChangesAsync();
+            return link.Key;
+        }, cancel);
+}

@@ -1,0 +1,39 @@
+namespace Interview.Data.Teams.Assessing;
+
+/// <summary>What somebody reads who opens the link to an assessment.</summary>
+/// <param name="Candidate">The candidate's id; null for the link that anybody can use.</param>
+/// <param name="Organization">The name of the organization.</param>
+/// <param name="Terms">What the candidate agrees to.</param>
+/// <param name="Minutes">The time limit, with the extra time that this person has.</param>
+/// <param name="Questions">How many questions there are.</param>
+/// <param name="State">How far the attempt is.</param>
+public sealed record AssessmentOffer(
+    Guid? Candidate, string Organization, AssessmentTerms Terms, int Minutes, int Questions, AttemptState State)
+{
+    /// <summary>When the candidate asked the organization to delete their data, or null.</summary>
+    public DateTimeOffset? DeletionAskedAt { get; init; }
+}
+
+/// <summary>How far an attempt at an assessment is.</summary>
+public enum AttemptState
+{
+    /// <summary>It can be started.</summary>
+    Ready,
+
+    /// <summary>It can't be started at this time: the terms say when.</summary>
+    Shut,
+
+    /// <summary>It is running in this browser.</summary>
+    Here,
+
+    /// <summary>It is running in another browser, and can be moved to this one.</summary>
+    Elsewhere,
+
+    /// <summary>It was submitted, or its time is up.</summary>
+    Over,
+}
+
+/// <summary>A running attempt: its answers go through <see cref="Sessions.QuizSessions"/>.</summary>
+/// <param name="Learner">The learner to whom the answers belong.</param>
+/// <param name="Session">The session.</param>
+public sealed record Seat(Guid Learner, Guid Session);

@@ -1,0 +1,77 @@
+using Interview.Data.Model;
+using Interview.Data.Sessions;
+using Interview.Data.Teams.Sets;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Assessing;
+
+/// <summary>What candidates see after their attempt: as much as the terms say.</summary>
+public sealed class AssessmentResults
+{
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+    private readonly TimeProvider _time;
+    private readonly Papers _papers;
+
+    internal AssessmentResults(IDbContextFactory<InterviewDb> contexts, TimeProvider time, Papers papers)
+    {
+        (_contexts, _time, _papers) = (contexts, time, papers);
+    }
+
+    /// <summary>The result of an attempt that was taken in this browser; null before its end.</summary>
+    /// <remarks>A question is shown once no candidate of the organization can get it or has it open.</remarks>
+    public async Task<AssessmentResult?> Find(Guid browser, Guid candidate, CancellationToken cancel = default)
+    {
+        var now = _time.Now();
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var row = await db.Candidates.SingleOrDefaultAsync(
+            row => row.Id == candidate && row.BrowserId == browser, cancel);
+        if (row?.SessionId is not { } session)
+        {
+            return null;
+        }
+
+        var assessment = await db.Assessments.SingleAsync(one => one.Id == row.AssessmentId, cancel);
+        if (await _papers.Read(db, assessment, session, now, cancel) is not [var paper])
+        {
+            return null;
+        }
+
+        // Who could see a score while typed text still counts could try answers until one fits.
+        var run = await db.Sessions.SingleAsync(one => one.Id == session, cancel);
+        var terms = run.TakesText(now) ? assessment.Terms with { Shows = CandidateView.Nothing } : assessment.Terms;
+        var isTold = terms.Shows != CandidateView.Nothing && paper.Items.All(item => item.Score is not null);
+        var result = new AssessmentResult(isTold ? paper.Points : null, isTold ? paper.Highest : null, [])
+        {
+            Session = session,
+            RanOutOfTime = run.EndedAt(now) == run.Deadline,
+        };
+        if (terms.Shows != CandidateView.Answers || now < terms.ClosesAt)
+        {
+            return result;
+        }
+
+        var inUse = await QuestionsInUse(db, assessment.OrganizationId, now, cancel);
+        var shown = paper.Items.RemoveAll(item => inUse.Contains(item.Question.Id));
+        return result with { Items = shown, Withheld = paper.Items.Length - shown.Length };
+    }
+
+    /// <summary>What the assessments may ask that can still be started, or that a candidate is taking.</summary>
+    private static async Task<HashSet<string>> QuestionsInUse(
+        InterviewDb db, Guid organization, DateTimeOffset now, CancellationToken cancel)
+    {
+        var ended = now - TypedAnswers.Grace;
+        var running = db.Sessions.Where(session => session.FinishedAt == null && session.Deadline > ended);
+        var sets = await db.Assessments
+            .Where(row => row.OrganizationId == organization)
+            .Where(row => row.Terms.ClosesAt > now || db.Candidates.Any(
+                one => one.AssessmentId == row.Id && running.Any(session => session.Id == one.SessionId)))
+            .Join(
+                db.SetVersions,
+                row => new { row.SetId, Number = row.Version },
+                version => new { version.SetId, version.Number },
+                (_, version) => version.Frozen)
+            .ToListAsync(cancel);
+        return sets.SelectMany(set => FrozenSet.Read(set).Items, (_, item) => item.Question)
+            .ToHashSet(StringComparer.Ordinal);
+    }
+}

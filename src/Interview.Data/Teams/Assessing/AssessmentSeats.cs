@@ -1,0 +1,190 @@
+using Interview.Data.Model;
+using Interview.Data.Sessions;
+using Interview.Data.Writing;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Assessing;
+
+/// <summary>The attempts of candidates. One is bound to the browser in which it was started, or moved last.</summary>
+public sealed class AssessmentSeats
+{
+    private const int EvidenceMost = 2000;
+
+    private readonly ITransactions _transactions;
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+    private readonly TimeProvider _time;
+    private readonly SeatQuestions _questions;
+
+    internal AssessmentSeats(
+        ITransactions transactions,
+        IDbContextFactory<InterviewDb> contexts,
+        TimeProvider time,
+        SeatQuestions questions)
+    {
+        (_transactions, _contexts, _time, _questions) = (transactions, contexts, time, questions);
+    }
+
+    /// <summary>Starts the attempt and its clock; said again by the same browser, it is the same attempt.</summary>
+    /// <returns>The candidate's id; null where the link does not work, or the attempt runs elsewhere.</returns>
+    public async Task<Guid?> Start(string key, Guid browser, CancellationToken cancel = default)
+    {
+        var (hash, now) = (LinkKey.HashOf(key), _time.Now());
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        if (await db.Candidates.SingleOrDefaultAsync(row => row.KeyHash == hash, cancel) is not { } candidate)
+        {
+            return null;
+        }
+
+        var assessment = await db.Assessments.SingleAsync(row => row.Id == candidate.AssessmentId, cancel);
+        if (candidate.SessionId is null && !assessment.Terms.AreOpenAt(now))
+        {
+            return null;
+        }
+
+        // Drawn before the transaction, because all others wait while one writes.
+        var asked = await _questions.Draw(db, assessment, cancel);
+        return await _transactions.Run(
+            work => Start(work, hash, browser, NewSession(assessment, candidate, now), asked), cancel);
+    }
+
+    /// <summary>Moves a running attempt to this browser. The other one can do nothing in it from now on.</summary>
+    /// <returns>The candidate's id; null where the link does not work, or nothing runs.</returns>
+    public Task<Guid?> Move(string key, Guid browser, CancellationToken cancel = default) =>
+        _transactions.Run(async db =>
+        {
+            var (hash, now) = (LinkKey.HashOf(key), _time.Now());
+            var session = await db.Candidates
+                .Where(row => row.KeyHash == hash).Select(row => row.SessionId).SingleOrDefaultAsync();
+            await db.LockSession(session ?? Guid.Empty);
+            var candidate = await db.Candidates.SingleOrDefaultAsync(row => row.KeyHash == hash);
+            if (candidate is not { LearnerId: { } before }
+                || !await db.Sessions.Running(before, now).AnyAsync(row => row.Id == session))
+            {
+                return (Guid?)null;
+            }
+
+            if (candidate.BrowserId != browser)
+            {
+                var learner = await HandOver(db, session!.Value, before, now);
+                await db.Candidates.Where(row => row.Id == candidate.Id).ExecuteUpdateAsync(rows => rows
+                    .SetProperty(row => row.LearnerId, learner)
+                    .SetProperty(row => row.BrowserId, browser));
+                db.Evidence.Add(NewEvidence(candidate.Id, EvidenceKind.MovedDevice, 0, now));
+                await db.SaveChangesAsync();
+            }
+
+            return candidate.Id;
+        }, cancel);
+
+    /// <summary>The attempt that runs in this browser, or null.</summary>
+    public async Task<Seat?> Find(Guid browser, Guid candidate, CancellationToken cancel = default)
+    {
+        var now = _time.Now();
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var row = await db.Candidates.SingleOrDefaultAsync(
+            row => row.Id == candidate && row.BrowserId == browser, cancel);
+        return row is { LearnerId: { } learner, SessionId: { } session }
+            && await db.Sessions.Running(learner, now).AnyAsync(one => one.Id == session, cancel)
+            ? new Seat(learner, session)
+            : null;
+    }
+
+    /// <summary>Records evidence, where the terms say so and the attempt runs in this browser.</summary>
+    /// <param name="browser">Whose browser it is.</param>
+    /// <param name="candidate">The candidate.</param>
+    /// <param name="kind">What happened.</param>
+    /// <param name="size">How many characters were pasted; 0 for anything else.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    public Task<bool> Note(
+        Guid browser, Guid candidate, EvidenceKind kind, int size, CancellationToken cancel = default) =>
+        _transactions.Run(async db =>
+        {
+            var now = _time.Now();
+            var running = db.Sessions.Where(session => session.FinishedAt == null && session.Deadline > now);
+            var assessment = await db.Candidates
+                .Where(row => row.Id == candidate && row.BrowserId == browser)
+                .Where(row => running.Any(session => session.Id == row.SessionId))
+                .Join(db.Assessments, row => row.AssessmentId, row => row.Id, (_, row) => row)
+                .SingleOrDefaultAsync();
+            var isTold = kind switch
+            {
+                EvidenceKind.LeftPage or EvidenceKind.CameBack => assessment?.Terms.RecordsFocus == true,
+                EvidenceKind.Pasted => assessment?.Terms.RecordsPastes == true,
+                _ => false,
+            };
+            if (!isTold
+                || size < 0
+                || await db.Evidence.CountAsync(one => one.CandidateId == candidate) >= EvidenceMost)
+            {
+                return false;
+            }
+
+            db.Evidence.Add(NewEvidence(candidate, kind, size, now));
+            await db.SaveChangesAsync();
+            return true;
+        }, cancel);
+
+    /// <summary>Takes the person out of a team's records; what they answered stays.</summary>
+    internal static Task Forget(InterviewDb db, Guid browser) => db.Candidates
+        .Where(row => row.BrowserId == browser)
+        .ExecuteUpdateAsync(rows => rows
+            .SetProperty(row => row.Name, (string?)null)
+            .SetProperty(row => row.Email, (string?)null)
+            .SetProperty(row => row.BrowserId, (Guid?)null));
+
+    /// <summary>Lets an account go on with what a visitor has started.</summary>
+    internal static Task MoveAll(InterviewDb db, Guid visitor, Guid account) => db.Candidates
+        .Where(row => row.BrowserId == visitor)
+        .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.BrowserId, account));
+
+    private static async Task<Guid?> Start(
+        InterviewDb db, string hash, Guid browser, SessionRow session, List<SessionStarter.Asked> asked)
+    {
+        // Of many starts at the same moment, one changes the row; the others find its session.
+        var isFirst = await db.Candidates
+            .Where(row => row.KeyHash == hash && row.SessionId == null)
+            .ExecuteUpdateAsync(rows => rows
+                .SetProperty(row => row.SessionId, session.Id)
+                .SetProperty(row => row.LearnerId, session.UserId)
+                .SetProperty(row => row.BrowserId, browser)) == 1;
+        if (isFirst)
+        {
+            db.Users.Add(new UserRow { Id = session.UserId, CreatedAt = session.StartedAt });
+            await SessionStarter.Write(db, session, asked);
+        }
+
+        return await db.Candidates
+            .Where(row => row.KeyHash == hash && row.BrowserId == browser)
+            .Select(row => (Guid?)row.Id)
+            .SingleOrDefaultAsync();
+    }
+
+    /// <summary>Gives a session to a new learner: who still has it open elsewhere knows only the old one.</summary>
+    private static async Task<Guid> HandOver(InterviewDb db, Guid session, Guid before, DateTimeOffset now)
+    {
+        var learner = new UserRow { Id = Guid.CreateVersion7(now), CreatedAt = now };
+        db.Users.Add(learner);
+        await db.SaveChangesAsync();
+        await db.Attempts.Where(row => row.SessionId == session)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.UserId, learner.Id));
+        await db.Sessions.Where(row => row.Id == session)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.UserId, learner.Id));
+        await db.Users.Where(row => row.Id == before).ExecuteDeleteAsync();
+        return learner.Id;
+    }
+
+    private static EvidenceRow NewEvidence(Guid candidate, EvidenceKind kind, int size, DateTimeOffset now) =>
+        new() { CandidateId = candidate, Id = Guid.CreateVersion7(now), At = now, Kind = kind, Size = size };
+
+    private static SessionRow NewSession(AssessmentRow assessment, CandidateRow candidate, DateTimeOffset now) => new()
+    {
+        Id = Guid.CreateVersion7(now),
+        UserId = Guid.CreateVersion7(now),
+        Quiz = Papers.QuizOf(assessment.Id),
+        Title = assessment.Terms.Title,
+        Mode = QuizMode.Exam,
+        AsksCertainty = false,
+        StartedAt = now,
+        Deadline = now.AddMinutes(assessment.Terms.Minutes + candidate.ExtraMinutes),
+    };
+}

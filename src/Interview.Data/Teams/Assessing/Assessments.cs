@@ -1,0 +1,131 @@
+using Interview.Data.Model;
+using Interview.Data.Teams.Sets;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Assessing;
+
+/// <summary>What organizations ask candidates, and on which terms.</summary>
+public sealed class Assessments
+{
+    /// <summary>The most candidates that a public link can bring.</summary>
+    public const int OpenMost = 10_000;
+
+    private readonly TeamDoor _door;
+
+    internal Assessments(TeamDoor door)
+    {
+        _door = door;
+    }
+
+    /// <summary>Sets up an assessment with a published version; null where there is none, or for bad terms.</summary>
+    public Task<Guid?> Create(
+        Guid user,
+        Guid organization,
+        Guid set,
+        int version,
+        AssessmentTerms terms,
+        CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            if (!terms.AreGood || await QuestionSets.Version(work, set, version, CancellationToken.None) is null)
+            {
+                return (Guid?)null;
+            }
+
+            var id = Guid.CreateVersion7(work.Now);
+            work.Db.Assessments.Add(new AssessmentRow
+            {
+                Id = id,
+                OrganizationId = organization,
+                SetId = set,
+                Version = version,
+                Terms = terms,
+            });
+            await work.Done(TeamAct.CreatedAssessment, id);
+            return id;
+        }, cancel);
+
+    /// <summary>The assessments of an organization, the newest first.</summary>
+    public Task<IReadOnlyList<Assessment>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
+        _door.Read<IReadOnlyList<Assessment>>(user, organization, TeamRight.Read, async work =>
+            await Show(work.Db, work.Db.Assessments
+                .Where(row => row.OrganizationId == organization).OrderByDescending(row => row.Id))
+                .ToListAsync(cancel), cancel);
+
+    /// <summary>A page of the assessments of an organization, the oldest first.</summary>
+    /// <param name="user">Who reads.</param>
+    /// <param name="organization">The organization.</param>
+    /// <param name="after">The last assessment on the page before, or an empty id.</param>
+    /// <param name="size">How many at most.</param>
+    /// <param name="cancel">Stops it.</param>
+    public Task<IReadOnlyList<Assessment>?> Page(
+        Guid user, Guid organization, Guid after, int size, CancellationToken cancel = default) =>
+        _door.Read<IReadOnlyList<Assessment>>(user, organization, TeamRight.Read, async work =>
+            await Show(work.Db, work.Db.Assessments
+                .Where(row => row.OrganizationId == organization && row.Id > after).OrderBy(row => row.Id).Take(size))
+                .ToListAsync(cancel), cancel);
+
+    /// <summary>An assessment.</summary>
+    public Task<Assessment?> Find(
+        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
+        _door.Read(
+            user,
+            organization,
+            TeamRight.Read,
+            work => Show(work.Db, work.Assessment(assessment)).SingleOrDefaultAsync(cancel),
+            cancel);
+
+    /// <summary>Changes the terms. Once somebody has started, the time and what is recorded stay.</summary>
+    public Task<bool> Change(
+        Guid user, Guid organization, Guid assessment, AssessmentTerms terms, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            var row = await work.Assessment(assessment).SingleOrDefaultAsync();
+            return row is not null
+                && terms.AreGood
+                && (terms.TellTheSame(row.Terms) || !await work.Db.Candidates
+                    .AnyAsync(candidate => candidate.AssessmentId == assessment && candidate.SessionId != null))
+                && await work.Assessment(assessment).ExecuteUpdateAsync(rows => rows
+                    .SetProperty(it => it.Terms, terms)
+                    .SetProperty(it => it.IsClosed, row.IsClosed && terms.ClosesAt <= work.Now)) == 1
+                && await work.Done(TeamAct.ChangedAssessment, assessment);
+        }, cancel);
+
+    /// <summary>Makes a link by which anybody can take part, in the place of an earlier one.</summary>
+    /// <param name="user">Who makes it.</param>
+    /// <param name="organization">Whose assessment it is.</param>
+    /// <param name="assessment">The assessment.</param>
+    /// <param name="most">How many candidates it can bring, from 1 to <see cref="OpenMost"/>.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <returns>The secret part of the link, which is told only here.</returns>
+    public Task<string?> OpenToAll(
+        Guid user, Guid organization, Guid assessment, int most, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            var key = LinkKey.New();
+            var isOpen = most is >= 1 and <= OpenMost && await SetLink(work, assessment, LinkKey.HashOf(key), most);
+            return isOpen ? key : null;
+        }, cancel);
+
+    /// <summary>Ends the link by which anybody can take part; whoever has used it keeps their own.</summary>
+    public Task<bool> CloseToAll(
+        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
+        _door.Write(
+            user, organization, TeamRight.Curate, work => SetLink(work, assessment, hash: null, most: 0), cancel);
+
+    private static async Task<bool> SetLink(TeamWork work, Guid assessment, string? hash, int most) =>
+        await work.Assessment(assessment).ExecuteUpdateAsync(rows => rows
+            .SetProperty(row => row.OpenKeyHash, hash)
+            .SetProperty(row => row.OpenMost, most)) == 1
+        && await work.Done(TeamAct.ChangedPublicLink, assessment, $"{most}");
+
+    private static IQueryable<Assessment> Show(InterviewDb db, IQueryable<AssessmentRow> rows) =>
+        rows.Select(row => new Assessment(
+            row.Id,
+            row.SetId,
+            row.Version,
+            row.Terms,
+            row.OpenKeyHash == null ? (int?)null : row.OpenMost,
+            db.Candidates.Count(candidate => candidate.AssessmentId == row.Id && candidate.KeyHash != null),
+            db.Candidates.Count(candidate => candidate.AssessmentId == row.Id && candidate.SessionId != null)));
+}

@@ -1,0 +1,35 @@
+using Interview.Data.Emails;
+
+namespace Interview.Data.Teams.Assessing;
+
+/// <summary>Somebody who is invited, as those see them who invite.</summary>
+/// <param name="Id">Their id.</param>
+/// <param name="Number">Their number, from 1.</param>
+/// <param name="Name">Their name; null where they have deleted their data.</param>
+/// <param name="Email">Their address; null as above.</param>
+/// <param name="ExtraMinutes">How much longer they have than others.</param>
+/// <param name="IsWithdrawn">Whether their link works no more.</param>
+/// <param name="StartedAt">When they started, or null.</param>
+/// <param name="EndedAt">When they submitted or their time was up, or null.</param>
+/// <param name="EmailState">What has become of the email with their link; null where none was wanted.</param>
+public sealed record Candidate(
+    Guid Id,
+    int Number,
+    string? Name,
+    string? Email,
+    int ExtraMinutes,
+    bool IsWithdrawn,
+    DateTimeOffset? StartedAt,
+    DateTimeOffset? EndedAt,
+    EmailState? EmailState = null);
+
+/// <summary>Somebody to invite.</summary>
+/// <param name="Name">Their name.</param>
+/// <param name="Email">Their address.</param>
+/// <param name="ExtraMinutes">How much longer they have than others.</param>
+public sealed record NewCandidate(string Name, string Email, int ExtraMinutes = 0);
+
+/// <summary>The link of a candidate.</summary>
+/// <param name="Candidate">The candidate's id.</param>
+/// <param name="Key">The secret part of the link, which is told only here.</param>
+public sealed record CandidateLink(Guid Candidate, string Key);

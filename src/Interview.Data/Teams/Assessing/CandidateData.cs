@@ -1,0 +1,152 @@
+using Interview.Data.Accounts;
+using Interview.Data.Drafts;
+using Interview.Data.Model;
+using Interview.Data.Sessions;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Writing;
+using Interview.Questions.Kinds;
+using Interview.Questions.Kinds.TrueFalse;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Assessing;
+
+/// <summary>
+/// Deletes what a team knows about candidates. What stays is a copy of the marks without a name, a time, or a word that
+/// the candidate wrote: the statistics of the questions need it.
+/// </summary>
+public sealed class CandidateData
+{
+    private readonly ITransactions _transactions;
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+    private readonly TimeProvider _time;
+    private readonly TeamDoor _door;
+    private readonly Papers _papers;
+
+    internal CandidateData(
+        ITransactions transactions,
+        IDbContextFactory<InterviewDb> contexts,
+        TimeProvider time,
+        TeamDoor door,
+        Papers papers)
+    {
+        (_transactions, _contexts, _time, _door, _papers) = (transactions, contexts, time, door, papers);
+    }
+
+    /// <summary>Deletes a candidate, who may have asked for it; an attempt that runs is deleted whole.</summary>
+    public Task<bool> Delete(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            if (await work.Candidate(candidate).SingleOrDefaultAsync() is not { } row)
+            {
+                return false;
+            }
+
+            await Delete(work.Db, row, work.Now);
+            return await work.Done(TeamAct.DeletedCandidate, candidate);
+        }, cancel);
+
+    /// <summary>Deletes all candidates whose date has come.</summary>
+    /// <returns>How many there were.</returns>
+    public async Task<int> DeleteDue(CancellationToken cancel = default)
+    {
+        var now = _time.Now();
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var due = await db.Candidates
+            .Where(row => db.Assessments.Any(one => one.Id == row.AssessmentId && one.Terms.KeepUntil <= now))
+            .Select(row => row.Id)
+            .ToListAsync(cancel);
+        foreach (var candidate in due)
+        {
+            // One by one, so that nobody waits for long.
+            await _transactions.Run(async work =>
+            {
+                var row = await work.Candidates.SingleOrDefaultAsync(one => one.Id == candidate);
+                return row is not null && await Delete(work, row, now);
+            }, cancel);
+        }
+
+        return due.Count;
+    }
+
+    private async Task<bool> Delete(InterviewDb db, CandidateRow row, DateTimeOffset now)
+    {
+        if (row is { LearnerId: { } learner, SessionId: { } session })
+        {
+            await db.LockSession(session);
+            var assessment = await db.Assessments.SingleAsync(one => one.Id == row.AssessmentId);
+            if (await _papers.Read(db, assessment, session, now, CancellationToken.None) is [var paper])
+            {
+                await Copy(db, assessment, paper);
+            }
+
+            await LearnerTables.DeleteRows(db, learner);
+        }
+
+        var team = db.Assessments.Where(one => one.Id == row.AssessmentId).Select(one => one.OrganizationId);
+        await FormDrafts.DeleteAbout(
+            db, db.Members.Where(member => team.Contains(member.OrganizationId)).Select(one => one.UserId), row.Id);
+        var candidate = db.Candidates.Where(one => one.Id == row.Id);
+        await CandidateInterviews.DeleteHeld(db, candidate);
+        await candidate.ExecuteDeleteAsync();
+        return true;
+    }
+
+    /// <summary>Writes the marks under new ids, which tell no time either.</summary>
+    private static async Task Copy(InterviewDb db, AssessmentRow assessment, Paper paper)
+    {
+        var at = assessment.Terms.OpensAt;
+        var session = new SessionRow
+        {
+            Id = Guid.NewGuid(),
+            UserId = Guid.NewGuid(),
+            Quiz = Papers.QuizOf(assessment.Id),
+            Title = assessment.Terms.Title,
+            Mode = QuizMode.Exam,
+            AsksCertainty = false,
+            StartedAt = at,
+            Deadline = at,
+            FinishedAt = at,
+        };
+        db.Users.Add(new UserRow { Id = session.UserId, CreatedAt = at });
+        db.Sessions.Add(session);
+        var items = await db.SessionItems.Where(item => item.SessionId == paper.Session).ToListAsync();
+        db.SessionItems.AddRange(items.Select(item => new SessionItemRow
+        {
+            SessionId = session.Id,
+            Place = item.Place,
+            Section = item.Section,
+            SectionTitle = item.SectionTitle,
+            QuestionId = item.QuestionId,
+            ContentHash = item.ContentHash,
+            Seed = item.Seed,
+        }));
+        await db.SaveChangesAsync();
+        foreach (var (item, asked) in paper.Items.Zip(items.OrderBy(item => item.Place)))
+        {
+            await AttemptLog.Add(db, Attempt(session, asked, item));
+        }
+    }
+
+    /// <summary>A pick stays as it was saved, since corrections still apply to it.</summary>
+    private static string? Pick(PaperItem item) =>
+        item.Question is ChoiceQuestion or TrueFalseQuestion ? item.Scoring.Saved.Response : null;
+
+    private static AttemptRow Attempt(SessionRow session, SessionItemRow asked, PaperItem item) => new()
+    {
+        Id = Guid.NewGuid(),
+        UserId = session.UserId,
+        SessionId = session.Id,
+        Place = asked.Place,
+        QuestionId = asked.QuestionId,
+        ContentHash = asked.ContentHash,
+        Seed = asked.Seed,
+        Try = 1,
+        Response = Pick(item) ?? AttemptRow.GaveUp,
+        Score = Pick(item) is null ? item.Score ?? 0 : item.Scoring.Saved.Score,
+        Certainty = null,
+        At = session.StartedAt,
+        Hints = 0,
+        TookMs = (int)Math.Min(item.Took.TotalMilliseconds, int.MaxValue),
+        MovesSchedule = false,
+    };
+}

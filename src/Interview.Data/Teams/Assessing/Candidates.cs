@@ -1,0 +1,162 @@
+using Interview.Data.Emails;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Assessing;
+
+/// <summary>Who is invited to assessments. Their links work as long as the assessment is open.</summary>
+public sealed class Candidates
+{
+    /// <summary>The most people who can be invited at the same time.</summary>
+    public const int InvitedMost = 1000;
+
+    /// <summary>The most extra time, in minutes.</summary>
+    public const int ExtraMost = 24 * 60;
+
+    private const int NameMost = 200;
+    private const int EmailMost = 254;
+
+    private readonly TeamDoor _door;
+
+    internal Candidates(TeamDoor door)
+    {
+        _door = door;
+    }
+
+    /// <summary>Everybody who is invited, by number. Reviewers don't see this: they must not know the names.</summary>
+    public Task<IReadOnlyList<Candidate>?> Of(
+        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
+        Page(user, organization, assessment, after: 0, int.MaxValue, cancel);
+
+    /// <summary>A page of those who are invited, by number.</summary>
+    /// <param name="user">Who reads.</param>
+    /// <param name="organization">Whose assessment it is.</param>
+    /// <param name="assessment">The assessment.</param>
+    /// <param name="after">The last number on the page before, or 0.</param>
+    /// <param name="size">How many at most.</param>
+    /// <param name="cancel">Stops it.</param>
+    public Task<IReadOnlyList<Candidate>?> Page(
+        Guid user, Guid organization, Guid assessment, int after, int size, CancellationToken cancel = default) =>
+        _door.Read<IReadOnlyList<Candidate>?>(user, organization, TeamRight.Curate, async work =>
+        {
+            if (!await work.Assessment(assessment).AnyAsync(cancel))
+            {
+                return null;
+            }
+
+            var db = work.Db;
+            var rows = await db.Candidates
+                .Where(row => row.AssessmentId == assessment && row.Number > after)
+                .OrderBy(row => row.Number)
+                .Take(size)
+                .LeftJoin(
+                    db.Sessions,
+                    row => row.SessionId,
+                    session => (Guid?)session.Id,
+                    (row, session) => new { Row = row, Session = session })
+                .OrderBy(one => one.Row.Number)
+                .ToListAsync(cancel);
+            return rows.ConvertAll(one => new Candidate(
+                one.Row.Id,
+                one.Row.Number,
+                one.Row.Name,
+                one.Row.Email,
+                one.Row.ExtraMinutes,
+                one.Row.KeyHash is null,
+                one.Session?.StartedAt,
+                one.Session?.EndedAt(work.Now),
+                one.Row.EmailState));
+        }, cancel);
+
+    /// <summary>Invites people without emails, even a second time, or none where one of them can't be.</summary>
+    /// <returns>Their links, in the order in which they are given.</returns>
+    public Task<IReadOnlyList<CandidateLink>?> Invite(
+        Guid user,
+        Guid organization,
+        Guid assessment,
+        IReadOnlyList<NewCandidate> people,
+        CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+            AreGood(people) && await work.Assessment(assessment).AnyAsync()
+                ? await Add(work, assessment, people, [.. people.Select(_ => LinkKey.New())])
+                : null, cancel);
+
+    /// <summary>Gives a candidate another link, such as for a lost email; the old one works no more.</summary>
+    /// <returns>The secret part of the link, which is told only here.</returns>
+    public Task<string?> Renew(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            var key = LinkKey.New();
+            var isRenewed = await ReplaceLink(work, work.Candidate(candidate), LinkKey.HashOf(key));
+            return isRenewed && await work.Done(TeamAct.RenewedInvitation, candidate) ? key : null;
+        }, cancel);
+
+    /// <summary>Withdraws the invitation of a candidate who hasn't started.</summary>
+    public Task<bool> Withdraw(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+            await ReplaceLink(work, work.Candidate(candidate).Where(row => row.SessionId == null), hash: null)
+            && await work.Done(TeamAct.WithdrewCandidate, candidate), cancel);
+
+    /// <summary>Says how much longer than others a candidate has who hasn't started. Their link stays.</summary>
+    public Task<bool> SetExtraTime(
+        Guid user, Guid organization, Guid candidate, int minutes, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+            minutes is >= 0 and <= ExtraMost
+            && await work.Candidate(candidate)
+                .Where(row => row.SessionId == null)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ExtraMinutes, minutes)) == 1
+            && await work.Done(TeamAct.SetExtraTime, candidate, $"{minutes}"), cancel);
+
+    /// <summary>Invites people in the transaction of a member, each with the secret part of their link.</summary>
+    internal static async Task<IReadOnlyList<CandidateLink>> Add(
+        TeamWork work, Guid assessment, IReadOnlyList<NewCandidate> people, IReadOnlyList<string> keys)
+    {
+        var number = await TeamQueries.NextNumber(work.Db, assessment);
+        var links = new List<CandidateLink>();
+        foreach (var (person, key) in people.Zip(keys))
+        {
+            var link = new CandidateLink(Guid.CreateVersion7(work.Now), key);
+            links.Add(link);
+            work.Db.Candidates.Add(Row(link, assessment, number++, person));
+        }
+
+        await work.Done(TeamAct.InvitedCandidates, assessment, $"{people.Count}");
+        return links;
+    }
+
+    /// <summary>Whether these people can be invited at the same time.</summary>
+    internal static bool AreGood(IReadOnlyList<NewCandidate> people) =>
+        people.Count is > 0 and <= InvitedMost && people.All(IsGood);
+
+    /// <summary>Whether a person can be invited.</summary>
+    internal static bool IsGood(NewCandidate person) =>
+        EmailedNames.IsPlain(person.Name)
+        && person.Name.Length <= NameMost
+        && person.Email.Length <= EmailMost
+        && person.ExtraMinutes is >= 0 and <= ExtraMost;
+
+    internal static CandidateRow Row(
+        CandidateLink link, Guid assessment, int number, NewCandidate person, Guid? browser = null) =>
+        new()
+        {
+            Id = link.Candidate,
+            AssessmentId = assessment,
+            Number = number,
+            Name = person.Name.Trim(),
+            Email = person.Email.Trim(),
+            ExtraMinutes = person.ExtraMinutes,
+            KeyHash = LinkKey.HashOf(link.Key),
+            IsFromOpenLink = browser is not null,
+            BrowserId = browser,
+        };
+
+    /// <summary>An email that still waits would bring the link that works no more.</summary>
+    private static async Task<bool> ReplaceLink(TeamWork work, IQueryable<CandidateRow> candidate, string? hash)
+    {
+        var isReplaced = await candidate.ExecuteUpdateAsync(rows => rows
+            .SetProperty(row => row.KeyHash, hash)
+            .SetProperty(row => row.EmailState, (EmailState?)null)) == 1;
+        await work.Db.Emails.Where(row => candidate.Any(one => one.Id == row.CandidateId)).ExecuteDeleteAsync();
+        return isReplaced;
+    }
+}

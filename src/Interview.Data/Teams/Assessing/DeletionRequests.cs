@@ -1,0 +1,72 @@
+using Interview.Data.Writing;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Assessing;
+
+/// <summary>Candidates who want an organization to delete what it knows about them.</summary>
+/// <remarks>A request is open until <see cref="CandidateData"/> deletes the candidate.</remarks>
+public sealed class DeletionRequests
+{
+    private readonly ITransactions _transactions;
+    private readonly TimeProvider _time;
+    private readonly TeamDoor _door;
+
+    internal DeletionRequests(ITransactions transactions, TimeProvider time, TeamDoor door)
+    {
+        (_transactions, _time, _door) = (transactions, time, door);
+    }
+
+    /// <summary>Asks, as a candidate; said again, it is the same request.</summary>
+    /// <param name="key">The secret part of the candidate's link.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    public Task<bool> Ask(string key, CancellationToken cancel = default) => _transactions.Run(
+        async db =>
+        {
+            var (hash, now) = (LinkKey.HashOf(key), _time.Now());
+            var own = db.Candidates.Where(row => row.KeyHash == hash);
+            if (await own.Where(row => row.DeletionAskedAt == null)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DeletionAskedAt, now)) == 0)
+            {
+                return await own.AnyAsync();
+            }
+
+            var candidate = await own.Select(row => row.Id).SingleAsync();
+            var organization = await own
+                .Join(db.Assessments, row => row.AssessmentId, row => row.Id, (_, row) => row.OrganizationId)
+                .SingleAsync();
+            return await new TeamWork(db, candidate, organization, TeamRole.Viewer, now)
+                .Done(TeamAct.AskedForDeletion, candidate);
+        },
+        cancel);
+
+    /// <summary>The open requests, the oldest first.</summary>
+    public Task<IReadOnlyList<DeletionRequest>?> Of(
+        Guid user, Guid organization, CancellationToken cancel = default) =>
+        _door.Read<IReadOnlyList<DeletionRequest>>(user, organization, TeamRight.Curate, async work =>
+            await work.Db.Candidates
+                .Where(row => row.DeletionAskedAt != null)
+                .Join(
+                    work.Db.Assessments.Where(row => row.OrganizationId == organization),
+                    row => row.AssessmentId,
+                    row => row.Id,
+                    (row, assessment) => new { Row = row, Assessment = assessment })
+                .OrderBy(one => one.Row.DeletionAskedAt)
+                .Select(one => new DeletionRequest(
+                    one.Row.Id,
+                    one.Row.Number,
+                    one.Row.Name,
+                    one.Assessment.Id,
+                    one.Assessment.Terms.Title,
+                    one.Row.DeletionAskedAt!.Value))
+                .ToListAsync(cancel), cancel);
+}
+
+/// <summary>A candidate who wants their data to be deleted.</summary>
+/// <param name="Candidate">The candidate's id.</param>
+/// <param name="Number">The candidate's number.</param>
+/// <param name="Name">The name; null where the candidate has deleted it.</param>
+/// <param name="Assessment">The assessment's id.</param>
+/// <param name="Title">What the assessment is for.</param>
+/// <param name="AskedAt">Since when they wait.</param>
+public sealed record DeletionRequest(
+    Guid Candidate, int Number, string? Name, Guid Assessment, string Title, DateTimeOffset AskedAt);

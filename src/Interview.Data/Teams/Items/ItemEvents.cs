@@ -1,0 +1,44 @@
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Items;
+
+/// <summary>Keeps what happened to a question of an organization, or to a question set.</summary>
+internal static class ItemEvents
+{
+    /// <summary>What happened, in order.</summary>
+    public static Task<List<ItemEvent>> Of(TeamWork work, Guid item, CancellationToken cancel) =>
+        work.Db.ItemEvents
+            .Where(one => one.ItemId == item)
+            .OrderBy(one => one.Id)
+            .Select(one => new ItemEvent(
+                one.At,
+                work.Db.Accounts
+                    .Where(account => account.Id == one.By).Select(account => account.Email).FirstOrDefault(),
+                one.Step,
+                one.ContentHash,
+                one.Comment))
+            .ToListAsync(cancel);
+
+    /// <summary>Notes what a member does.</summary>
+    public static async Task<bool> Add(TeamWork work, Guid item, string contentHash, ItemStep step, string comment)
+    {
+        Note(work, item, contentHash, step, comment);
+        await work.Db.SaveChangesAsync();
+        return true;
+    }
+
+    /// <summary>Notes what a member does, to be saved with the rest of it.</summary>
+    public static void Note(TeamWork work, Guid item, string contentHash, ItemStep step, string comment) =>
+        work.Db.ItemEvents.Add(new ItemEventRow
+        {
+            ItemId = item,
+            Id = Guid.CreateVersion7(work.Now),
+            OrganizationId = work.Organization,
+            At = work.Now,
+            By = work.User,
+            Step = step,
+            ContentHash = contentHash,
+            Comment = comment,
+        });
+}

@@ -1,0 +1,56 @@
+using System.Globalization;
+
+namespace Interview.Data.Teams.Members;
+
+/// <summary>Reads which company an email address belongs to.</summary>
+internal static class CompanyDomain
+{
+    /// <summary>Anybody gets an address there, so it says nothing about who belongs together.</summary>
+    private static readonly HashSet<string> Public = new(StringComparer.Ordinal)
+    {
+        "126.com", "163.com", "att.net", "bigpond.com", "bk.ru", "btinternet.com", "comcast.net", "duck.com",
+        "fastmail.com", "foxmail.com", "free.fr", "freenet.de", "gmail.com", "googlemail.com", "hanmail.net", "hey.com",
+        "icloud.com", "inbox.ru", "laposte.net", "libero.it", "list.ru", "mac.com", "mail.com", "mail.ru", "me.com",
+        "msn.com", "naver.com", "orange.fr", "pm.me", "privaterelay.appleid.com", "proton.me", "protonmail.com",
+        "qq.com", "rambler.ru", "rediffmail.com", "sbcglobal.net", "seznam.cz", "sfr.fr", "t-online.de", "tuta.com",
+        "tutanota.com", "verizon.net", "wanadoo.fr", "web.de", "wp.pl", "ymail.com", "zoho.com",
+    };
+
+    /// <summary>The same, for those with a domain in many countries, such as <c>yahoo.co.uk</c>.</summary>
+    private static readonly HashSet<string> PublicNames = new(StringComparer.Ordinal)
+    {
+        "aol", "gmx", "hotmail", "live", "outlook", "yahoo", "yandex",
+    };
+
+    private static readonly IdnMapping Idn = new() { UseStd3AsciiRules = true };
+
+    /// <summary>The domain in ASCII and lower case; null where there is none, or anybody gets one there.</summary>
+    public static string? Of(string? address)
+    {
+        var parts = address?.Split('@');
+        return parts is [{ Length: > 0 }, { Length: > 0 } typed]
+            && Ascii(typed.ToLowerInvariant()) is { } domain
+            && domain.Contains('.', StringComparison.Ordinal)
+            && !Public.Contains(domain)
+            && !PublicNames.Contains(domain.Split('.')[0])
+                ? domain
+                : null;
+    }
+
+    /// <summary>
+    /// Null also where the text stands for another domain than the one that it spells: the older rules for
+    /// international names turn <c>ß</c> into <c>ss</c>, which may be another company.
+    /// </summary>
+    private static string? Ascii(string domain)
+    {
+        try
+        {
+            var ascii = Idn.GetAscii(domain);
+            return ascii == domain || Idn.GetUnicode(ascii) == domain ? ascii : null;
+        }
+        catch (ArgumentException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,84 @@
+using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Webhooks;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Members;
+
+/// <summary>Asks owners about what has outlasted its maker's role: systems and people may depend on it.</summary>
+public sealed class Leftovers
+{
+    private readonly TeamDoor _door;
+
+    internal Leftovers(TeamDoor door)
+    {
+        _door = door;
+    }
+
+    /// <summary>The leftovers that no owner has decided about.</summary>
+    public Task<IReadOnlyList<Leftover>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
+        _door.Read<IReadOnlyList<Leftover>>(
+            user, organization, TeamRight.Manage, async work => await Undecided(work, cancel), cancel);
+
+    /// <summary>Withdraws the leftovers of a present or former member; false where there are none.</summary>
+    public Task<bool> Withdraw(Guid user, Guid organization, Guid member, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Manage, work => Decide(work, member, one => one.Kind switch
+        {
+            LeftoverKind.Key => ApiKeys.Withdraw(work, one.Id),
+            LeftoverKind.ReportLink => ReportLinks.Withdraw(work, one.Id),
+            LeftoverKind.Webhook => WebhookEndpoints.Remove(work, one.Id),
+            _ => JoinRules.Remove(work, one.Id),
+        }), cancel);
+
+    /// <summary>Keeps the leftovers of a present or former member; false where there are none.</summary>
+    public Task<bool> Keep(Guid user, Guid organization, Guid member, CancellationToken cancel = default) =>
+        _door.Write(
+            user,
+            organization,
+            TeamRight.Manage,
+            work => Decide(work, member, one => work.Done(TeamAct.KeptLeftover, one.Id, $"{one.Kind}")),
+            cancel);
+
+    private static async Task<bool> Decide(TeamWork work, Guid member, Func<Leftover, Task<bool>> decide)
+    {
+        var theirs = (await Undecided(work, CancellationToken.None)).FindAll(one => one.Maker.Id == member);
+        foreach (var leftover in theirs)
+        {
+            await decide(leftover);
+        }
+
+        return theirs.Count > 0;
+    }
+
+    /// <summary>An owner's word counts while they are one: nobody keeps their own key for later.</summary>
+    private static async Task<List<Leftover>> Undecided(TeamWork work, CancellationToken cancel)
+    {
+        var roles = await work.Db.Members
+            .Where(row => row.OrganizationId == work.Organization)
+            .ToDictionaryAsync(row => row.UserId, row => row.Role, cancel);
+        var kept = await work.Db.AuditEntries
+            .Where(row => row.OrganizationId == work.Organization && row.Act == TeamAct.KeptLeftover)
+            .ToListAsync(cancel);
+        return (await Working(work, cancel)).FindAll(one =>
+            !May(one.Maker.Id, one.Kind == LeftoverKind.ReportLink ? TeamRight.Curate : TeamRight.Manage)
+            && !kept.Exists(entry => entry.Subject == one.Id && May(entry.By, TeamRight.Manage)));
+
+        bool May(Guid person, TeamRight right) => roles.TryGetValue(person, out var role) && role.Allows(right);
+    }
+
+    private static async Task<List<Leftover>> Working(TeamWork work, CancellationToken cancel)
+    {
+        var makers = await Makers.Read(work, cancel);
+        var links = await ReportLinks.Own(work).Where(row => row.ExpiresAt > work.Now).ToListAsync(cancel);
+        return
+        [
+            .. await All(LeftoverKind.Key, ApiKeys.Working(work).Select(row => row.Id)),
+            .. links.Select(link => new Leftover(link.Id, LeftoverKind.ReportLink, makers.Of(link))),
+            .. await All(LeftoverKind.Webhook, WebhookEndpoints.Own(work).Select(row => row.Id)),
+            .. await All(LeftoverKind.JoinRule, JoinRules.Own(work).Select(row => row.Id)),
+        ];
+
+        async Task<List<Leftover>> All(LeftoverKind kind, IQueryable<Guid> ids) =>
+            (await ids.ToListAsync(cancel)).ConvertAll(id => new Leftover(id, kind, makers.Of(id)));
+    }
+}

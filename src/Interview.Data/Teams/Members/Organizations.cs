@@ -1,0 +1,227 @@
+using Interview.Data.Model;
+using Interview.Data.Writing;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Members;
+
+/// <summary>Hiring teams and who belongs to them. Members have accounts: a lost cookie must not lose a team.</summary>
+public sealed class Organizations
+{
+    /// <summary>The longest name, in characters.</summary>
+    public const int NameMost = 100;
+
+    /// <summary>Who owns this many organizations can't create another one.</summary>
+    public const int OwnedMost = 10;
+
+    private static readonly TimeSpan InvitationLife = TimeSpan.FromDays(7);
+
+    private readonly ITransactions _transactions;
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+    private readonly TimeProvider _time;
+    private readonly TeamDoor _door;
+
+    internal Organizations(
+        ITransactions transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time, TeamDoor door)
+    {
+        (_transactions, _contexts, _time, _door) = (transactions, contexts, time, door);
+    }
+
+    /// <summary>Creates an organization with its first owner.</summary>
+    /// <returns>Null without an account or a good name, and for the owner of <see cref="OwnedMost"/>.</returns>
+    public Task<Guid?> Create(Guid user, string name, CancellationToken cancel = default) => _transactions.Run(
+        async db =>
+        {
+            await db.LockUser(user);
+            if (!IsName(name)
+                || !await db.Accounts.AnyAsync(account => account.Id == user)
+                || await db.Members.CountAsync(row => row.UserId == user && row.Role == TeamRole.Owner) >= OwnedMost)
+            {
+                return (Guid?)null;
+            }
+
+            var now = _time.Now();
+            var id = Guid.CreateVersion7(now);
+            db.Organizations.Add(new OrganizationRow { Id = id, Name = name.Trim(), CreatedAt = now });
+            db.Members.Add(NewMember(id, user, TeamRole.Owner, now));
+            await new TeamWork(db, user, id, TeamRole.Owner, now).Done(TeamAct.CreatedOrganization, id);
+            return id;
+        },
+        cancel);
+
+    /// <summary>The organizations that somebody belongs to, by name.</summary>
+    public async Task<IReadOnlyList<Membership>> Of(Guid user, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return await db.Members
+            .Where(member => member.UserId == user)
+            .Join(
+                db.Organizations,
+                member => member.OrganizationId,
+                organization => organization.Id,
+                (member, organization) => new { organization.Id, organization.Name, member.Role })
+            .OrderBy(one => one.Name).ThenBy(one => one.Id)
+            .Select(one => new Membership(one.Id, one.Name, one.Role))
+            .ToListAsync(cancel);
+    }
+
+    /// <summary>An organization with its members.</summary>
+    public Task<Organization?> Find(Guid user, Guid organization, CancellationToken cancel = default) =>
+        _door.Read(user, organization, TeamRight.Read, async work =>
+        {
+            var members = await work.Db.Members
+                .Where(member => member.OrganizationId == organization)
+                .OrderBy(member => member.JoinedAt).ThenBy(member => member.UserId)
+                .Select(member => new Member(
+                    member.UserId,
+                    work.Db.Accounts
+                        .Where(account => account.Id == member.UserId)
+                        .Select(account => account.Email)
+                        .FirstOrDefault(),
+                    member.Role,
+                    member.JoinedAt))
+                .ToListAsync(cancel);
+            var row = await work.Db.Organizations.SingleAsync(row => row.Id == organization, cancel);
+            return new Organization(organization, row.Name, work.Role, [.. members]) { ReviewsSets = row.ReviewsSets };
+        }, cancel);
+
+    /// <summary>Renames an organization.</summary>
+    public Task<bool> Rename(Guid user, Guid organization, string name, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Manage, async work =>
+            IsName(name)
+            && await work.Db.Organizations.Where(row => row.Id == organization)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Name, name.Trim())) == 1
+            && await work.Done(TeamAct.RenamedOrganization, organization, name.Trim()), cancel);
+
+    /// <summary>Says whether a second person has to approve question sets before they are published.</summary>
+    public Task<bool> ReviewSets(
+        Guid user, Guid organization, bool isWanted, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Manage, async work =>
+            await work.Db.Organizations.Where(row => row.Id == organization)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ReviewsSets, isWanted)) == 1
+            && await work.Done(TeamAct.ChangedSetReviews, organization, isWanted ? "on" : "off"), cancel);
+
+    /// <summary>Makes a link that lets one account join within a week.</summary>
+    /// <returns>The secret part of the link, which is told only here.</returns>
+    public Task<string?> Invite(Guid user, Guid organization, TeamRole role, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Manage, async work =>
+        {
+            if (!Enum.IsDefined(role))
+            {
+                return null;
+            }
+
+            var key = LinkKey.New();
+            var invitation = new MemberInvitationRow
+            {
+                Id = Guid.CreateVersion7(work.Now),
+                OrganizationId = organization,
+                KeyHash = LinkKey.HashOf(key),
+                Role = role,
+                ExpiresAt = work.Now + InvitationLife,
+            };
+            work.Db.MemberInvitations.Add(invitation);
+            await work.Done(TeamAct.InvitedMember, invitation.Id, $"{role}");
+            return key;
+        }, cancel);
+
+    /// <summary>The links for new members that still work, the newest last.</summary>
+    public Task<IReadOnlyList<MemberInvitation>?> Invitations(
+        Guid user, Guid organization, CancellationToken cancel = default) =>
+        _door.Read<IReadOnlyList<MemberInvitation>>(user, organization, TeamRight.Manage, async work =>
+        {
+            var rows = await TeamEnds.BackedInvitations(work.Db)
+                .Where(row => row.OrganizationId == organization && row.ExpiresAt > work.Now)
+                .OrderBy(row => row.Id)
+                .ToListAsync(cancel);
+            var makers = await Makers.Read(work, cancel);
+            return rows.ConvertAll(row => new MemberInvitation(row.Id, row.Role, row.ExpiresAt, makers.Of(row.Id)));
+        }, cancel);
+
+    /// <summary>Withdraws a link for a new member.</summary>
+    public Task<bool> Withdraw(Guid user, Guid organization, Guid invitation, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Manage, async work =>
+            await work.Db.MemberInvitations
+                .Where(row => row.OrganizationId == organization && row.Id == invitation)
+                .ExecuteDeleteAsync() == 1
+            && await work.Done(TeamAct.WithdrewInvitation, invitation), cancel);
+
+    /// <summary>What a link offers; null where it does not work (any more).</summary>
+    public async Task<MemberOffer?> Offer(string key, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return await Open(db, key)
+            .Join(
+                db.Organizations,
+                invitation => invitation.OrganizationId,
+                organization => organization.Id,
+                (invitation, organization) => new MemberOffer(organization.Name, invitation.Role))
+            .SingleOrDefaultAsync(cancel);
+    }
+
+    /// <summary>Joins by a link, which then works no more. Whoever is a member already keeps their role.</summary>
+    /// <returns>The organization; null where the link does not work, or without an account.</returns>
+    public Task<Guid?> Join(Guid user, string key, CancellationToken cancel = default) => _transactions.Run(
+        async db =>
+        {
+            if (await Open(db, key).SingleOrDefaultAsync() is not { OrganizationId: var organization } invitation
+                || !await db.Accounts.AnyAsync(account => account.Id == user))
+            {
+                return (Guid?)null;
+            }
+
+            await TeamWork.Lock(db, organization);
+            if (await db.Members.AnyAsync(row => row.OrganizationId == organization && row.UserId == user))
+            {
+                return organization;
+            }
+
+            // Of two who use it at the same moment, one deletes it.
+            if (await db.MemberInvitations.Where(row => row.Id == invitation.Id).ExecuteDeleteAsync() == 0)
+            {
+                return null;
+            }
+
+            var now = _time.Now();
+            db.Members.Add(NewMember(organization, user, invitation.Role, now));
+            await new TeamWork(db, user, organization, invitation.Role, now).Done(TeamAct.Joined, user);
+            return organization;
+        },
+        cancel);
+
+    /// <summary>Gives a member another role; false also where no owner would be left.</summary>
+    public Task<bool> ChangeRole(
+        Guid user, Guid organization, Guid member, TeamRole role, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Manage, async work =>
+        {
+            await work.Lock();
+            return Enum.IsDefined(role)
+                && (role == TeamRole.Owner || await HasOwnerWithout(work.Db, organization, member))
+                && await TeamEnds.ChangeRole(work.Db, organization, member, role)
+                && await work.Done(TeamAct.ChangedRole, member, $"{role}");
+        }, cancel);
+
+    /// <summary>Removes a member, or leaves; false also where no owner would be left.</summary>
+    public Task<bool> Remove(Guid user, Guid organization, Guid member, CancellationToken cancel = default) =>
+        _door.Write(user, organization, member == user ? TeamRight.Read : TeamRight.Manage, async work =>
+        {
+            await work.Lock();
+            return await HasOwnerWithout(work.Db, organization, member)
+                && await TeamEnds.Leave(work.Db, organization, member)
+                && await work.Done(TeamAct.RemovedMember, member);
+        }, cancel);
+
+    internal static MemberRow NewMember(Guid organization, Guid user, TeamRole role, DateTimeOffset now) =>
+        new() { OrganizationId = organization, UserId = user, Role = role, JoinedAt = now };
+
+    private static Task<bool> HasOwnerWithout(InterviewDb db, Guid organization, Guid member) =>
+        db.Members.AnyAsync(row =>
+            row.OrganizationId == organization && row.UserId != member && row.Role == TeamRole.Owner);
+
+    private static bool IsName(string name) => EmailedNames.IsPlain(name) && name.Length <= NameMost;
+
+    private IQueryable<MemberInvitationRow> Open(InterviewDb db, string key)
+    {
+        var (hash, now) = (LinkKey.HashOf(key), _time.Now());
+        return TeamEnds.BackedInvitations(db).Where(row => row.KeyHash == hash && row.ExpiresAt > now);
+    }
+}

@@ -1,0 +1,48 @@
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Reports;
+
+/// <summary>When candidates took an assessment.</summary>
+public sealed class AttemptTimes
+{
+    private readonly TeamDoor _door;
+
+    internal AttemptTimes(TeamDoor door)
+    {
+        _door = door;
+    }
+
+    /// <summary>The attempts that are over, by the candidate's id.</summary>
+    public Task<IReadOnlyDictionary<Guid, AttemptTime>?> Of(
+        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
+        _door.Read<IReadOnlyDictionary<Guid, AttemptTime>?>(user, organization, TeamRight.Read, async work =>
+        {
+            if (!await work.Assessment(assessment).AnyAsync(cancel))
+            {
+                return null;
+            }
+
+            var attempts = await work.Db.Candidates
+                .Where(row => row.AssessmentId == assessment)
+                .Join(
+                    work.Db.Sessions,
+                    row => row.SessionId,
+                    session => (Guid?)session.Id,
+                    (row, session) => new { row.Id, Session = session })
+                .ToListAsync(cancel);
+            return attempts
+                .Where(one => one.Session.EndedAt(work.Now) is not null)
+                .ToDictionary(
+                    one => one.Id,
+                    one => new AttemptTime(one.Session.StartedAt, one.Session.EndedAt(work.Now)!.Value));
+        }, cancel);
+}
+
+/// <summary>When an attempt began and ended.</summary>
+/// <param name="StartedAt">When the candidate started.</param>
+/// <param name="EndedAt">When they submitted, or their time was up.</param>
+public sealed record AttemptTime(DateTimeOffset StartedAt, DateTimeOffset EndedAt)
+{
+    /// <summary>How long it took.</summary>
+    public TimeSpan Took => EndedAt > StartedAt ? EndedAt - StartedAt : TimeSpan.Zero;
+}

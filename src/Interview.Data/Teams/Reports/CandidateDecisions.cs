@@ -1,0 +1,80 @@
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Reports;
+
+/// <summary>What a team decides about candidates, and why.</summary>
+public sealed class CandidateDecisions
+{
+    /// <summary>The longest reason, in characters.</summary>
+    public const int ReasonMost = 2000;
+
+    private readonly TeamDoor _door;
+
+    internal CandidateDecisions(TeamDoor door)
+    {
+        _door = door;
+    }
+
+    /// <summary>Decides about a candidate, or opens the question again; false without a reason.</summary>
+    public Task<bool> Decide(
+        Guid user,
+        Guid organization,
+        Guid candidate,
+        Decision decision,
+        string reason,
+        CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            if (!Enum.IsDefined(decision)
+                || string.IsNullOrWhiteSpace(reason)
+                || reason.Length > ReasonMost
+                || await work.Candidate(candidate)
+                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Decision, decision)) == 0)
+            {
+                return false;
+            }
+
+            work.Db.Decisions.Add(new DecisionRow
+            {
+                CandidateId = candidate,
+                Id = Guid.CreateVersion7(work.Now),
+                By = user,
+                Decision = decision,
+                Reason = reason.Trim(),
+                At = work.Now,
+            });
+            return await work.Done(TeamAct.DecidedCandidate, candidate, $"{decision}");
+        }, cancel);
+
+    /// <summary>The decisions, the newest first; those of others only once the member has marked the answers.</summary>
+    public Task<IReadOnlyList<DecisionEntry>?> Of(
+        Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
+        _door.Read<IReadOnlyList<DecisionEntry>?>(user, organization, TeamRight.Read, async work =>
+        {
+            if (!await work.Candidate(candidate).AnyAsync(cancel))
+            {
+                return null;
+            }
+
+            var seesAll = !work.Role.Allows(TeamRight.Review) || await work.Db.Reviews.AnyAsync(
+                review => review.CandidateId == candidate && review.ReviewerId == user, cancel);
+            return await work.Db.Decisions
+                .Where(row => row.CandidateId == candidate && (seesAll || row.By == user))
+                .OrderByDescending(row => row.Id)
+                .Select(row => new DecisionEntry(
+                    row.At,
+                    work.Db.Accounts
+                        .Where(account => account.Id == row.By).Select(account => account.Email).FirstOrDefault(),
+                    row.Decision,
+                    row.Reason))
+                .ToListAsync(cancel);
+        }, cancel);
+}
+
+/// <summary>A decision about a candidate.</summary>
+/// <param name="At">When.</param>
+/// <param name="By">The address of the member; null where the account is gone.</param>
+/// <param name="Decision">What was decided.</param>
+/// <param name="Reason">Why.</param>
+public sealed record DecisionEntry(DateTimeOffset At, string? By, Decision Decision, string Reason);

@@ -1,0 +1,208 @@
+using Interview.Data.Mocks;
+using Interview.Data.Model;
+using Interview.Data.Preferences;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Reports;
+
+/// <summary>Interviews in the mock room that belong to the reports of candidates.</summary>
+public sealed class CandidateInterviews
+{
+    /// <summary>The longest notes, in characters.</summary>
+    public const int NotesMost = 4000;
+
+    private readonly TeamDoor _door;
+
+    internal CandidateInterviews(TeamDoor door)
+    {
+        _door = door;
+    }
+
+    /// <summary>Sets up an interview, in which the member interviews and the candidate joins by link.</summary>
+    /// <param name="user">Who interviews.</param>
+    /// <param name="organization">Whose candidate it is.</param>
+    /// <param name="candidate">The candidate.</param>
+    /// <param name="mock">The slug of the mock interview in the bank.</param>
+    /// <param name="level">The level of the job.</param>
+    /// <param name="minutes">How long it lasts.</param>
+    /// <param name="scheduledFor">When it is to be held; null for now.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <returns>The id of the interview in the mock room.</returns>
+    public Task<Guid?> Create(
+        Guid user,
+        Guid organization,
+        Guid candidate,
+        string mock,
+        InterviewLevel level,
+        int minutes,
+        DateTimeOffset? scheduledFor,
+        CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Review, async work =>
+        {
+            if (!await work.Candidate(candidate).AnyAsync())
+            {
+                return (Guid?)null;
+            }
+
+            var id = Guid.CreateVersion7(work.Now);
+            work.Db.MockSessions.Add(new MockSessionRow
+            {
+                Id = id,
+                Mock = mock,
+                Level = level,
+                Minutes = minutes,
+                InterviewerId = user,
+                InviteKey = MockSessions.NewKey(),
+                ScheduledFor = scheduledFor,
+                CreatedAt = work.Now,
+                IsAssessed = true,
+            });
+            await Add(work, candidate, id);
+            return id;
+        }, cancel);
+
+    /// <summary>Adds an interview that is over, and that the member held with this candidate.</summary>
+    /// <param name="user">Who interviewed.</param>
+    /// <param name="organization">Whose candidate it is.</param>
+    /// <param name="candidate">The candidate.</param>
+    /// <param name="session">The id of the interview in the mock room.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <returns>False where the member held no such interview, or it belongs to a report already.</returns>
+    public Task<bool> Attach(
+        Guid user, Guid organization, Guid candidate, Guid session, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Review, async work =>
+        {
+            var (db, own) = (work.Db, work.Candidate(candidate));
+
+            // A row that is written is locked until the transaction ends, so an interview is added once.
+            return await db.MockSessions
+                    .Where(row => row.Id == session && row.InterviewerId == user)
+                    .Where(row => own.Any(one => one.BrowserId == row.CandidateId))
+                    .Where(row => db.MockEvents.Any(
+                        one => one.SessionId == row.Id && one.Kind == MockEventKind.Ended))
+                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LastChange, row => row.LastChange)) == 1
+                && !await db.CandidateInterviews.AnyAsync(row => row.SessionId == session)
+                && await Add(work, candidate, session);
+        }, cancel);
+
+    /// <summary>Writes the interviewer's notes for the report over those that are there.</summary>
+    /// <param name="user">Who interviewed.</param>
+    /// <param name="organization">Whose candidate it is.</param>
+    /// <param name="candidate">The candidate.</param>
+    /// <param name="session">The id of the interview in the mock room.</param>
+    /// <param name="notes">The notes; may be empty.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    public Task<bool> Annotate(
+        Guid user,
+        Guid organization,
+        Guid candidate,
+        Guid session,
+        string notes,
+        CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Review, async work =>
+            notes.Length <= NotesMost
+            && await work.Candidate(candidate).AnyAsync()
+            && await work.Db.CandidateInterviews
+                .Where(row => row.CandidateId == candidate && row.SessionId == session && row.InterviewerId == user)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Notes, notes)) == 1, cancel);
+
+    /// <summary>
+    /// The interviews of a candidate, the oldest first; those of others only once the member has marked the answers.
+    /// </summary>
+    public Task<IReadOnlyList<CandidateInterview>?> Of(
+        Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
+        _door.Read<IReadOnlyList<CandidateInterview>?>(user, organization, TeamRight.Read, async work =>
+        {
+            var own = work.Candidate(candidate);
+            return await own.AnyAsync(cancel) ? await Show(work, own, cancel) : null;
+        }, cancel);
+
+    /// <summary>The interviews of all candidates of an assessment, by the same rule.</summary>
+    public Task<IReadOnlyList<CandidateInterview>?> OfAssessment(
+        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
+        _door.Read<IReadOnlyList<CandidateInterview>?>(user, organization, TeamRight.Read, async work =>
+            await work.Assessment(assessment).AnyAsync(cancel)
+                ? await Show(work, work.Db.Candidates.Where(row => row.AssessmentId == assessment), cancel)
+                : null, cancel);
+
+    /// <summary>The interviews of some candidates, the oldest first, as a reader may see them.</summary>
+    internal static async Task<IReadOnlyList<CandidateInterview>> Show(
+        TeamWork work, IQueryable<CandidateRow> candidates, CancellationToken cancel)
+    {
+        var (db, user, seesAll) = (work.Db, work.User, !work.Role.Allows(TeamRight.Review));
+        var rows = await db.CandidateInterviews
+            .Where(row => candidates.Any(one => one.Id == row.CandidateId))
+            .Where(row => seesAll || row.InterviewerId == user || db.Reviews.Any(
+                review => review.CandidateId == row.CandidateId && review.ReviewerId == user))
+            .OrderBy(row => row.SessionId)
+            .ToListAsync(cancel);
+        var interviews = new List<CandidateInterview>();
+        foreach (var row in rows)
+        {
+            var by = await db.Accounts
+                .Where(account => account.Id == row.InterviewerId)
+                .Select(account => account.Email)
+                .SingleOrDefaultAsync(cancel);
+            var session = await Show(db, row.SessionId, cancel);
+            interviews.Add(new CandidateInterview(
+                row.CandidateId, session, by, row.InterviewerId == user, row.Notes));
+        }
+
+        return interviews;
+    }
+
+    /// <summary>
+    /// Deletes the interviews that were held for a team with some candidates. One that was added later stays with the
+    /// two people who held it.
+    /// </summary>
+    internal static async Task DeleteHeld(InterviewDb db, IQueryable<CandidateRow> candidates)
+    {
+        var held = db.MockSessions.Where(session => session.IsAssessed && db.CandidateInterviews.Any(
+            row => row.SessionId == session.Id && candidates.Any(one => one.Id == row.CandidateId)));
+        await MockSeats.Announce(db, held);
+        await held.ExecuteDeleteAsync();
+    }
+
+    /// <summary>The team that holds an interview; null for a rehearsal, also one that was added to a report.</summary>
+    internal static async Task<MockHost?> HostOf(InterviewDb db, MockSessionRow session, CancellationToken cancel)
+    {
+        if (!session.IsAssessed)
+        {
+            return null;
+        }
+
+        var hosts =
+            from interview in db.CandidateInterviews
+            where interview.SessionId == session.Id
+            join candidate in db.Candidates on interview.CandidateId equals candidate.Id
+            join assessment in db.Assessments on candidate.AssessmentId equals assessment.Id
+            join team in db.Organizations on assessment.OrganizationId equals team.Id
+            select new MockHost(team.Name, assessment.Terms.Title, assessment.Terms.KeepUntil);
+        return await hosts.SingleOrDefaultAsync(cancel);
+    }
+
+    /// <summary>
+    /// An interview with the interviewer's marks: what candidates find in their own answers doesn't count.
+    /// </summary>
+    private static async Task<MockSession> Show(InterviewDb db, Guid id, CancellationToken cancel)
+    {
+        var row = await db.MockSessions.SingleAsync(one => one.Id == id, cancel);
+
+        // The candidate's role shows all papers but the private one.
+        var session = await MockSessions.Whole(db, row, MockRole.Candidate, cancel);
+        var shown = session.Events.Where(
+            one => one.Kind != MockEventKind.Marked || one.By == MockRole.Interviewer);
+        return session with { Events = [.. shown] };
+    }
+
+    private static Task<bool> Add(TeamWork work, Guid candidate, Guid session)
+    {
+        work.Db.CandidateInterviews.Add(new CandidateInterviewRow
+        {
+            CandidateId = candidate,
+            SessionId = session,
+            InterviewerId = work.User,
+        });
+        return work.Done(TeamAct.AddedInterview, candidate);
+    }
+}

@@ -1,0 +1,170 @@
+using System.Collections.Immutable;
+using Interview.Data.Model;
+using Interview.Data.Sessions;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Items;
+using Interview.Questions;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Reports;
+
+/// <summary>
+/// Marks answers again by a question's corrected text. The answers and their first scores stay as they are: a
+/// correction is an entry of its own, and undoing it removes the entry.
+/// </summary>
+public sealed class Corrections
+{
+    /// <summary>The longest reason, in characters.</summary>
+    public const int ReasonMost = 500;
+
+    private readonly TeamDoor _door;
+    private readonly TeamItems _items;
+    private readonly IQuestionSource _bank;
+    private readonly FrozenQuestions _questions;
+    private readonly Papers _papers;
+
+    internal Corrections(TeamDoor door, TeamItems items, IQuestionSource bank, FrozenQuestions questions)
+    {
+        (_door, _items, _bank, _questions, _papers) = (door, items, bank, questions, new Papers(questions));
+    }
+
+    /// <summary>What a correction would do; null where <see cref="Apply"/> would refuse it.</summary>
+    public Task<CorrectionPreview?> Preview(
+        Guid user,
+        Guid organization,
+        Guid assessment,
+        CorrectionRequest correction,
+        CancellationToken cancel = default) =>
+        _door.Read(user, organization, TeamRight.Curate, async work =>
+            await Plan(work, assessment, correction, cancel) is var (answers, next)
+                ? answers.With(next)
+                : null, cancel);
+
+    /// <summary>
+    /// Marks all answers to a question again, and reopens the decisions about those whose score changes. False without
+    /// a reason, for written answers, and where the text is of another kind, isn't today's, or marks them already.
+    /// </summary>
+    public Task<bool> Apply(
+        Guid user,
+        Guid organization,
+        Guid assessment,
+        CorrectionRequest correction,
+        string reason,
+        CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            await work.Lock();
+            if (string.IsNullOrWhiteSpace(reason)
+                || reason.Length > ReasonMost
+                || await Plan(work, assessment, correction, CancellationToken.None) is not var (answers, next))
+            {
+                return false;
+            }
+
+            var entry = next.Entry with { Reason = reason.Trim(), DecisionId = Guid.CreateVersion7(work.Now) };
+            await FrozenQuestions.Keep(work.Db, next.Text);
+            await Keep(work, assessment, answers.Asked, answers.Corrections.Add(next with { Entry = entry }));
+            var why = $"“{answers.Asked.Title}” was re-scored: {entry.Reason}";
+            await ReopenedDecisions.Reopen(work, answers.With(next).Changes, entry.DecisionId, why);
+            return await work.Done(TeamAct.CorrectedQuestion, assessment, answers.Asked.Id);
+        }, cancel);
+
+    /// <summary>What undoing a correction would do; null where it isn't the last one of its question.</summary>
+    public Task<CorrectionPreview?> PreviewUndo(
+        Guid user,
+        Guid organization,
+        Guid assessment,
+        string contentHash,
+        int number,
+        CancellationToken cancel = default) =>
+        _door.Read(user, organization, TeamRight.Curate, async work =>
+            (await Undoable(work, assessment, contentHash, number, cancel))?.WithoutLast(), cancel);
+
+    /// <summary>
+    /// Removes the last correction of a question. Decisions that it reopened are back, and those made on its scores are
+    /// reopened.
+    /// </summary>
+    public Task<bool> Undo(
+        Guid user,
+        Guid organization,
+        Guid assessment,
+        string contentHash,
+        int number,
+        CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            await work.Lock();
+            if (await Undoable(work, assessment, contentHash, number, CancellationToken.None) is not { } answers)
+            {
+                return false;
+            }
+
+            var changes = answers.WithoutLast().Changes;
+            var reason = $"Re-scoring “{answers.Asked.Title}” was undone.";
+            await ReopenedDecisions.Restore(work, changes, answers.Corrections[^1].Entry.DecisionId, reason);
+            await ReopenedDecisions.Reopen(work, changes, Guid.CreateVersion7(work.Now), reason);
+            await Keep(work, assessment, answers.Asked, answers.Corrections[..^1]);
+            return await work.Done(TeamAct.UndidCorrection, assessment, answers.Asked.Id);
+        }, cancel);
+
+    private static async Task Keep(TeamWork work, Guid assessment, Question asked, ImmutableArray<Correction> all)
+    {
+        await work.Db.Corrections
+            .Where(row => row.AssessmentId == assessment && row.ContentHash == asked.ContentHash)
+            .ExecuteDeleteAsync();
+        if (all is [.., var last])
+        {
+            work.Db.Corrections.Add(new CorrectionRow
+            {
+                AssessmentId = assessment,
+                ContentHash = asked.ContentHash,
+                QuestionId = asked.Id,
+                CorrectedHash = last.Text.ContentHash,
+                Entries = CorrectionEntry.Written(all.Select(correction => correction.Entry)),
+            });
+        }
+    }
+
+    private async Task<(QuestionAnswers Answers, Correction Next)?> Plan(
+        TeamWork work, Guid assessment, CorrectionRequest request, CancellationToken cancel)
+    {
+        if (await Answers(work, assessment, request.ContentHash, cancel) is not { Asked.Id: var id } answers)
+        {
+            return null;
+        }
+
+        var today = _bank.Find(id) ?? (await _items.Published(work, cancel)).Find(question => question.Id == id);
+        return answers.Next(request, today) is { } next ? (answers, next) : null;
+    }
+
+    private async Task<QuestionAnswers?> Undoable(
+        TeamWork work, Guid assessment, string hash, int number, CancellationToken cancel) =>
+        await Answers(work, assessment, hash, cancel) is { Corrections: [.., var last] } answers
+        && last.Number == number
+            ? answers
+            : null;
+
+    private async Task<QuestionAnswers?> Answers(TeamWork work, Guid assessment, string hash, CancellationToken cancel)
+    {
+        if (await work.Assessment(assessment).SingleOrDefaultAsync(cancel) is not { } row
+            || (await TeamQueries.SetOf(work.Db, row, cancel)).Items
+                .FirstOrDefault(item => item.ContentHash == hash) is not { Question: var id })
+        {
+            return null;
+        }
+
+        var papers = (await _papers.Read(work.Db, row, session: null, work.Now, cancel))
+            .SelectMany(paper => paper.Items, (paper, item) => (paper.Session, Item: item))
+            .Where(asked => asked.Item.ContentHash == hash)
+            .ToLookup(asked => (Guid?)asked.Session, asked => asked.Item);
+        var candidates = await work.Db.Candidates
+            .Where(one => one.AssessmentId == assessment).OrderBy(one => one.Number).ToListAsync(cancel);
+        return new QuestionAnswers(
+            await _questions.Find(work.Db, id, hash, cancel),
+            [.. (await _papers.Corrections(work.Db, assessment, cancel))[hash]],
+            [.. candidates.SelectMany(one => papers[one.SessionId], (one, item) => (one, item))])
+        {
+            AreMisscored = papers.SelectMany(items => items).Any(item => item.Scoring.IsMisscored),
+        };
+    }
+}

@@ -1,0 +1,51 @@
+using System.Collections.Immutable;
+using Interview.Questions;
+using Interview.Questions.Kinds;
+using Interview.Questions.Kinds.Cloze;
+using Interview.Questions.Kinds.Fix;
+using Interview.Questions.Kinds.Match;
+using Interview.Questions.Kinds.Order;
+
+namespace Interview.Data.Teams.Reports;
+
+/// <summary>What a response names by its place: an option, a step, a row or its partner, a fix, or a gap.</summary>
+/// <param name="Place">Its place among all parts of its question, from 0; rows come after their partners.</param>
+/// <param name="Text">Its words, without Markdown and extra spaces; for a gap, the words around it.</param>
+public sealed record QuestionPart(int Place, string Text)
+{
+    private const string Blank = "____";
+    private const int WordsAroundGap = 4;
+
+    /// <summary>A row is never the same as a partner.</summary>
+    internal bool IsRow { get; init; }
+
+    internal static ImmutableArray<QuestionPart> Of(Question question)
+    {
+        var texts = question switch
+        {
+            ChoiceQuestion choice => choice.Options.Select(option => option.Text.Plain),
+            OrderQuestion order => order.Steps.Select(step => step.Text.Plain),
+            MatchQuestion match => match.Partners.Concat(match.Rows.Select(row => row.Text)).Select(text => text.Plain),
+            FixQuestion fix => fix.Labels.Select(label => label.Plain),
+            ClozeQuestion cloze => Gaps(cloze),
+            _ => [],
+        };
+        return
+        [
+            .. texts.Select((text, place) => new QuestionPart(place, string.Join(' ', Words(text)))
+            {
+                IsRow = question is MatchQuestion && place >= question.OptionCount,
+            }),
+        ];
+    }
+
+    private static IEnumerable<string> Gaps(ClozeQuestion cloze)
+    {
+        var between = cloze.Prompt.Plain.Split(Blank).Select(Words).ToList();
+        return cloze.Gaps.Select((_, place) => string.Join(
+            ' ',
+            between[place].TakeLast(WordsAroundGap).Append(Blank).Concat(between[place + 1].Take(WordsAroundGap))));
+    }
+
+    private static string[] Words(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
+}

@@ -1,0 +1,39 @@
+using System.Collections.Immutable;
+using Interview.Data.Model;
+using Interview.Data.Teams.Assessing;
+using Interview.Practice;
+
+namespace Interview.Data.Teams.Reports;
+
+/// <summary>Puts a candidate's attempt into figures.</summary>
+internal static class Ranking
+{
+    public static RankedCandidate Of(CandidateRow row, Paper paper, int reviews, bool isNamed)
+    {
+        var modules = ByTopic(paper, topic => topic.Split('/')[0])
+            .OrderByDescending(module => module.Tally.Share).ToList();
+        var isEven = modules.Count == 0 || modules[0].Tally.Share == modules[^1].Tally.Share;
+        return new RankedCandidate(
+            row.Id,
+            row.Number,
+            isNamed ? row.Name : null,
+            paper.Points,
+            paper.Highest,
+            paper.Tally.LikelyShare is { } share ? (share.Low * paper.Highest, share.High * paper.Highest) : null,
+            isEven ? null : modules[0].Key,
+            isEven ? null : modules[^1].Key,
+            reviews,
+            paper.Items.Any(item => item.Score is null),
+            row.Decision);
+    }
+
+    /// <summary>The scores by a part of the topic's slug; answers without a mark are left out.</summary>
+    public static ImmutableArray<(string Key, Tally Tally)> ByTopic(Paper paper, Func<string, string> part) =>
+        Tally.By(Marked(paper), item => part(item.Question.Topic), item => item.Score!.Value);
+
+    /// <summary>The scores by level; answers without a mark are left out.</summary>
+    public static ImmutableArray<(int Key, Tally Tally)> ByLevel(Paper paper) =>
+        Tally.By(Marked(paper), item => item.Question.Level, item => item.Score!.Value);
+
+    private static IEnumerable<PaperItem> Marked(Paper paper) => paper.Items.Where(item => item.Score is not null);
+}

@@ -1,0 +1,46 @@
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Reports;
+
+/// <summary>A decision that rests on a score that changes is opened again, never reversed.</summary>
+internal static class ReopenedDecisions
+{
+    /// <summary>Opens the decisions about those whose score changes; all entries get one id.</summary>
+    public static async Task Reopen(TeamWork work, IEnumerable<ScoreChange> changes, Guid id, string reason)
+    {
+        foreach (var change in changes.Where(change => change.Decision != Decision.Open))
+        {
+            await Set(work, change.Candidate, id, Decision.Open, reason);
+        }
+    }
+
+    /// <summary>Brings back the decisions that were opened under an id, where no other has followed.</summary>
+    public static async Task Restore(TeamWork work, IEnumerable<ScoreChange> changes, Guid id, string reason)
+    {
+        foreach (var change in changes.Where(change => change.Decision == Decision.Open))
+        {
+            var latest = await work.Db.Decisions
+                .Where(row => row.CandidateId == change.Candidate).OrderByDescending(row => row.Id).Take(2)
+                .ToListAsync();
+            if (latest is [var reopening, var before] && reopening.Id == id)
+            {
+                await Set(work, change.Candidate, Guid.CreateVersion7(work.Now), before.Decision, reason);
+            }
+        }
+    }
+
+    private static async Task Set(TeamWork work, Guid candidate, Guid id, Decision decision, string reason)
+    {
+        await work.Candidate(candidate).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Decision, decision));
+        work.Db.Decisions.Add(new DecisionRow
+        {
+            CandidateId = candidate,
+            Id = id,
+            By = work.User,
+            Decision = decision,
+            Reason = reason,
+            At = work.Now,
+        });
+    }
+}

@@ -1,0 +1,121 @@
+using Interview.Data.Model;
+using Interview.Data.Teams.Members;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Reports;
+
+/// <summary>Links by which people who are no members read the results of an assessment.</summary>
+public sealed class ReportLinks
+{
+    /// <summary>The longest time that a link works, in days.</summary>
+    public const int DaysMost = 90;
+
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+    private readonly TimeProvider _time;
+    private readonly TeamDoor _door;
+    private readonly AssessmentReports _reports;
+
+    internal ReportLinks(
+        IDbContextFactory<InterviewDb> contexts, TimeProvider time, TeamDoor door, AssessmentReports reports)
+    {
+        (_contexts, _time, _door, _reports) = (contexts, time, door, reports);
+    }
+
+    /// <summary>Makes a link.</summary>
+    /// <param name="user">Who makes it.</param>
+    /// <param name="organization">Whose assessment it is.</param>
+    /// <param name="assessment">The assessment.</param>
+    /// <param name="days">How long it works, from 1 to <see cref="DaysMost"/>.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <returns>The secret part of the link, which is told only here.</returns>
+    public Task<string?> Share(
+        Guid user, Guid organization, Guid assessment, int days, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            if (days is < 1 or > DaysMost || !await work.Assessment(assessment).AnyAsync())
+            {
+                return null;
+            }
+
+            var key = LinkKey.New();
+            work.Db.ReportLinks.Add(new ReportLinkRow
+            {
+                Id = Guid.CreateVersion7(work.Now),
+                AssessmentId = assessment,
+                KeyHash = LinkKey.HashOf(key),
+                ExpiresAt = work.Now.AddDays(days),
+            });
+            await work.Done(TeamAct.SharedReport, assessment, $"{days}");
+            return key;
+        }, cancel);
+
+    /// <summary>The links that still work, the oldest first.</summary>
+    public Task<IReadOnlyList<ReportLink>?> Of(
+        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
+        _door.Read<IReadOnlyList<ReportLink>?>(user, organization, TeamRight.Curate, async work =>
+        {
+            if (!await work.Assessment(assessment).AnyAsync(cancel))
+            {
+                return null;
+            }
+
+            var rows = await work.Db.ReportLinks
+                .Where(row => row.AssessmentId == assessment && row.ExpiresAt > work.Now)
+                .OrderBy(row => row.Id)
+                .ToListAsync(cancel);
+            var makers = await Makers.Read(work, cancel);
+            return rows.ConvertAll(row => new ReportLink(row.Id, row.ExpiresAt, makers.Of(row)));
+        }, cancel);
+
+    /// <summary>Withdraws a link.</summary>
+    public Task<bool> Withdraw(Guid user, Guid organization, Guid link, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, work => Withdraw(work, link), cancel);
+
+    /// <summary>What a link shows; null where it does not work (any more).</summary>
+    /// <param name="key">The secret part of the link.</param>
+    /// <param name="reader">
+    /// Who is signed in, or null. Members who still have to mark answers see no more than on their own pages.
+    /// </param>
+    /// <param name="cancel">Stops it.</param>
+    public async Task<SharedReport?> Open(string key, Guid? reader, CancellationToken cancel = default)
+    {
+        var (hash, now) = (LinkKey.HashOf(key), _time.Now());
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var link = await db.ReportLinks.SingleOrDefaultAsync(row => row.KeyHash == hash && row.ExpiresAt > now, cancel);
+        if (link is null)
+        {
+            return null;
+        }
+
+        var assessment = await db.Assessments.SingleAsync(row => row.Id == link.AssessmentId, cancel);
+        var organization = await db.Organizations.SingleAsync(row => row.Id == assessment.OrganizationId, cancel);
+        var role = await db.Members
+            .Where(row => row.OrganizationId == organization.Id && row.UserId == reader)
+            .Select(row => (TeamRole?)row.Role)
+            .SingleOrDefaultAsync(cancel);
+        var work = new TeamWork(db, reader ?? Guid.Empty, organization.Id, role ?? TeamRole.Viewer, now);
+        var candidates = db.Candidates.Where(row => row.AssessmentId == assessment.Id);
+        return new SharedReport(
+            organization.Name,
+            assessment.Terms.Title,
+            link.ExpiresAt,
+            [.. await _reports.Rank(work, assessment, cancel)],
+            [.. await CandidateInterviews.Show(work, candidates, cancel)]);
+    }
+
+    internal static async Task<bool> Withdraw(TeamWork work, Guid link) =>
+        await Own(work).Where(row => row.Id == link).ExecuteDeleteAsync() == 1
+        && await work.Done(TeamAct.WithdrewReport, link);
+
+    internal static IQueryable<ReportLinkRow> Own(TeamWork work)
+    {
+        var own = work.Db.Assessments.Where(row => row.OrganizationId == work.Organization).Select(row => row.Id);
+        return work.Db.ReportLinks.Where(row => own.Contains(row.AssessmentId));
+    }
+}
+
+/// <summary>A link to the results of an assessment.</summary>
+/// <param name="Id">Its id.</param>
+/// <param name="ExpiresAt">Until when it works.</param>
+/// <param name="Maker">Who made it.</param>
+public sealed record ReportLink(Guid Id, DateTimeOffset ExpiresAt, Maker Maker);

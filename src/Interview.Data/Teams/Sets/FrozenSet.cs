@@ -1,0 +1,24 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+
+namespace Interview.Data.Teams.Sets;
+
+/// <summary>A question set with the text of every question that it may ask: no edit changes it.</summary>
+/// <param name="Definition">What it asks.</param>
+/// <param name="Items">The questions that it may ask, each once.</param>
+public sealed record FrozenSet(SetDefinition Definition, ImmutableArray<FrozenItem> Items)
+{
+    internal static FrozenSet Read(string json) => JsonSerializer.Deserialize<FrozenSet>(json)!;
+
+    internal string Written() => JsonSerializer.Serialize(this);
+}
+
+/// <summary>A question of a frozen set.</summary>
+/// <param name="Question">The question's id.</param>
+/// <param name="ContentHash">Which text of it.</param>
+/// <param name="Topic">The slug of its topic.</param>
+/// <param name="Level">Its level, from 1 to 5.</param>
+/// <param name="IsPublic">Whether its answer stands on this site: it's in the bank, and has no variants.</param>
+/// <param name="Kind">Its kind; null in sets that are older than draws by kind.</param>
+public sealed record FrozenItem(
+    string Question, string ContentHash, string Topic, int Level, bool IsPublic, string? Kind = null);

@@ -1,0 +1,264 @@
+using System.Text.Json;
+using Interview.Data.Model;
+using Interview.Data.Sessions;
+using Interview.Data.Teams.Items;
+using Interview.Questions;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Sets;
+
+/// <summary>What organizations ask: drafts that change, and published versions that don't.</summary>
+public sealed class QuestionSets
+{
+    /// <summary>The longest title, in characters.</summary>
+    public const int TitleMost = 200;
+
+    private readonly TeamDoor _door;
+    private readonly TeamItems _items;
+    private readonly IQuestionSource _bank;
+
+    internal QuestionSets(TeamDoor door, TeamItems items, IQuestionSource bank)
+    {
+        (_door, _items, _bank) = (door, items, bank);
+    }
+
+    /// <summary>The sets of an organization, the newest first.</summary>
+    public Task<IReadOnlyList<SetSummary>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
+        _door.Read<IReadOnlyList<SetSummary>>(user, organization, TeamRight.Read, async work =>
+            await Show(work.Db, work.Db.QuestionSets
+                .Where(row => row.OrganizationId == organization).OrderByDescending(row => row.Id))
+                .ToListAsync(cancel), cancel);
+
+    /// <summary>A page of the sets of an organization, the oldest first.</summary>
+    /// <param name="user">Who reads.</param>
+    /// <param name="organization">The organization.</param>
+    /// <param name="after">The last set on the page before, or an empty id.</param>
+    /// <param name="size">How many at most.</param>
+    /// <param name="cancel">Stops it.</param>
+    public Task<IReadOnlyList<SetSummary>?> Page(
+        Guid user, Guid organization, Guid after, int size, CancellationToken cancel = default) =>
+        _door.Read<IReadOnlyList<SetSummary>>(user, organization, TeamRight.Read, async work =>
+            await Show(work.Db, work.Db.QuestionSets
+                .Where(row => row.OrganizationId == organization && row.Id > after).OrderBy(row => row.Id).Take(size))
+                .ToListAsync(cancel), cancel);
+
+    /// <summary>A set with its draft.</summary>
+    public Task<QuestionSet?> Find(Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
+        _door.Read(user, organization, TeamRight.Read, async work =>
+        {
+            if (await Row(work, set).SingleOrDefaultAsync(cancel) is not { } row)
+            {
+                return null;
+            }
+
+            var versions = await work.Db.SetVersions
+                .Where(version => version.SetId == set)
+                .OrderBy(version => version.Number)
+                .Select(version => new SetVersion(version.Number, version.PublishedAt))
+                .ToListAsync(cancel);
+            return new QuestionSet(row.Id, row.Title, Draft(row), row.ChangedAt, [.. versions]);
+        }, cancel);
+
+    /// <summary>Creates an empty set; null without a good title.</summary>
+    public Task<Guid?> Create(Guid user, Guid organization, string title, CancellationToken cancel = default) =>
+        _door.Write(
+            user,
+            organization,
+            TeamRight.Curate,
+            async work => IsTitle(title) ? await Add(work, title, SetDefinition.Empty) : (Guid?)null,
+            cancel);
+
+    /// <summary>Saves the draft, with whatever faults it has.</summary>
+    public Task<bool> Save(
+        Guid user,
+        Guid organization,
+        Guid set,
+        string title,
+        SetDefinition draft,
+        CancellationToken cancel = default) =>
+        _door.Write(
+            user,
+            organization,
+            TeamRight.Curate,
+            async work => IsTitle(title) && await Change(work, set, title, draft),
+            cancel);
+
+    /// <summary>Saves an editor's change together with those that others have made since the editor's basis.</summary>
+    /// <returns>Null without a good title, and where this person can't edit the set.</returns>
+    public Task<SetSaving?> Merge(
+        Guid user, Guid organization, Guid set, SetDraft basis, SetDraft changed, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            await work.Lock();
+            if (!IsTitle(changed.Title) || await Row(work, set).SingleOrDefaultAsync() is not { } row)
+            {
+                return null;
+            }
+
+            // Editors begin an empty set with a section that isn't stored before its first change.
+            var stored = new SetDraft(
+                row.Title, Draft(row) is { Sections.IsEmpty: false } any ? any : basis.Definition);
+            var merge = SetMerge.Of(basis, changed with { Title = changed.Title.Trim() }, stored);
+            if (merge.HasConflict)
+            {
+                return new SetSaving(stored, merge.Draft);
+            }
+
+            await Change(work, set, merge.Draft.Title, merge.Draft.Definition);
+            return new SetSaving(merge.Draft, Refused: null);
+        }, cancel);
+
+    /// <summary>What the draft comes to, and what is wrong with it.</summary>
+    public Task<SetCheck?> Check(Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
+        _door.Read(user, organization, TeamRight.Read, async work =>
+            (await Freeze(work, set, cancel))?.Check(version: null), cancel);
+
+    /// <summary>What one candidate may get of the draft; null where it has faults.</summary>
+    public Task<IReadOnlyList<QuizSection>?> Draw(
+        Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
+        _door.Read<IReadOnlyList<QuizSection>?>(user, organization, TeamRight.Read, async work =>
+            await Freeze(work, set, cancel) is { Faults.IsEmpty: true } frozen ? frozen.Draw(SetDraw.NewSeed()) : null,
+            cancel);
+
+    /// <summary>
+    /// Publishes the draft as the next version, unless it has faults. Where the organization wants a second person's
+    /// approval, it asks for that: the draft then has no faults, and no version.
+    /// </summary>
+    public Task<SetCheck?> Publish(Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            if (!await SetReviews.AreWanted(work))
+            {
+                return await Publish(work, set);
+            }
+
+            var check = (await Freeze(work, set, CancellationToken.None))?.Check(version: null);
+            if (check is { Faults.IsEmpty: true })
+            {
+                await SetReviews.Ask(work, set);
+            }
+
+            return check;
+        }, cancel);
+
+    /// <summary>What a published version asks.</summary>
+    public Task<FrozenSet?> Version(
+        Guid user, Guid organization, Guid set, int number, CancellationToken cancel = default) =>
+        _door.Read(user, organization, TeamRight.Read, work => Version(work, set, number, cancel), cancel);
+
+    /// <summary>What is different in the draft, or in a later version.</summary>
+    /// <param name="user">Who asks.</param>
+    /// <param name="organization">Whose set it is.</param>
+    /// <param name="set">The set.</param>
+    /// <param name="from">The number of the earlier version.</param>
+    /// <param name="to">The number of the later version; null for the draft.</param>
+    /// <param name="cancel">Stops it.</param>
+    public Task<IReadOnlyList<SetChange>?> Compare(
+        Guid user, Guid organization, Guid set, int from, int? to, CancellationToken cancel = default) =>
+        _door.Read<IReadOnlyList<SetChange>?>(user, organization, TeamRight.Read, async work =>
+        {
+            var before = await Version(work, set, from, cancel);
+            var after = to is { } number
+                ? await Version(work, set, number, cancel)
+                : (await Freeze(work, set, cancel))?.Set;
+            return before is null || after is null ? null : SetChange.Between(before, after);
+        }, cancel);
+
+    /// <summary>A published version of an organization's set, or null.</summary>
+    internal static async Task<FrozenSet?> Version(TeamWork work, Guid set, int number, CancellationToken cancel)
+    {
+        var own = Row(work, set);
+        var json = await work.Db.SetVersions
+            .Where(version => version.SetId == set && version.Number == number && own.Any())
+            .Select(version => version.Frozen)
+            .SingleOrDefaultAsync(cancel);
+        return json is null ? null : FrozenSet.Read(json);
+    }
+
+    /// <summary>Whether a set can have a title.</summary>
+    internal static bool IsTitle(string title) => !string.IsNullOrWhiteSpace(title) && title.Length <= TitleMost;
+
+    /// <summary>Adds a set with a good title, and gives its id.</summary>
+    internal static async Task<Guid> Add(TeamWork work, string title, SetDefinition draft)
+    {
+        var id = Guid.CreateVersion7(work.Now);
+        work.Db.QuestionSets.Add(new QuestionSetRow
+        {
+            Id = id,
+            OrganizationId = work.Organization,
+            Title = title.Trim(),
+            Draft = JsonSerializer.Serialize(draft),
+            ChangedAt = work.Now,
+            ChangedBy = work.User,
+        });
+        await work.Db.SaveChangesAsync();
+        return id;
+    }
+
+    /// <summary>Gives a set a good title and a new draft; false where the organization has no such set.</summary>
+    internal static async Task<bool> Change(TeamWork work, Guid set, string title, SetDefinition draft)
+    {
+        var (name, json) = (title.Trim(), JsonSerializer.Serialize(draft));
+        return await Row(work, set).ExecuteUpdateAsync(rows => rows
+            .SetProperty(row => row.Title, name)
+            .SetProperty(row => row.Draft, json)
+            .SetProperty(row => row.ChangedAt, work.Now)
+            .SetProperty(row => row.ChangedBy, work.User)
+            .SetProperty(row => row.IsInReview, false)) == 1;
+    }
+
+    /// <summary>Publishes the draft as the next version, unless it has faults.</summary>
+    internal async Task<SetCheck?> Publish(TeamWork work, Guid set)
+    {
+        var frozen = await Freeze(work, set, CancellationToken.None);
+        if (frozen is null or { Faults.IsEmpty: false })
+        {
+            return frozen?.Check(version: null);
+        }
+
+        foreach (var question in frozen.Questions)
+        {
+            await FrozenQuestions.Keep(work.Db, question);
+        }
+
+        var last = await work.Db.SetVersions
+            .Where(version => version.SetId == set).MaxAsync(version => (int?)version.Number);
+        var number = (last ?? 0) + 1;
+        work.Db.SetVersions.Add(new SetVersionRow
+        {
+            SetId = set,
+            Number = number,
+            Frozen = frozen.Set.Written(),
+            PublishedAt = work.Now,
+        });
+        await Row(work, set).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsInReview, false));
+        await work.Done(TeamAct.PublishedSet, set, $"{number}");
+        return frozen.Check(number);
+    }
+
+    /// <summary>A set of the organization.</summary>
+    internal static IQueryable<QuestionSetRow> Row(TeamWork work, Guid set) =>
+        work.Db.QuestionSets.Where(row => row.OrganizationId == work.Organization && row.Id == set);
+
+    private static IQueryable<SetSummary> Show(InterviewDb db, IQueryable<QuestionSetRow> rows) =>
+        rows.Select(row => new SetSummary(
+            row.Id,
+            row.Title,
+            row.ChangedAt,
+            db.SetVersions.Where(version => version.SetId == row.Id).Max(version => (int?)version.Number)));
+
+    private static SetDefinition Draft(QuestionSetRow row) => JsonSerializer.Deserialize<SetDefinition>(row.Draft)!;
+
+    private async Task<SetFreezer?> Freeze(TeamWork work, Guid set, CancellationToken cancel)
+    {
+        if (await Row(work, set).SingleOrDefaultAsync(cancel) is not { } row)
+        {
+            return null;
+        }
+
+        // A draw never takes a stage of a mock interview, which needs more time than other questions.
+        var draft = Draft(row);
+        var stages = _bank.MockQuestions.Where(draft.Names);
+        return SetFreezer.Freeze(draft, [.. await _items.Published(work, cancel), .. stages, .. _bank.Questions]);
+    }
+}

@@ -1,0 +1,122 @@
+using System.Collections.Immutable;
+
+namespace Interview.Data.Teams.Sets;
+
+/// <summary>A difference between two versions of a question set.</summary>
+public abstract record SetChange
+{
+    /// <summary>What has changed: the sections, what they ask, the order, and what is kept apart.</summary>
+    public static ImmutableArray<SetChange> Between(FrozenSet before, FrozenSet after)
+    {
+        var (old, now) = (before.Definition, after.Definition);
+        var sections = Paired([.. old.Sections], [.. now.Sections], IsSame, (a, b) => a.Parts.Intersect(b.Parts).Any());
+
+        // A question hasn't moved where its section was renamed.
+        var renamed = Entries(before).ConvertAll(entry => entry with
+        {
+            Section = sections.Find(pair => pair.Before?.Title == entry.Section).After?.Title ?? entry.Section,
+        });
+        return
+        [
+            .. sections.Where(pair => Terms(pair.Before) != Terms(pair.After))
+                .Select(pair => new SectionChange(pair.Before, pair.After)),
+            .. Paired(renamed, Entries(after), (a, b) => a == b, (a, b) => a.Subject == b.Subject)
+                .Where(pair => pair.Before != pair.After)
+                .Select(pair => new PartChange(pair.Before, pair.After)),
+            .. Orders(sections, now),
+            .. Apart(old, now).Select(ids => new ApartChange(ids, IsApart: false)),
+            .. Apart(now, old).Select(ids => new ApartChange(ids, IsApart: true)),
+        ];
+
+        static bool IsSame(SetSection a, SetSection b) => a.Title == b.Title;
+    }
+
+    private static (string, int, bool)? Terms(SetSection? section) =>
+        section is null ? null : (section.Title, section.Minutes, section.IsShuffled);
+
+    /// <summary>Each old thing with the new one that is the same or else alike, then what is only new.</summary>
+    private static List<(T? Before, T? After)> Paired<T>(
+        List<T> old, List<T> now, Func<T, T, bool> isSame, Func<T, T, bool> isAlike)
+        where T : class
+    {
+        var left = now.ToList();
+        var same = old.ConvertAll(one => Take(one, isSame));
+        var pairs = old.Zip(same, (one, match) => ((T?)one, match ?? Take(one, isAlike))).ToList();
+        return [.. pairs, .. left.Select(one => ((T?)null, (T?)one))];
+
+        T? Take(T one, Func<T, T, bool> fits)
+        {
+            var match = left.Find(other => fits(one, other));
+            return match is not null && left.Remove(match) ? match : null;
+        }
+    }
+
+    private static IEnumerable<OrderChange> Orders(
+        List<(SetSection? Before, SetSection? After)> sections, SetDefinition now)
+    {
+        var kept = sections.Where(pair => pair is (not null, not null)).ToList();
+        if (IsReordered([.. kept.Select(pair => pair.After!)], now.Sections))
+        {
+            yield return new OrderChange(Section: null);
+        }
+
+        foreach (var (_, after) in kept.Where(pair => IsReordered(pair.Before!.Parts, pair.After!.Parts)))
+        {
+            yield return new OrderChange(after!.Title);
+        }
+    }
+
+    private static bool IsReordered<T>(ImmutableArray<T> old, ImmutableArray<T> now) =>
+        !old.Intersect(now).SequenceEqual(now.Intersect(old));
+
+    private static IEnumerable<ImmutableArray<string>> Apart(SetDefinition one, SetDefinition without) =>
+        one.Apart.Where(ids => !without.Apart.Any(other => other.ToHashSet(StringComparer.Ordinal).SetEquals(ids)));
+
+    private static List<SetEntry> Entries(FrozenSet set)
+    {
+        var hashes = set.Items.ToDictionary(item => item.Question, item => item.ContentHash, StringComparer.Ordinal);
+        return
+        [
+            .. set.Definition.Sections.SelectMany(section => section.Parts, (section, part) => new SetEntry(
+                section.Title,
+                section.Points,
+                part,
+                part is FixedPart question ? hashes.GetValueOrDefault(question.Question) : null)),
+        ];
+    }
+}
+
+/// <summary>A question or a draw that is new, gone, or different; at least one side is there.</summary>
+/// <param name="Before">What there was, or null.</param>
+/// <param name="After">What there is, or null.</param>
+public sealed record PartChange(SetEntry? Before, SetEntry? After) : SetChange;
+
+/// <summary>A section that is new or gone, or has another title, time, or shuffling.</summary>
+/// <param name="Before">What there was, or null.</param>
+/// <param name="After">What there is, or null.</param>
+public sealed record SectionChange(SetSection? Before, SetSection? After) : SetChange;
+
+/// <summary>The same things in another order.</summary>
+/// <param name="Section">The title of the section whose questions they are; null for the sections themselves.</param>
+public sealed record OrderChange(string? Section) : SetChange;
+
+/// <summary>Questions that are now kept apart, or no longer.</summary>
+/// <param name="Questions">Their ids.</param>
+/// <param name="IsApart">Whether no candidate gets two of them now.</param>
+public sealed record ApartChange(ImmutableArray<string> Questions, bool IsApart) : SetChange;
+
+/// <summary>A part of a question set, as versions are compared.</summary>
+/// <param name="Section">The title of its section.</param>
+/// <param name="Points">What each question is worth.</param>
+/// <param name="Part">The question or the draw.</param>
+/// <param name="ContentHash">Which text the question has; null for a draw.</param>
+public sealed record SetEntry(string Section, double Points, SetPart Part, string? ContentHash)
+{
+    /// <summary>What it's about, whatever else changes.</summary>
+    internal string Subject => Part switch
+    {
+        FixedPart question => question.Question,
+        DrawnPart draw => $"draw {draw.Topic}",
+        _ => "",
+    };
+}

@@ -1,0 +1,16 @@
+using System.Collections.Immutable;
+
+namespace Interview.Data.Teams.Sets;
+
+/// <summary>What a question set comes to, and what keeps it from being published.</summary>
+/// <param name="Version">The number of the version that was published; null where none was.</param>
+/// <param name="Questions">How many questions a candidate gets.</param>
+/// <param name="PublicQuestions">How many of them have their answer on this site.</param>
+/// <param name="Faults">What has to be fixed first; empty where nothing has.</param>
+public sealed record SetCheck(int? Version, int Questions, int PublicQuestions, ImmutableArray<SetFault> Faults);
+
+/// <summary>Something wrong in a question set.</summary>
+/// <param name="Section">The place of the section, from 0; null for the whole set.</param>
+/// <param name="Part">The place of the part in its section, from 0; null for the whole section.</param>
+/// <param name="Problem">What's wrong, as a sentence.</param>
+public sealed record SetFault(int? Section, int? Part, string Problem);

@@ -1,0 +1,79 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using Interview.Questions;
+
+namespace Interview.Data.Teams.Sets;
+
+/// <summary>What a question set asks.</summary>
+/// <param name="Sections">Its sections, in order.</param>
+/// <param name="Apart">Groups of ids of questions: no candidate gets two of a group.</param>
+public sealed record SetDefinition(
+    ImmutableArray<SetSection> Sections, ImmutableArray<ImmutableArray<string>> Apart)
+{
+    /// <summary>A set that asks nothing yet.</summary>
+    public static SetDefinition Empty { get; } = new([], []);
+
+    /// <summary>The time for all sections together.</summary>
+    [JsonIgnore]
+    public int Minutes => Sections.Sum(section => section.Minutes);
+
+    /// <summary>How many questions a candidate gets.</summary>
+    [JsonIgnore]
+    public int Questions =>
+        Sections.SelectMany(section => section.Parts).Sum(part => part is DrawnPart draw ? draw.Count : 1);
+
+    /// <summary>Whether a candidate can get a question.</summary>
+    public bool MayAsk(Question question) => Sections.SelectMany(section => section.Parts).Any(part => part switch
+    {
+        FixedPart { Question: var id } => id == question.Id,
+        DrawnPart draw => draw.Matches(question.Topic, question.Level, question.Kind),
+        _ => false,
+    });
+
+    /// <summary>Whether every candidate gets a question.</summary>
+    public bool Names(Question question) =>
+        Sections.SelectMany(section => section.Parts).OfType<FixedPart>().Any(part => part.Question == question.Id);
+
+    /// <summary>The id that stands for a question and all that are never asked beside it.</summary>
+    internal string GroupOf(string question)
+    {
+        var group = Apart.FirstOrDefault(ids => ids.Contains(question, StringComparer.Ordinal));
+        return group.IsDefaultOrEmpty ? question : group[0];
+    }
+}
+
+/// <summary>A section of a question set.</summary>
+/// <param name="Title">What it's about.</param>
+/// <param name="Points">What each of its questions is worth.</param>
+/// <param name="Minutes">How much time it adds; candidates spend the whole time as they like.</param>
+/// <param name="IsShuffled">Whether each candidate gets its questions in another order.</param>
+/// <param name="Parts">What it asks.</param>
+public sealed record SetSection(
+    string Title, double Points, int Minutes, bool IsShuffled, ImmutableArray<SetPart> Parts);
+
+/// <summary>A part of a section.</summary>
+[JsonDerivedType(typeof(FixedPart), "question")]
+[JsonDerivedType(typeof(DrawnPart), "draw")]
+public abstract record SetPart;
+
+/// <summary>A question that every candidate gets; of one with variants, each gets another.</summary>
+/// <param name="Question">The question's id.</param>
+public sealed record FixedPart(string Question) : SetPart;
+
+/// <summary>Some questions, drawn for each candidate.</summary>
+/// <param name="Count">How many.</param>
+/// <param name="Topic">The slug of a topic or a module.</param>
+/// <param name="From">The lowest level, from 1.</param>
+/// <param name="To">The highest level, up to 5.</param>
+/// <param name="Kind">The kind of question, as question files name it; null for all.</param>
+public sealed record DrawnPart(int Count, string Topic, int From, int To, string? Kind = null) : SetPart
+{
+    /// <summary>Whether a question can be drawn.</summary>
+    /// <param name="topic">The slug of its topic.</param>
+    /// <param name="level">Its level.</param>
+    /// <param name="kind">Its kind; null in sets that are older than draws by kind.</param>
+    public bool Matches(string topic, int level, string? kind) =>
+        level >= From && level <= To
+        && (Kind is null || kind == Kind)
+        && (topic == Topic || topic.StartsWith($"{Topic}/", StringComparison.Ordinal));
+}

@@ -1,0 +1,167 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Interview.Data.Questions;
+using Interview.Data.Teams.Assessing;
+using Interview.Questions;
+
+namespace Interview.Data.Teams.Sets;
+
+/// <summary>Ties a question set to the texts that its questions have now, and finds what is wrong with it.</summary>
+internal sealed class SetFreezer
+{
+    /// <summary>The most questions that a candidate can get.</summary>
+    private const int QuestionsMost = 100;
+
+    private const int MinutesMost = 24 * 60;
+
+    private readonly SetDefinition _definition;
+    private readonly List<SetFault> _faults = [];
+    private readonly HashSet<string> _fixed = new(StringComparer.Ordinal);
+    private readonly List<(DrawnPart Draw, HashSet<string> Groups)> _draws = [];
+
+    private SetFreezer(SetDefinition definition, IEnumerable<Question> questions)
+    {
+        _definition = definition;
+        Questions = [.. questions.Where(definition.MayAsk)];
+        Set = new FrozenSet(definition, [.. Questions.Select(question => new FrozenItem(
+            question.Id,
+            question.ContentHash,
+            question.Topic,
+            question.Level,
+            !OwnQuestions.IsOwn(question.Id) && question.Family is null,
+            question.Kind))]);
+    }
+
+    /// <summary>The questions that it may ask.</summary>
+    public ImmutableArray<Question> Questions { get; }
+
+    public FrozenSet Set { get; }
+
+    public ImmutableArray<SetFault> Faults => [.. _faults];
+
+    /// <summary>Freezes a set.</summary>
+    /// <param name="definition">What it asks.</param>
+    /// <param name="questions">Everything that it may use, each question once.</param>
+    public static SetFreezer Freeze(SetDefinition definition, IEnumerable<Question> questions)
+    {
+        var freezer = new SetFreezer(definition, questions);
+        freezer.CheckWhole();
+        foreach (var (place, section) in definition.Sections.Index())
+        {
+            freezer.CheckSection(place, section);
+        }
+
+        freezer.CheckParts<FixedPart>(freezer.Fault);
+        freezer.CheckParts<DrawnPart>(freezer.Fault);
+        return freezer;
+    }
+
+    /// <summary>What the set comes to.</summary>
+    /// <param name="version">The number under which it was published, or null.</param>
+    public SetCheck Check(int? version)
+    {
+        if (_faults.Count > 0)
+        {
+            return new SetCheck(version, 0, 0, Faults);
+        }
+
+        // Whatever the seed, public questions are drawn only where others are missing.
+        var drawn = SetDraw.Pick(Set, seed: 0).SelectMany(items => items).ToList();
+        return new SetCheck(version, drawn.Count, drawn.Count(item => item.IsPublic), []);
+    }
+
+    /// <summary>What one candidate may get: the same for the same seed.</summary>
+    public ImmutableArray<QuizSection> Draw(ulong seed)
+    {
+        var questions = Questions.ToDictionary(question => question.Id, StringComparer.Ordinal);
+        return
+        [
+            .. SetDraw.Pick(Set, seed)
+                .Select((items, place) => new QuizSection(
+                    $"{place + 1}",
+                    _definition.Sections[place].Title,
+                    [.. items.Select(item => VariantDraw.Draw(questions[item.Question], seed, taken: []))]))
+                .Where(section => !section.Questions.IsEmpty),
+        ];
+    }
+
+    private void CheckWhole()
+    {
+        var count = _definition.Sections.SelectMany(section => section.Parts)
+            .Sum(part => part is DrawnPart draw ? Math.Clamp(draw.Count, 0, QuestionsMost + 1) : 1L);
+        if (count is 0 or > QuestionsMost)
+        {
+            _faults.Add(new SetFault(
+                null, null, count == 0 ? "Add a question first." : $"A set can ask up to {QuestionsMost} questions."));
+        }
+
+        if (_definition.Apart.SelectMany(group => group).GroupBy(id => id, StringComparer.Ordinal)
+            .Any(same => same.Count() > 1))
+        {
+            _faults.Add(new SetFault(null, null, "A question can be in one group of alternatives only."));
+        }
+    }
+
+    private void CheckSection(int place, SetSection section)
+    {
+        if (section.Points is not (> 0 and <= 1000))
+        {
+            _faults.Add(new SetFault(place, null, "Give each question up to 1,000 points, and more than 0."));
+        }
+
+        if (section.Minutes is < 1 or > MinutesMost)
+        {
+            _faults.Add(new SetFault(place, null, "Give this section 1 to 1,440 minutes."));
+        }
+    }
+
+    /// <summary>Fixed questions come first: a draw never takes one of them.</summary>
+    private void CheckParts<T>(Func<T, string?> fault)
+        where T : SetPart
+    {
+        foreach (var (place, section) in _definition.Sections.Index())
+        {
+            foreach (var (number, part) in section.Parts.Index())
+            {
+                if (part is T own && fault(own) is { } problem)
+                {
+                    _faults.Add(new SetFault(place, number, problem));
+                }
+            }
+        }
+    }
+
+    private string? Fault(FixedPart part) =>
+        !Questions.Any(question => question.Id == part.Question)
+            ? "This question isn't published, or no longer exists. Publish it, or remove it here."
+            : !_fixed.Add(_definition.GroupOf(part.Question))
+            ? "The set already has this question, or one of the same group. Remove one of them."
+            : null;
+
+    /// <summary>
+    /// Earlier draws may take what this one needs: each of their questions leaves it one group less. What is left must
+    /// do, so that no seed comes up short.
+    /// </summary>
+    private string? Fault(DrawnPart draw)
+    {
+        var groups = Questions
+            .Where(question => draw.Matches(question.Topic, question.Level, question.Kind))
+            .Select(question => _definition.GroupOf(question.Id))
+            .Where(group => !_fixed.Contains(group))
+            .ToHashSet(StringComparer.Ordinal);
+        var left = groups.Count
+            - _draws.Where(earlier => earlier.Groups.Overlaps(groups)).Sum(earlier => (long)earlier.Draw.Count);
+        _draws.Add((draw, groups));
+        return draw.Count < 1
+            ? "Draw at least 1 question."
+            : left >= draw.Count ? null
+            : left switch
+            {
+                <= 0 => "No question is left for this draw. Choose another topic, or more levels.",
+                1 => "Only 1 question is left for this draw. Draw 1, or choose more levels.",
+                _ => string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"Only {left} questions are left for this draw. Draw fewer, or choose more levels."),
+            };
+    }
+}

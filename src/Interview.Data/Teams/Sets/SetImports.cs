@@ -1,0 +1,46 @@
+using System.Collections.Immutable;
+using Interview.Data.Teams.Items;
+using Interview.Questions;
+
+namespace Interview.Data.Teams.Sets;
+
+/// <summary>Brings in question sets that an organization keeps as files.</summary>
+public sealed class SetImports
+{
+    private readonly TeamDoor _door;
+
+    internal SetImports(TeamDoor door)
+    {
+        _door = door;
+    }
+
+    /// <summary>Saves the draft of a set with its questions as drafts: all, or nothing and null.</summary>
+    /// <param name="user">Who brings it in.</param>
+    /// <param name="organization">Who gets it.</param>
+    /// <param name="imported">What to save.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <returns>The id of the set.</returns>
+    public Task<Guid?> Save(
+        Guid user, Guid organization, ImportedSet imported, CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            var (known, title, draft, questions) = imported;
+            if (!QuestionSets.IsTitle(title) || !await TeamItems.Save(work, questions))
+            {
+                return (Guid?)null;
+            }
+
+            var set = known is { } id && await QuestionSets.Change(work, id, title, draft)
+                ? id
+                : await QuestionSets.Add(work, title, draft);
+            await work.Done(TeamAct.ImportedSet, set, $"{questions.Length}");
+            return set;
+        }, cancel);
+}
+
+/// <summary>A question set that comes from files.</summary>
+/// <param name="Set">The set whose draft it replaces; an organization without such a set gets a new one.</param>
+/// <param name="Title">Its title.</param>
+/// <param name="Draft">What it asks.</param>
+/// <param name="Questions">The organization's own questions that come with it, each once.</param>
+public sealed record ImportedSet(Guid? Set, string Title, SetDefinition Draft, ImmutableArray<Question> Questions);

@@ -1,0 +1,115 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+
+namespace Interview.Data.Teams.Sets;
+
+/// <summary>A three-way merge of two people's changes to the draft of a question set.</summary>
+public sealed class SetMerge
+{
+    private SetMerge(SetDraft basis, SetDraft mine, SetDraft theirs)
+    {
+        var (before, own, other) = (basis.Definition, mine.Definition, theirs.Definition);
+        Draft = new SetDraft(
+            Value(basis.Title, mine.Title, theirs.Title),
+            new SetDefinition(
+                Sections(before.Sections, own.Sections, other.Sections), List(before.Apart, own.Apart, other.Apart)));
+    }
+
+    /// <summary>Has both changes; where they contradict each other, mine.</summary>
+    public SetDraft Draft { get; }
+
+    /// <summary>Whether a change of theirs had to give way.</summary>
+    public bool HasConflict { get; private set; }
+
+    /// <summary>Merges two drafts that both began as a third.</summary>
+    public static SetMerge Of(SetDraft basis, SetDraft mine, SetDraft theirs) => new(basis, mine, theirs);
+
+    /// <summary>Whether two values are equal in all their parts; arrays in records are compared by reference.</summary>
+    public static bool AreEqual<T>(T one, T other) => JsonSerializer.Serialize(one) == JsonSerializer.Serialize(other);
+
+    private static int IndexOf<T>(ImmutableArray<T> list, T item) =>
+        list.ToList().FindIndex(other => AreEqual(other, item));
+
+    /// <summary>Sections have no ids: one is known by what it has kept, or else by its place.</summary>
+    private static int PlaceOf(ImmutableArray<SetSection> basis, int place, ImmutableArray<SetSection> now)
+    {
+        var (section, list) = (basis[place], now.ToList());
+        int[] places =
+        [
+            place < now.Length && now[place].Title == section.Title ? place : -1,
+            list.FindIndex(other => other.Title == section.Title),
+            list.FindIndex(other => !other.Parts.IsEmpty && AreEqual(other.Parts, section.Parts)),
+            place < now.Length && now.Length >= basis.Length ? place : -1,
+        ];
+        return places.FirstOrDefault(found => found >= 0, -1);
+    }
+
+    private T Value<T>(T basis, T mine, T theirs)
+    {
+        if (AreEqual(basis, mine))
+        {
+            return theirs;
+        }
+
+        HasConflict |= !AreEqual(basis, theirs) && !AreEqual(mine, theirs);
+        return mine;
+    }
+
+    /// <summary>Their list, without what I removed and with what I added. Two new orders are a conflict.</summary>
+    private ImmutableArray<T> List<T>(ImmutableArray<T> basis, ImmutableArray<T> mine, ImmutableArray<T> theirs)
+    {
+        var removed = basis.Where(item => IndexOf(mine, item) < 0).ToImmutableArray();
+        var added = mine.Where(item => IndexOf(basis, item) < 0).ToImmutableArray();
+        var isOnlyMoved = removed.IsEmpty && added.IsEmpty;
+        if (isOnlyMoved || AreEqual(basis, theirs) || removed.Any(item => IndexOf(theirs, item) < 0))
+        {
+            return Value(basis, mine, theirs);
+        }
+
+        return
+        [
+            .. theirs.Where(item => IndexOf(removed, item) < 0),
+            .. added.Where(item => IndexOf(theirs, item) < 0),
+        ];
+    }
+
+    private ImmutableArray<SetSection> Sections(
+        ImmutableArray<SetSection> basis, ImmutableArray<SetSection> mine, ImmutableArray<SetSection> theirs)
+    {
+        var isEdited = mine.Length >= basis.Length
+            && basis.Index().All(section => PlaceOf(basis, section.Index, mine) == section.Index);
+        if (!isEdited)
+        {
+            return List(basis, mine, theirs);
+        }
+
+        var merged = theirs;
+        foreach (var (place, section) in basis.Index().Where(one => !AreEqual(one.Item, mine[one.Index])))
+        {
+            var there = PlaceOf(basis, place, theirs);
+            HasConflict |= there < 0;
+            merged = there < 0
+                ? merged.Add(mine[place])
+                : merged.SetItem(there, Section(section, mine[place], theirs[there]));
+        }
+
+        return merged.AddRange(mine[basis.Length..].Where(section => IndexOf(theirs, section) < 0));
+    }
+
+    private SetSection Section(SetSection basis, SetSection mine, SetSection theirs) => new(
+        Value(basis.Title, mine.Title, theirs.Title),
+        Value(basis.Points, mine.Points, theirs.Points),
+        Value(basis.Minutes, mine.Minutes, theirs.Minutes),
+        Value(basis.IsShuffled, mine.IsShuffled, theirs.IsShuffled),
+        List(basis.Parts, mine.Parts, theirs.Parts));
+}
+
+/// <summary>What an editor of a question set can change.</summary>
+/// <param name="Title">The set's title.</param>
+/// <param name="Definition">What it asks.</param>
+public sealed record SetDraft(string Title, SetDefinition Definition);
+
+/// <summary>What became of a change to a question set.</summary>
+/// <param name="Stored">The draft as it stands now.</param>
+/// <param name="Refused">What it would be had the change replaced someone else's; null where it is saved.</param>
+public sealed record SetSaving(SetDraft Stored, SetDraft? Refused);

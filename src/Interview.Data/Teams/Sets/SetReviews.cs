@@ -1,0 +1,90 @@
+using Interview.Data.Model;
+using Interview.Data.Teams.Items;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Sets;
+
+/// <summary>A second person's approval of question sets, where an organization wants it.</summary>
+/// <remarks><see cref="QuestionSets.Publish(Guid, Guid, Guid, CancellationToken)"/> asks for it.</remarks>
+public sealed class SetReviews
+{
+    private readonly TeamDoor _door;
+    private readonly QuestionSets _sets;
+
+    internal SetReviews(TeamDoor door, QuestionSets sets)
+    {
+        (_door, _sets) = (door, sets);
+    }
+
+    /// <summary>How far the review of a set's draft is.</summary>
+    public Task<SetReview?> Find(Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
+        _door.Read(user, organization, TeamRight.Read, async work =>
+            await QuestionSets.Row(work, set).SingleOrDefaultAsync(cancel) is { } row
+                ? new SetReview(
+                    row.IsInReview,
+                    row.IsInReview && row.ChangedBy != user && work.Role.Allows(TeamRight.Review),
+                    LinkKey.HashOf(row.Draft),
+                    [.. await ItemEvents.Of(work, set, cancel)])
+                : null, cancel);
+
+    /// <summary>Comments on a draft, sends it back, or approves and publishes it. Nobody approves their own.</summary>
+    /// <param name="user">Who does it.</param>
+    /// <param name="organization">Whose set it is.</param>
+    /// <param name="set">The set.</param>
+    /// <param name="contentHash">The draft that the member has read: false where there is a newer one.</param>
+    /// <param name="step">
+    /// <see cref="ItemStep.Commented"/>, <see cref="ItemStep.SentBack"/>, or <see cref="ItemStep.Published"/>.
+    /// </param>
+    /// <param name="comment">What to say to it; only a comment must not be empty.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    public Task<bool> Take(
+        Guid user,
+        Guid organization,
+        Guid set,
+        string contentHash,
+        ItemStep step,
+        string comment,
+        CancellationToken cancel = default) =>
+        _door.Write(user, organization, TeamRight.Review, async work =>
+        {
+            // Nobody saves another draft until this one is published.
+            await QuestionSets.Row(work, set)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Title, row => row.Title));
+            if (comment.Length > TeamItems.CommentMost
+                || (step == ItemStep.Commented && string.IsNullOrWhiteSpace(comment))
+                || await QuestionSets.Row(work, set).SingleOrDefaultAsync() is not { } row
+                || LinkKey.HashOf(row.Draft) != contentHash
+                || After(row, step, work) is not { } next
+                || (step == ItemStep.Published && await _sets.Publish(work, set) is not { Version: not null }))
+            {
+                return false;
+            }
+
+            await QuestionSets.Row(work, set).ExecuteUpdateAsync(
+                rows => rows.SetProperty(it => it.IsInReview, next == ItemState.InReview));
+            return await ItemEvents.Add(work, set, contentHash, step, comment);
+        }, cancel);
+
+    /// <summary>Whether an organization wants a second person to approve its sets.</summary>
+    internal static Task<bool> AreWanted(TeamWork work) =>
+        work.Db.Organizations.AnyAsync(row => row.Id == work.Organization && row.ReviewsSets);
+
+    /// <summary>Asks for approval of a draft, once.</summary>
+    internal static async Task Ask(TeamWork work, Guid set)
+    {
+        var user = work.User;
+        if (await QuestionSets.Row(work, set).Where(row => !row.IsInReview).ExecuteUpdateAsync(rows => rows
+            .SetProperty(row => row.IsInReview, true)
+            .SetProperty(row => row.ChangedBy, row => (Guid?)(row.ChangedBy ?? user))) == 1)
+        {
+            var draft = await QuestionSets.Row(work, set).Select(row => row.Draft).SingleAsync();
+            await ItemEvents.Add(work, set, LinkKey.HashOf(draft), ItemStep.SentToReview, "");
+        }
+    }
+
+    private static ItemState? After(QuestionSetRow row, ItemStep step, TeamWork work) =>
+        step is ItemStep.Commented or ItemStep.SentBack or ItemStep.Published
+        && (step != ItemStep.Published || row.ChangedBy != work.User)
+            ? ItemRules.After(row.IsInReview ? ItemState.InReview : ItemState.Draft, step, work.Role)
+            : null;
+}

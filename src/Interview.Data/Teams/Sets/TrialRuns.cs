@@ -1,0 +1,30 @@
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Sets;
+
+/// <summary>The sessions in which members take a question set as a candidate would.</summary>
+public static class TrialRuns
+{
+    /// <summary>Begins the name of these sessions, which stands in the place of a quiz's slug.</summary>
+    public const string Slug = "set";
+
+    /// <summary>The name of the sessions that try a set.</summary>
+    public static string QuizOf(Guid organization, Guid set) => $"{StartOf(organization)}{set:n}";
+
+    /// <summary>Deletes a person's runs of an organization's sets, which can show its own questions.</summary>
+    internal static async Task Delete(InterviewDb db, Guid organization, Guid user)
+    {
+        var start = StartOf(organization);
+        var runs = db.Sessions.Where(row => row.UserId == user && row.Quiz.StartsWith(start));
+        foreach (var run in await runs.Select(row => row.Id).ToListAsync())
+        {
+            await db.LockSession(run);
+            await db.Attempts.Where(row => row.SessionId == run).ExecuteDeleteAsync();
+            await db.SessionItems.Where(row => row.SessionId == run).ExecuteDeleteAsync();
+            await db.Sessions.Where(row => row.Id == run).ExecuteDeleteAsync();
+        }
+    }
+
+    private static string StartOf(Guid organization) => $"{Slug}-{organization:n}-";
+}

@@ -1,0 +1,122 @@
+using System.Threading.Channels;
+using Interview.Data.Emails;
+using MailKit.Net.Smtp;
+using MimeKit;
+
+namespace Interview.Web.Features.Accounts.Emails;
+
+/// <summary>Sends mails behind the pages: a page waits for the database, and never for a mail server.</summary>
+internal sealed class Outbox(EmailQueue queue, ILogger<Outbox> log, IDelivery? delivery = null)
+{
+    /// <summary>A try ends well before another node may take its mail.</summary>
+    private static readonly TimeSpan Patience = EmailQueue.Lease / 2;
+
+    private readonly Channel<bool> _news = Channel.CreateBounded<bool>(1);
+    private int _lost;
+
+    /// <summary>Whether mails can be sent at all.</summary>
+    public bool IsOpen => delivery is not null;
+
+    /// <summary>How many mails were refused or given up in this process.</summary>
+    public int Lost => Volatile.Read(ref _lost);
+
+    /// <summary>What a developer is told about mails, or null.</summary>
+    public string? Note => delivery?.Note;
+
+    /// <inheritdoc cref="EmailQueue.Add"/>
+    public async Task Send(Email email, Guid? account, TimeSpan lifetime)
+    {
+        if (!IsOpen)
+        {
+            throw new InvalidOperationException("No mail server is set.");
+        }
+
+        await queue.Add(email, account, lifetime);
+        Wake();
+    }
+
+    /// <summary>Takes as long as a mail, so that a page doesn't show by its time who has an account.</summary>
+    public Task Pretend() => queue.Pretend();
+
+    /// <summary>Says that there may be new mails in the database.</summary>
+    public void Wake() => _news.Writer.TryWrite(true);
+
+    /// <summary>Ends when there may be new mails in the database.</summary>
+    public Task Woken(CancellationToken cancel) => _news.Reader.ReadAsync(cancel).AsTask();
+
+    /// <summary>Sends what is due, one by one; false where the server needs a rest before it takes more.</summary>
+    /// <param name="cancel">Stops it between two mails: one that is cut off might arrive twice.</param>
+    public async Task<bool> SendDue(CancellationToken cancel)
+    {
+        while (!cancel.IsCancellationRequested && await queue.Take(CancellationToken.None) is { } due)
+        {
+            var (state, goesOn) = await Try(due);
+            await queue.Note(due.Id, state, CancellationToken.None);
+            Interlocked.Add(ref _lost, state is EmailState.Refused or EmailState.GivenUp ? 1 : 0);
+            if (!goesOn)
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    private async Task<(EmailState State, bool GoesOn)> Try(DueEmail due)
+    {
+        if (due.Email is not { } email)
+        {
+            log.LogWarning("A mail was given up: the mail server didn't take it in time.");
+            return (EmailState.GivenUp, true);
+        }
+
+        try
+        {
+            using var late = new CancellationTokenSource(Patience);
+            using var mail = Message(due.Id, email);
+            await delivery!.Send(mail, late.Token);
+            return (EmailState.Sent, true);
+        }
+        catch (Exception reason)
+        {
+            var (state, goesOn) = Judge(reason);
+
+            // Neither the text nor the address, which a server may quote.
+            var said = reason.Message.Replace(email.Address, "…", StringComparison.OrdinalIgnoreCase);
+            log.LogWarning("A mail could not be sent ({State}): {Reason}", state, said);
+            return (state, goesOn);
+        }
+    }
+
+    /// <summary>
+    /// 5xx about a mail is final, and 4xx means later (RFC 5321, 4.2.1). What an operator can repair, such as a wrong
+    /// password, means later, too. Trouble with one recipient holds up no other.
+    /// </summary>
+    private static (EmailState State, bool GoesOn) Judge(Exception reason) => reason switch
+    {
+        SmtpCommandException { ErrorCode: SmtpErrorCode.UnexpectedStatusCode } => (EmailState.Delayed, false),
+        SmtpCommandException { StatusCode: >= SmtpStatusCode.CommandUnrecognized } => (EmailState.Refused, true),
+        SmtpCommandException { ErrorCode: SmtpErrorCode.RecipientNotAccepted } => (EmailState.Delayed, true),
+        FormatException => (EmailState.Refused, true),
+        _ => (EmailState.Delayed, false),
+    };
+
+    private MimeMessage Message(Guid id, Email email)
+    {
+        var mail = new MimeMessage
+        {
+            Subject = email.Subject,
+            Body = new TextPart("plain") { Text = email.Text },
+            MessageId = $"{id:n}@{delivery!.From.Domain}", // the same for every try, and not this machine's name
+            From = { delivery.From },
+            To = { new MailboxAddress("", email.Address) },
+        };
+        if (email.Unsubscribe is { } unsubscribe)
+        {
+            mail.Headers.Add(HeaderId.ListUnsubscribe, $"<{unsubscribe}>");
+            mail.Headers.Add(HeaderId.ListUnsubscribePost, "List-Unsubscribe=One-Click");
+        }
+
+        return mail;
+    }
+}

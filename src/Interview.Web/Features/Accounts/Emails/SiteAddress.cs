@@ -1,0 +1,33 @@
+using Interview.Web.Hosting;
+
+namespace Interview.Web.Features.Accounts.Emails;
+
+/// <summary>
+/// The address of this site as mails and link previews name it. It is a setting: a request names any host it likes, and
+/// a link to another host would hand an account over.
+/// </summary>
+/// <param name="Address">The address, or null where that of the request is good enough.</param>
+internal sealed record SiteAddress(Uri? Address)
+{
+    /// <summary>Reads <c>Site:Address</c>.</summary>
+    /// <exception cref="SettingException">It is no address, or missing where mails reach people.</exception>
+    public static SiteAddress Of(IConfiguration configuration)
+    {
+        var text = configuration["Site:Address"];
+        if (string.IsNullOrEmpty(text))
+        {
+            return MailSettings.Of(configuration) is null
+                ? new SiteAddress(Address: null)
+                : throw new SettingException("Site:Address is empty; mails link to it: https://interview.example.org.");
+        }
+
+        return Uri.TryCreate(text, UriKind.Absolute, out var address) && address.Scheme is "http" or "https"
+            ? new SiteAddress(address)
+            : throw new SettingException(
+                $"Site:Address is \"{text}\"; it should look like https://interview.example.org.");
+    }
+
+    /// <summary>The full address of a page.</summary>
+    public string To(string page, HttpRequest request) =>
+        new Uri(Address ?? new Uri($"{request.Scheme}://{request.Host}"), page).AbsoluteUri;
+}

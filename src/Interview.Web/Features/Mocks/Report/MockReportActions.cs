@@ -1,0 +1,64 @@
+using Interview.Data.Mocks;
+using Interview.Questions;
+using Interview.Web.Features.Designs;
+using Interview.Web.Features.Mocks.Room;
+using Interview.Web.Features.Visitors;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Interview.Web.Features.Mocks.Report;
+
+/// <summary>What the forms of a report do, and what it needs.</summary>
+internal static class MockReportActions
+{
+    public static IServiceCollection AddMockReports(this IServiceCollection services) =>
+        services.AddSingleton<RubricWeights>().AddSingleton<MockRuns>().AddSingleton<ReportReader>();
+
+    public static void MapMockReports(this IEndpointRouteBuilder routes)
+    {
+        routes.MapPost("/mock/sessions/{id:guid}/mark", Mark);
+        routes.MapPost("/mock/sessions/{id:guid}/share", Share);
+        routes.MapPost("/mock/sessions/{id:guid}/delete", Delete);
+    }
+
+    /// <summary>The address of an interview's report.</summary>
+    public static string Address(Guid id) => $"{RoomActions.Address(id)}/report";
+
+    private static async Task<IResult> Mark(
+        Guid id, IFormCollection form, QuestionBank bank, MockSessions sessions, HttpContext context)
+    {
+        if (context.User.VisitorId() is not { } user
+            || await sessions.Find(user, id, context.RequestAborted) is not { } session
+            || bank.Mocks.FirstOrDefault(mock => mock.Slug == session.Mock) is not { } mock
+            || MockPlace.Read(form["point"].ToString()) is not { } point
+            || mock.PointAt(point) is null
+            || !MockMarks.IsWord(form["mark"].ToString()))
+        {
+            return TypedResults.NotFound();
+        }
+
+        var mark = new NewMockEvent(session.Role, MockEventKind.Marked, $"{point} {form["mark"]}");
+        return await sessions.Add(user, id, _ => [mark])
+            ? TypedResults.LocalRedirect($"{Address(id)}#{DesignAddress.PlaceOf(mock.Stages[point.Stage])}")
+            : TypedResults.Conflict();
+    }
+
+    private static async Task<IResult> Share(
+        Guid id, IFormCollection form, MockSessions sessions, HttpContext context)
+    {
+        if (context.User.VisitorId() is not { } user
+            || await sessions.Find(user, id, context.RequestAborted)
+                is not { Role: MockRole.Candidate, ShowsReport: true })
+        {
+            return TypedResults.NotFound();
+        }
+
+        await sessions.Share(user, id, form["shared"] == "on");
+        return TypedResults.LocalRedirect($"{Address(id)}#{ShareForm.Place}");
+    }
+
+    private static async Task<IResult> Delete(
+        Guid id, [FromForm] string? _, MockSessions sessions, HttpContext context) =>
+        context.User.VisitorId() is { } user && await sessions.Delete(user, id)
+            ? TypedResults.LocalRedirect("/mock")
+            : TypedResults.NotFound();
+}

@@ -1,0 +1,60 @@
+using Interview.Data.Bookmarks;
+using Interview.Data.Questions;
+using Interview.Questions;
+using Interview.Web.Features.Search;
+
+namespace Interview.Web.Features.Questions.Own;
+
+/// <summary>A question that its owner deleted a moment ago, with all that it takes to bring it back.</summary>
+/// <param name="Question">The question.</param>
+/// <param name="IsBookmarked">Whether it was bookmarked.</param>
+/// <param name="Note">The note on it; empty where there was none.</param>
+internal sealed record DeletedQuestion(Question Question, bool IsBookmarked, string Note)
+{
+    private const string On = "on";
+
+    private string Item => Entry.QuestionPrefix + Question.Id;
+
+    /// <summary>The fields of a form that brings it back.</summary>
+    public IEnumerable<(string Name, string Value)> Fields =>
+        [("text", Question.Source), ("bookmark", IsBookmarked ? On : ""), ("note", Note)];
+
+    /// <summary>Deletes a question and what its owner keeps on it.</summary>
+    public static async Task<DeletedQuestion> Delete(OwnQuestions own, KeptItems items, Guid user, Question question)
+    {
+        var deleted = new DeletedQuestion(question, IsBookmarked: false, Note: "");
+        var kept = (await items.Of(user)).FirstOrDefault(kept => kept.Item == deleted.Item);
+        var notes = await items.Notes(user, [deleted.Item]);
+        await own.Delete(user, [question.Id]);
+        await deleted.Keep(items, user);
+        return deleted with
+        {
+            IsBookmarked = kept is { IsBookmarked: true },
+            Note = notes.GetValueOrDefault(deleted.Item, ""),
+        };
+    }
+
+    /// <summary>Reads the form of a page on which it was deleted; null where it has no question.</summary>
+    public static DeletedQuestion? Read(OwnQuestions own, string id, IFormCollection form) =>
+        own.Read(id, form["text"].ToString()).Question is { } question
+            ? new DeletedQuestion(question, form["bookmark"] == On, form["note"].ToString())
+            : null;
+
+    /// <summary>Brings it back; false where there is no more room for it.</summary>
+    public async Task<bool> Undo(OwnQuestions own, KeptItems items, Guid user)
+    {
+        if (!await own.Add(user, [Question]))
+        {
+            return false;
+        }
+
+        await Keep(items, user);
+        return true;
+    }
+
+    private async Task Keep(KeptItems items, Guid user)
+    {
+        await items.Bookmark(user, Item, IsBookmarked);
+        await items.Write(user, Item, Note);
+    }
+}

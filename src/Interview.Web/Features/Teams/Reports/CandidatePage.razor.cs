@@ -1,0 +1,89 @@
+using System.Collections.Immutable;
+using Interview.Data.Teams.Reports;
+using Interview.Practice;
+using Interview.Questions;
+using Interview.Questions.Kinds.Open;
+using Interview.Web.Components.Kit;
+using Interview.Web.Features.Mocks.Report;
+using Microsoft.AspNetCore.Components;
+
+namespace Interview.Web.Features.Teams.Reports;
+
+/// <summary>How a candidate did, and what the team makes of it.</summary>
+public sealed partial class CandidatePage
+{
+    private readonly List<ReportedInterview> _interviews = [];
+    private AttemptTime? _time;
+    private CandidateReport? _report;
+    private Guid? _nextToMark;
+    private IReadOnlyList<DecisionEntry> _decisions = [];
+
+    /// <summary>The candidate's id.</summary>
+    [Parameter]
+    public Guid CandidateId { get; set; }
+
+    [Inject]
+    private AttemptTimes Attempts { get; set; } = null!;
+
+    [Inject]
+    private CandidateDecisions Decisions { get; set; } = null!;
+
+    [Inject]
+    private CandidateInterviews Interviews { get; set; } = null!;
+
+    [Inject]
+    private ReportReader Reader { get; set; } = null!;
+
+    [Inject]
+    private QuestionBank Bank { get; set; } = null!;
+
+    private ImmutableArray<(string Group, Tally Tally)> Topics =>
+        [.. _report!.Topics.Select(topic => (Bank.TopicName(topic.Topic), topic.Tally))];
+
+    private ImmutableArray<(string Group, Tally Tally)> Levels =>
+    [
+        .. _report!.Levels.OrderBy(level => level.Level).Select(level => ($"Level {level.Level}", level.Tally)),
+    ];
+
+    /// <summary>The address of this page; those of its buttons begin with it.</summary>
+    private string Own => $"{Address}/candidates/{CandidateId}/report";
+
+    private string Points
+    {
+        get
+        {
+            var candidate = _report!.Candidate;
+            var score = $"{Numbers.Text(candidate.Points)} of {Numbers.Text(candidate.Highest)} points";
+            var likely = candidate.LikelyPoints is var (low, high)
+                ? $", likely {Numbers.Text(low, "0")} to {Numbers.Text(high, "0")} with more questions like these"
+                : "";
+            return candidate.NeedsReview ? $"{score} so far{likely}." : $"{score}{likely}.";
+        }
+    }
+
+    /// <inheritdoc/>
+    protected override async Task ReadResults()
+    {
+        // The team's other assessments have candidates, too.
+        _time = (await Attempts.Of(User, Id, AssessmentId))?.GetValueOrDefault(CandidateId);
+        if (_time is not null)
+        {
+            _report = await Reports.Find(User, Id, CandidateId);
+            _decisions = await Decisions.Of(User, Id, CandidateId) ?? [];
+            await ReadInterviews();
+        }
+
+        if (_report is { CanMark: false } report && report.Items.Any(item => item.Question is OpenQuestion))
+        {
+            _nextToMark = await Reports.NextToMark(User, Id, AssessmentId);
+        }
+    }
+
+    private async Task ReadInterviews()
+    {
+        foreach (var held in await Interviews.Of(User, Id, CandidateId) ?? [])
+        {
+            _interviews.Add(new ReportedInterview(held, await Reader.Of(held.Session, Context.RequestAborted)));
+        }
+    }
+}

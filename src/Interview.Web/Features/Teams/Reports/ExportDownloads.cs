@@ -1,0 +1,46 @@
+using System.Collections.Immutable;
+using Interview.Data.Teams.Reports;
+using Interview.Questions;
+
+namespace Interview.Web.Features.Teams.Reports;
+
+/// <summary>Hands a team the results of an assessment as files.</summary>
+internal static class ExportDownloads
+{
+    public static void MapExports(this IEndpointRouteBuilder assessment) =>
+        assessment.MapGet("/export.{format}", Send);
+
+    /// <summary>A CSV file holds only one table: the candidates, unless the address names another one.</summary>
+    private static async Task<IResult> Send(
+        Guid organization,
+        Guid assessment,
+        string format,
+        string? table,
+        QuestionBank bank,
+        AssessmentReports reports,
+        AttemptTimes attempts,
+        CandidateInterviews interviews,
+        HttpContext context)
+    {
+        context.Response.Headers.CacheControl = "no-store";
+        return await new ExportTables(bank, reports, attempts, interviews)
+            .Read(context.Member(), organization, assessment, context.RequestAborted) is { } tables
+            && tables.FirstOrDefault(one => table is null || one.Name == table) is { } named
+            && Write(tables, format, named) is var (bytes, type)
+                ? TypedResults.File(bytes, type, $"{table ?? "results"}.{format}")
+                : TypedResults.NotFound();
+    }
+
+    private static (byte[] Bytes, string Type)? Write(
+        ImmutableArray<ExportTable> tables, string format, ExportTable named)
+    {
+        const string Workbook = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+        return format switch
+        {
+            "csv" => (ExportFormat.ToCsv(named), "text/csv; charset=utf-8"),
+            "xlsx" => (ExportFormat.ToWorkbook(tables), Workbook),
+            "json" => (ExportFormat.ToJson(tables), "application/json"),
+            _ => null,
+        };
+    }
+}

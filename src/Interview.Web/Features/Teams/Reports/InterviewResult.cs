@@ -1,0 +1,52 @@
+using System.Collections.Immutable;
+using Interview.Data.Mocks;
+using Interview.Data.Teams.Reports;
+using Interview.Practice;
+using Interview.Questions;
+using Interview.Questions.Mocks;
+using Interview.Web.Features.Mocks.Report;
+
+namespace Interview.Web.Features.Teams.Reports;
+
+/// <summary>How a candidate did in an interview that is over.</summary>
+/// <param name="Candidate">The candidate, as the reader may see them.</param>
+/// <param name="Title">What was to be designed or explained.</param>
+/// <param name="At">When it began.</param>
+/// <param name="Stages">The name of each stage, with its marked points.</param>
+public sealed record InterviewResult(
+    RankedCandidate Candidate, string Title, DateTimeOffset At, ImmutableArray<(string Name, Tally Marked)> Stages)
+{
+    /// <summary>The results in the order of the ranking; an interview that the bank has no more is left out.</summary>
+    /// <param name="bank">The bank with the mock interviews.</param>
+    /// <param name="ranking">The candidates.</param>
+    /// <param name="interviews">Their interviews, as the reader may see them.</param>
+    public static ImmutableArray<InterviewResult> Of(
+        QuestionBank bank, IEnumerable<RankedCandidate> ranking, IEnumerable<CandidateInterview> interviews)
+    {
+        var held = interviews.Where(one => one.Session.IsEnded).ToLookup(one => one.Candidate, one => one.Session);
+        var results =
+            from candidate in ranking
+            from session in held[candidate.Id]
+            from mock in bank.Mocks
+            where mock.Slug == session.Mock
+            select new InterviewResult(candidate, mock.Title, StartOf(session), Marked(mock, session));
+        return [.. results];
+    }
+
+    /// <summary>The points of a stage in words.</summary>
+    public static string Words(Tally marked) =>
+        marked.Count == 0 ? "not marked" : $"{ReportVerdict.Words(marked)} points";
+
+    private static DateTimeOffset StartOf(MockSession session) =>
+        session.Events.FirstOrDefault(one => one.Kind == MockEventKind.Started)?.At ?? session.CreatedAt;
+
+    private static ImmutableArray<(string Name, Tally Marked)> Marked(MockInterview mock, MockSession session)
+    {
+        var marks = MockMarks.Of(session.Events);
+        return
+        [
+            .. mock.Stages.Select((stage, place) => (stage.Name, MockMarks.Sum(
+                stage.Rubric.Select((_, number) => marks.By(MockRole.Interviewer, new MockPlace(place, number)))))),
+        ];
+    }
+}

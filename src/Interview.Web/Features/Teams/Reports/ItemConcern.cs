@@ -1,0 +1,14 @@
+using Interview.Data.Teams.Reports;
+using Interview.Web.Features.Curating;
+
+namespace Interview.Web.Features.Teams.Reports;
+
+/// <summary>Why a question of an assessment needs another look.</summary>
+internal static class ItemConcern
+{
+    /// <summary>The reason as a sentence; null where nothing stands out, or where too few have answered.</summary>
+    public static string? Of(ItemReport item) =>
+        item.CommonMistake is not null ? "Your strongest candidates picked the same wrong answer. Check the key."
+        : new ItemFigures(item.Question, item.Statistics).Review is { } review ? $"{review}."
+        : null;
+}

@@ -1,0 +1,21 @@
+using Interview.Data.Teams.Reports;
+using Interview.Questions;
+using Interview.Web.Components.Kit;
+
+namespace Interview.Web.Features.Teams.Reports;
+
+/// <summary>Topics and candidates as reports name them.</summary>
+internal static class ReportNames
+{
+    /// <summary>The short title of a module, by its slug.</summary>
+    public static string ModuleName(this QuestionBank bank, string slug) =>
+        bank.Topics.FirstOrDefault(topic => topic.Module.Slug == slug)?.Module is { } module
+            ? Titles.Short(module.Title)
+            : slug;
+
+    /// <summary>The title of a topic, by its slug.</summary>
+    public static string TopicName(this QuestionBank bank, string slug) => bank.FindTopic(slug)?.Title ?? slug;
+
+    /// <summary>The candidate's name, or the number where the reader must not know the name.</summary>
+    public static string Title(this RankedCandidate candidate) => candidate.Name ?? $"Candidate {candidate.Number}";
+}

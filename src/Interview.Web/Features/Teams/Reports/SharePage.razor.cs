@@ -1,0 +1,34 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Interview.Data.Teams.Reports;
+using Interview.Web.Features.Accounts.Emails;
+using Microsoft.AspNetCore.Components;
+
+namespace Interview.Web.Features.Teams.Reports;
+
+/// <summary>Links to the results for people outside the team.</summary>
+public sealed partial class SharePage
+{
+    private static readonly ImmutableArray<int> Lives = [1, 7, 30, ReportLinks.DaysMost];
+
+    private IReadOnlyList<ReportLink>? _links;
+    private string? _link;
+
+    [Inject]
+    private ReportLinks Links { get; set; } = null!;
+
+    [Inject]
+    private SiteAddress Site { get; set; } = null!;
+
+    /// <inheritdoc/>
+    protected override async Task ReadResults() => _links = await Links.Of(User, Id, AssessmentId);
+
+    private async Task Share()
+    {
+        var form = await Context.Request.ReadFormAsync();
+        _ = int.TryParse(form["days"], NumberStyles.None, CultureInfo.InvariantCulture, out var days);
+        var key = await Links.Share(User, Id, AssessmentId, days);
+        _link = key is null ? null : Site.To($"/reports/{key}", Context.Request);
+        await ReadResults();
+    }
+}

@@ -1,0 +1,14 @@
+namespace Interview.Web.Features.Teams.Reports;
+
+/// <summary>What the reports of assessments answer beside their pages.</summary>
+internal static class TeamReportRoutes
+{
+    public static void MapTeamReports(this IEndpointRouteBuilder routes)
+    {
+        var assessment = routes
+            .MapGroup("/teams/{organization:guid}/assessments/{assessment:guid}").RequireAuthorization();
+        assessment.MapReportActions();
+        assessment.MapInterviewActions();
+        assessment.MapExports();
+    }
+}

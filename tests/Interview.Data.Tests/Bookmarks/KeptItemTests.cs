@@ -1,0 +1,112 @@
+using Interview.Data.Bookmarks;
+using Interview.Data.Tests.Accounts;
+using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Sessions;
+
+namespace Interview.Data.Tests.Bookmarks;
+
+public abstract class KeptItemTests(Database database)
+{
+    private const string Quorum = "question/replication/quorum-overlap";
+    private const string Lag = "guide/replication/lag";
+
+    private KeptItems Kept => database.Kept;
+
+    [Fact]
+    public async Task A_bookmark_a_note_and_a_read_mark_are_kept_on_one_item_and_are_the_learners_own()
+    {
+        var (user, other) = (await Visitor(), await Visitor());
+
+        await Kept.Bookmark(user, Lag, true, Learner.Cancel);
+        await Kept.Read(user, [Lag], true, Learner.Cancel);
+        await Kept.Write(user, Lag, "Ask about log positions.", Learner.Cancel);
+
+        Assert.Equal([new KeptItem(Lag, true, true, true)], await Kept.Of(user, Learner.Cancel));
+        Assert.Equal("Ask about log positions.", (await Kept.Notes(user, [Lag, Quorum], Learner.Cancel))[Lag]);
+        Assert.Empty(await Kept.Of(other, Learner.Cancel));
+        Assert.Empty(await Kept.Notes(other, [Lag], Learner.Cancel));
+        Assert.Empty(await Kept.Of(null, Learner.Cancel));
+    }
+
+    [Fact]
+    public async Task What_changed_last_comes_first()
+    {
+        var user = await Visitor();
+        await Kept.Bookmark(user, Quorum, true, Learner.Cancel);
+        database.Clock.Advance(TimeSpan.FromMinutes(1));
+        await Kept.Bookmark(user, Lag, true, Learner.Cancel);
+        database.Clock.Advance(TimeSpan.FromMinutes(1));
+        await Kept.Write(user, Quorum, "W + R > N", Learner.Cancel);
+
+        Assert.Equal([Quorum, Lag], (await Kept.Of(user, Learner.Cancel)).Select(kept => kept.Item));
+    }
+
+    [Fact]
+    public async Task Where_nothing_is_left_to_keep_no_row_stays()
+    {
+        var user = await Visitor();
+        await Kept.Bookmark(user, Quorum, true, Learner.Cancel);
+        await Kept.Write(user, Quorum, "A note", Learner.Cancel);
+        await Kept.Read(user, [Lag], true, Learner.Cancel);
+
+        await Kept.Bookmark(user, Quorum, false, Learner.Cancel);
+        Assert.Equal([false, true], (await Kept.Of(user, Learner.Cancel)).Select(kept => kept.HasNote).Order());
+        await Kept.Write(user, Quorum, "  \n", Learner.Cancel);
+        await Kept.Read(user, [Lag, Quorum], false, Learner.Cancel);
+
+        Assert.Empty(await Kept.Of(user, Learner.Cancel));
+    }
+
+    [Fact]
+    public async Task A_note_that_is_too_long_is_refused_and_the_earlier_one_stays()
+    {
+        var user = await Visitor();
+        var longest = new string('x', KeptItems.NoteMost);
+        Assert.True(await Kept.Write(user, Quorum, longest, Learner.Cancel));
+
+        Assert.False(await Kept.Write(user, Quorum, longest + "x", Learner.Cancel));
+
+        Assert.Equal(longest, (await Kept.Notes(user, [Quorum], Learner.Cancel))[Quorum]);
+    }
+
+    [Fact]
+    public async Task Two_devices_that_keep_the_same_item_at_once_lose_nothing()
+    {
+        var user = await Visitor();
+
+        await Task.WhenAll(
+            Kept.Bookmark(user, Quorum, true, Learner.Cancel),
+            Kept.Read(user, [Quorum], true, Learner.Cancel),
+            Kept.Write(user, Quorum, "A note", Learner.Cancel));
+
+        Assert.Equal([new KeptItem(Quorum, true, true, true)], await Kept.Of(user, Learner.Cancel));
+    }
+
+    [Fact]
+    public async Task Signing_in_joins_what_the_visitor_and_the_account_keep()
+    {
+        var (owner, visitor) = (await Visitor(), await Visitor());
+        await database.Register(owner);
+        await Kept.Write(owner, Quorum, "From my laptop", Learner.Cancel);
+        await Kept.Bookmark(visitor, Quorum, true, Learner.Cancel);
+        await Kept.Write(visitor, Quorum, "From my phone", Learner.Cancel);
+        await Kept.Read(visitor, [Lag], true, Learner.Cancel);
+
+        await database.SignIn(owner, visitor);
+
+        Assert.Equal(
+            [new KeptItem(Lag, false, true, false), new KeptItem(Quorum, true, false, true)],
+            (await Kept.Of(owner, Learner.Cancel)).OrderBy(kept => kept.Item, StringComparer.Ordinal));
+        Assert.Equal(
+            "From my laptop\n\nFrom my phone", (await Kept.Notes(owner, [Quorum], Learner.Cancel))[Quorum]);
+        Assert.Empty(await Kept.Of(visitor, Learner.Cancel));
+    }
+
+    private Task<Guid> Visitor() => database.Visitors.Create(Learner.Cancel);
+}
+
+public sealed class KeptItemsOnSqlite(SqliteDatabase database)
+    : KeptItemTests(database), IClassFixture<SqliteDatabase>;
+
+public sealed class KeptItemsOnPostgreSql(PostgreSqlDatabase database)
+    : KeptItemTests(database), IClassFixture<PostgreSqlDatabase>;

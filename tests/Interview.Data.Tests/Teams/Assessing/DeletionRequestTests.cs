@@ -1,0 +1,46 @@
+using Interview.Data.Crash;
+using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Sessions;
+
+namespace Interview.Data.Tests.Teams.Assessing;
+
+public abstract class DeletionRequestTests(Database database)
+{
+    [Fact]
+    public async Task A_request_reaches_the_team_once_and_is_open_until_the_candidate_is_deleted()
+    {
+        var team = await Team.Create(database);
+        var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id;
+        var assessment = await team.Assesses(await team.Publishes(new FixedPart(question)));
+        var candidate = await team.Invites(assessment);
+        database.Clock.Advance(TimeSpan.FromMinutes(1));
+
+        Assert.False(await database.DeletionRequests.Ask("unknown", Learner.Cancel));
+        Assert.True(await database.DeletionRequests.Ask(candidate.Key, Learner.Cancel));
+        Assert.True(await database.DeletionRequests.Ask(candidate.Key, Learner.Cancel));
+
+        var asked = Assert.Single(await Open());
+        Assert.Equal(
+            (candidate.Candidate, "Some Name", assessment, database.Clock.Now),
+            (asked.Candidate, asked.Name, asked.Assessment, asked.AskedAt));
+        var log = (await database.Audit.Page(team.Owner, team.Id, 1, 2, Learner.Cancel))!;
+        Assert.Equal(TeamAct.AskedForDeletion, log[0].Act);
+        Assert.Single(log, entry => entry.Act == TeamAct.AskedForDeletion);
+        Assert.Null(log[0].By);
+
+        await database.CandidateData.Delete(team.Curator, team.Id, candidate.Candidate, Learner.Cancel);
+        Assert.Empty(await Open());
+
+        async Task<IReadOnlyList<DeletionRequest>> Open() =>
+            (await database.DeletionRequests.Of(team.Curator, team.Id, Learner.Cancel))!;
+    }
+}
+
+public sealed class DeletionRequestsOnSqlite(SqliteDatabase database)
+    : DeletionRequestTests(database), IClassFixture<SqliteDatabase>;
+
+public sealed class DeletionRequestsOnPostgreSql(PostgreSqlDatabase database)
+    : DeletionRequestTests(database), IClassFixture<PostgreSqlDatabase>;

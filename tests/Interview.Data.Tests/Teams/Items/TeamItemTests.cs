@@ -1,0 +1,108 @@
+using Interview.Data.Sessions;
+using Interview.Data.Teams.Items;
+using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Sessions;
+using Interview.Questions;
+
+namespace Interview.Data.Tests.Teams.Items;
+
+public abstract class TeamItemTests(Database database)
+{
+    private TeamItems Items => database.TeamItems;
+
+    [Fact]
+    public async Task A_second_person_publishes_what_somebody_wrote()
+    {
+        var team = await Team.Create(database);
+        var question = await Written(team);
+
+        Assert.True(await Take(team, team.Curator, question, ItemStep.SentToReview));
+        Assert.False(await Take(team, team.Curator, question, ItemStep.Published));
+        Assert.False(await Take(team, team.Viewer, question, ItemStep.Published));
+        Assert.True(await Take(team, team.Reviewer, question, ItemStep.Published));
+
+        var item = (await Items.Find(team.Viewer, team.Id, question.Id, Learner.Cancel))!;
+        Assert.Equal(ItemState.Published, item.State);
+        Assert.Equal(
+            [ItemStep.Written, ItemStep.SentToReview, ItemStep.Published],
+            item.Events.Select(one => one.Step).Order());
+    }
+
+    [Fact]
+    public async Task A_new_text_is_a_draft_again_and_the_reviewed_one_can_be_read()
+    {
+        var team = await Team.Create(database);
+        var question = await Written(team);
+        await Take(team, team.Curator, question, ItemStep.SentToReview);
+        await Take(team, team.Reviewer, question, ItemStep.Published);
+
+        var changed = database.Own.Read(question.Id, $"{question.Id}: Another text").Question!;
+        Assert.True(await Items.Save(team.Owner, team.Id, changed, Learner.Cancel));
+
+        Assert.False(await Take(team, team.Reviewer, question, ItemStep.Commented, "I read the old text."));
+        var item = Assert.Single((await Items.Of(team.Viewer, team.Id, Learner.Cancel))!);
+        Assert.Equal((changed, ItemState.Draft), (item.Question, item.State));
+        Assert.Equal(question.Source, await Items.Text(
+            team.Viewer, team.Id, question.Id, question.ContentHash, Learner.Cancel));
+    }
+
+    [Fact]
+    public async Task Reviewers_comment_and_send_back()
+    {
+        var team = await Team.Create(database);
+        var question = await Written(team);
+
+        Assert.False(await Take(team, team.Reviewer, question, ItemStep.Commented));
+        Assert.True(await Take(team, team.Reviewer, question, ItemStep.Commented, "Can a refund be partial?"));
+        Assert.False(await Take(team, team.Reviewer, question, ItemStep.SentBack));
+        await Take(team, team.Curator, question, ItemStep.SentToReview);
+        Assert.True(await Take(team, team.Reviewer, question, ItemStep.SentBack, "Not yet."));
+
+        Assert.Equal(ItemState.Draft, (await Items.Find(team.Owner, team.Id, question.Id, Learner.Cancel))!.State);
+    }
+
+    [Fact]
+    public async Task Learners_and_other_organizations_do_not_meet_the_questions()
+    {
+        var (team, other) = (await Team.Create(database), await Team.Create(database));
+        var question = await Written(team);
+
+        Assert.Empty(await database.Own.Of(team.Curator, Learner.Cancel));
+        Assert.Null(await database.Own.Find(team.Curator, question.Id, Learner.Cancel));
+        Assert.Null(await Items.Find(other.Owner, other.Id, question.Id, Learner.Cancel));
+        Assert.False(await Items.Save(other.Owner, other.Id, question, Learner.Cancel));
+    }
+
+    [Fact]
+    public async Task A_member_who_tried_a_question_and_deletes_their_account_leaves_its_text_to_the_team()
+    {
+        var team = await Team.Create(database);
+        var question = await Written(team);
+        await Take(team, team.Curator, question, ItemStep.SentToReview);
+        var quiz = new Quiz(
+            "set", "Senior", new RichText("", ""), TimeSpan.FromMinutes(5), [new QuizSection("1", "Core", [question])]);
+        await database.Sessions.Start(team.Reviewer, quiz, QuizMode.Exam, asksCertainty: false, Learner.Cancel);
+
+        await database.Data.Delete(team.Reviewer, Learner.Cancel);
+
+        Assert.Equal(question.Source, await Items.Text(
+            team.Viewer, team.Id, question.Id, question.ContentHash, Learner.Cancel));
+    }
+
+    private async Task<Question> Written(Team team)
+    {
+        var id = database.Own.NewIds().First();
+        var question = database.Own.Read(id, $"{id}: What does a refund do?").Question!;
+        Assert.True(await Items.Save(team.Curator, team.Id, question, Learner.Cancel));
+        return question;
+    }
+
+    private Task<bool> Take(Team team, Guid member, Question question, ItemStep step, string comment = "") =>
+        Items.Take(member, team.Id, question.Id, question.ContentHash, step, comment, Learner.Cancel);
+}
+
+public sealed class TeamItemsOnSqlite(SqliteDatabase database)
+    : TeamItemTests(database), IClassFixture<SqliteDatabase>;
+
+public sealed class TeamItemsOnPostgreSql(PostgreSqlDatabase database)
+    : TeamItemTests(database), IClassFixture<PostgreSqlDatabase>;

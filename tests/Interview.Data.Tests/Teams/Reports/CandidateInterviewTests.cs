@@ -1,0 +1,209 @@
+using Interview.Data.Crash;
+using Interview.Data.Mocks;
+using Interview.Data.Preferences;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Mocks;
+using Interview.Data.Tests.Sessions;
+
+namespace Interview.Data.Tests.Teams.Reports;
+
+public abstract class CandidateInterviewTests(Database database)
+{
+    private CandidateInterviews Interviews => database.CandidateInterviews;
+
+    [Fact]
+    public async Task Who_still_has_to_mark_the_answers_sees_no_interview_of_others()
+    {
+        var (team, attempt) = await Applied();
+        var (session, _) = await Held(team, attempt.Candidate);
+        Assert.True(await Interviews.Annotate(
+            team.Reviewer, team.Id, attempt.Candidate, session, "Asked about scale.", Learner.Cancel));
+
+        Assert.Empty(await Of(team, team.Curator, attempt));
+        await database.Reviews.Mark(team.Curator, team.Id, attempt.Candidate, [], "", Learner.Cancel);
+        var seen = Assert.Single(await Of(team, team.Curator, attempt));
+
+        Assert.Equal((session, false, "Asked about scale."), (seen.Session.Id, seen.IsOwn, seen.Notes));
+        Assert.Equal(["0.0 met"], Marks(seen.Session));
+        Assert.True(Assert.Single(await Of(team, team.Reviewer, attempt)).IsOwn);
+        Assert.Single(await Of(team, team.Viewer, attempt));
+    }
+
+    [Fact]
+    public async Task Candidates_neither_see_the_marks_nor_change_the_score_nor_delete_the_interview()
+    {
+        var (team, attempt) = await Applied();
+        var (session, guest) = await Held(team, attempt.Candidate);
+        Assert.False(await database.Mocks.Add(
+            guest, session, _ => [new(MockRole.Candidate, MockEventKind.Marked, "0.1 met")], Learner.Cancel));
+
+        var seen = (await database.Mocks.Find(guest, session, Learner.Cancel))!;
+
+        Assert.Empty(Marks(seen));
+        Assert.Equal(("Payments", false), (seen.Host!.Team, seen.ShowsReport));
+        Assert.Null(await database.Mocks.Share(guest, session, isShared: true, Learner.Cancel));
+        Assert.Empty((await database.Mocks.Marks(guest, Learner.Cancel))[session]);
+        Assert.False(await database.Mocks.Delete(guest, session, Learner.Cancel));
+        Assert.Null(await database.Mocks.Swap(guest, session, "payments", Learner.Cancel));
+        Assert.Equal(["0.0 met"], Marks(Assert.Single(await Of(team, team.Viewer, attempt)).Session));
+    }
+
+    [Fact]
+    public async Task An_interview_that_is_over_is_added_once_and_by_the_member_who_held_it()
+    {
+        var (team, attempt) = await Applied();
+        var round = await Round.Between(database, attempt.Browser, team.Reviewer);
+        await round.Clock(MockEventKind.Started);
+        Assert.False(await Attach(team.Reviewer));
+        await round.Clock(MockEventKind.Ended);
+
+        var friends = await Round.Between(database, await database.Visitors.Create(Learner.Cancel), team.Reviewer);
+        await friends.Clock(MockEventKind.Started, MockEventKind.Ended);
+        Assert.False(await Interviews.Attach(
+            team.Reviewer, team.Id, attempt.Candidate, friends.Id, Learner.Cancel));
+        Assert.False(await Attach(team.Curator));
+        Assert.True(await Attach(team.Reviewer));
+        Assert.False(await Attach(team.Reviewer));
+
+        Assert.Equal(round.Id, Assert.Single(await Of(team, team.Viewer, attempt)).Session.Id);
+
+        Task<bool> Attach(Guid member) =>
+            Interviews.Attach(member, team.Id, attempt.Candidate, round.Id, Learner.Cancel);
+    }
+
+    [Fact]
+    public async Task The_teams_interviews_go_with_the_candidates_data_and_others_stay_with_their_people()
+    {
+        var (team, attempt) = await Applied();
+        var (session, _) = await Held(team, attempt.Candidate);
+        var round = await Round.Between(database, attempt.Browser, team.Reviewer);
+        await round.Clock(MockEventKind.Started, MockEventKind.Ended);
+        Assert.True(await Interviews.Attach(team.Reviewer, team.Id, attempt.Candidate, round.Id, Learner.Cancel));
+
+        Assert.True(await database.CandidateData.Delete(team.Curator, team.Id, attempt.Candidate, Learner.Cancel));
+
+        Assert.Null(await database.Mocks.Find(team.Reviewer, session, Learner.Cancel));
+        Assert.Equal(round.Id, (await round.SeenBy(MockRole.Candidate)).Id);
+        Assert.Null(await Interviews.Of(team.Viewer, team.Id, attempt.Candidate, Learner.Cancel));
+    }
+
+    [Fact]
+    public async Task A_guest_who_deletes_what_they_have_here_leaves_the_teams_report_as_it_is()
+    {
+        var (team, attempt) = await Applied();
+        var (session, guest) = await Held(team, attempt.Candidate);
+
+        await database.Data.Delete(guest, Learner.Cancel);
+
+        var seen = Assert.Single(await Of(team, team.Viewer, attempt)).Session;
+        Assert.Equal((session, true), (seen.Id, seen.IsEnded));
+        Assert.Equal(["0.0 met"], Marks(seen));
+    }
+
+    [Fact]
+    public async Task A_removed_reviewer_loses_the_interviews_that_they_held_or_added_and_the_marks_stay()
+    {
+        var (team, attempt) = await Applied();
+        var (session, _) = await Held(team, attempt.Candidate);
+        var added = await Round.Between(database, attempt.Browser, team.Reviewer);
+        await added.Clock(MockEventKind.Started, MockEventKind.Ended);
+        Assert.True(await Interviews.Attach(team.Reviewer, team.Id, attempt.Candidate, added.Id, Learner.Cancel));
+        var rehearsal = await Round.Between(database, attempt.Browser, team.Reviewer);
+
+        Assert.True(await database.Organizations.Remove(team.Owner, team.Id, team.Reviewer, Learner.Cancel));
+
+        Assert.Equal(rehearsal.Id, Assert.Single(await database.Mocks.Of(team.Reviewer, Learner.Cancel)).Id);
+        Assert.False(await added.Note(MockRole.Interviewer, MockEventKind.Marked, "0.0 met"));
+        Assert.Null(await database.Mocks.Find(team.Reviewer, session, Learner.Cancel));
+        Assert.Equal(["0.0 met"], (await Of(team, team.Viewer, attempt)).SelectMany(one => Marks(one.Session)));
+    }
+
+    [Fact]
+    public async Task No_guest_takes_the_seat_of_an_interviewer_whose_account_is_gone()
+    {
+        var (team, attempt) = await Applied();
+        var session = (await Interviews.Create(
+            team.Reviewer, team.Id, attempt.Candidate, "chat", InterviewLevel.Senior, 45, null, Learner.Cancel))!.Value;
+        var key = (await database.Mocks.Find(team.Reviewer, session, Learner.Cancel))!.InviteKey!;
+
+        await database.Data.Delete(team.Reviewer, Learner.Cancel);
+
+        Assert.Null(await database.Mocks.Join(attempt.Browser, key, Learner.Cancel));
+    }
+
+    [Fact]
+    public async Task An_open_room_hears_that_the_team_deletes_the_candidate()
+    {
+        var (team, attempt) = await Applied();
+        var (session, guest) = await Held(team, attempt.Candidate);
+        await using var changes = database.Mocks.Follow(guest, session, Learner.Cancel)
+            .GetAsyncEnumerator(Learner.Cancel);
+        Assert.True(await changes.MoveNextAsync());
+        var next = changes.MoveNextAsync().AsTask();
+
+        Assert.True(await database.CandidateData.Delete(team.Curator, team.Id, attempt.Candidate, Learner.Cancel));
+
+        Assert.False(await next.WaitAsync(Follower.Patience, Learner.Cancel));
+    }
+
+    [Fact]
+    public async Task Another_organization_has_no_such_candidate()
+    {
+        var (team, attempt) = await Applied();
+        var (session, _) = await Held(team, attempt.Candidate);
+        var other = await team.Again();
+
+        Assert.Null(await Interviews.Of(other.Reviewer, other.Id, attempt.Candidate, Learner.Cancel));
+        Assert.Null(await Interviews.Create(
+            other.Reviewer, other.Id, attempt.Candidate, "chat", InterviewLevel.Senior, 45, null, Learner.Cancel));
+        Assert.False(await Interviews.Annotate(
+            other.Reviewer, other.Id, attempt.Candidate, session, "Mine", Learner.Cancel));
+        Assert.Empty(Assert.Single(await Of(team, team.Viewer, attempt)).Notes);
+    }
+
+    private static IEnumerable<string> Marks(MockSession session) =>
+        session.Events.Where(one => one.Kind == MockEventKind.Marked).Select(one => one.Text);
+
+    private async Task<IReadOnlyList<CandidateInterview>> Of(Team team, Guid member, Attempt attempt) =>
+        (await Interviews.Of(member, team.Id, attempt.Candidate, Learner.Cancel))!;
+
+    /// <summary>Somebody who has submitted their answers.</summary>
+    private async Task<(Team Team, Attempt Attempt)> Applied()
+    {
+        var team = await Team.Create(database);
+        var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a"));
+        var assessment = await team.Assesses(await team.Publishes(new FixedPart(question.Id)));
+        var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);
+        await attempt.Submits();
+        return (team, attempt);
+    }
+
+    /// <summary>A reviewer opens a room, a guest joins, and the interview ends with a point that is met.</summary>
+    private async Task<(Guid Session, Guid Guest)> Held(Team team, Guid candidate)
+    {
+        var session = (await Interviews.Create(
+            team.Reviewer, team.Id, candidate, "chat", InterviewLevel.Senior, 45, null, Learner.Cancel))!.Value;
+        var room = (await database.Mocks.Find(team.Reviewer, session, Learner.Cancel))!;
+        var guest = await database.Visitors.Create(Learner.Cancel);
+        Assert.Equal(session, await database.Mocks.Join(guest, room.InviteKey!, Learner.Cancel));
+        Assert.True(await database.Mocks.Add(
+            team.Reviewer,
+            session,
+            _ =>
+            [
+                new(MockRole.Interviewer, MockEventKind.Started),
+                new(MockRole.Interviewer, MockEventKind.Marked, "0.0 met"),
+                new(MockRole.Interviewer, MockEventKind.Ended),
+            ],
+            Learner.Cancel));
+        return (session, guest);
+    }
+}
+
+public sealed class CandidateInterviewsOnSqlite(SqliteDatabase database)
+    : CandidateInterviewTests(database), IClassFixture<SqliteDatabase>;
+
+public sealed class CandidateInterviewsOnPostgreSql(PostgreSqlDatabase database)
+    : CandidateInterviewTests(database), IClassFixture<PostgreSqlDatabase>;

@@ -1,0 +1,265 @@
+using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Startup;
+using Interview.Questions;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Data.Tests.Teams.Reports;
+
+public abstract class CorrectionTests(Database database)
+{
+    private const string Choice = "kind: single-choice";
+    private const string Asked = "Which one elects?\n\n- [x] Raft\n- [ ] FTP\n- [ ] DNS";
+    private const string Swapped = "Which one elects?\n\n- [ ] FTP\n- [x] **Raft**\n- [ ] DNS";
+    private const string OtherKey = "Which one elects?\n\n- [x] FTP\n- [ ] Raft\n- [ ] DNS";
+    private const string Table = "Which port?\n\n| Service | Port |\n|---|---|\n";
+    private const string Fixes = "kind: fix\nscenario: lease-and-fence?pause=15\nkeeps: [tokens-in-order]\nfixes:\n";
+    private const string Renew = "  - { set: \"renewal=on\", label: Renew }\n";
+    private const string Fence = "  - { set: \"fencing=on\", label: Fence }\n";
+
+    [Theory]
+    [InlineData(Choice, Asked, Swapped, "0", "1")]
+    [InlineData(Choice, Asked, "Which one?\n\n- [ ] SMTP\n- [ ] DNS\n- [ ] FTP\n- [x] Raft", "0", "3")]
+    [InlineData(
+        "kind: multiple-choice",
+        "Which?\n\n- [x] Raft\n- [x] Paxos\n- [ ] FTP",
+        "Which?\n\n- [ ] FTP\n- [x] Paxos\n- [x] Raft",
+        "0,1",
+        "1,2")]
+    [InlineData(
+        "kind: order",
+        "Order them.\n\n1. Vote\n2. Lead\n3. Time out",
+        "Order them.\n\n1. Time out\n2. Vote\n3. Lead",
+        "2,3,1",
+        "1,2,3")]
+    [InlineData(
+        "kind: match",
+        Table + "| DNS | 53 |\n| SSH | 22 |\n| HTTP | 80 |",
+        Table + "| SSH | 22 |\n| HTTP | 22 |\n| DNS | 53 |\n| | 80 |",
+        "0,1,1",
+        "0,0,1")]
+    [InlineData(
+        "kind: cloze",
+        "It is a fact that a {{leader}} sends heartbeats to all. All know that a {{follower}} only ever answers them.",
+        "All know that a {{follower}} only ever answers them. It is a fact that a {{leader}} sends heartbeats to all.",
+        "leader|follower",
+        "follower|leader")]
+    public async Task An_answer_follows_the_text_of_its_parts_and_not_their_places(
+        string kind, string asked, string corrected, string answer, string carried)
+    {
+        var round = await Round.Of(database, kind, asked, answer);
+
+        Assert.True(await round.Applies(await round.Corrects(kind, corrected)));
+
+        var item = await round.Item(0);
+        Assert.Equal((carried, 1), (item.Response, item.Score));
+    }
+
+    [Fact]
+    public async Task Fixes_follow_their_labels()
+    {
+        var round = await Round.Of(database, $"{Fixes}{Renew}{Fence}".TrimEnd(), "Fix it.", "1");
+
+        Assert.True(await round.Applies(await round.Corrects($"{Fixes}{Fence}{Renew}".TrimEnd(), "Fix it.")));
+
+        Assert.Equal(("0", 1), ((await round.Item(0)).Response, (await round.Item(0)).Score));
+    }
+
+    [Fact]
+    public async Task A_question_that_varies_keeps_the_numbers_that_each_candidate_got()
+    {
+        const string Keys = "kind: numeric\nanswer: \"{n}\"\nvary:\n  n: ";
+        var round = await Round.Of(database, $"{Keys}[1, 2, 3]", "What is {n}?", "1", "2", "3");
+
+        var preview = await round.Previews(await round.Corrects($"{Keys}[4, 3, 1, 2, 5]", "What is {n}?"));
+
+        Assert.Empty(preview.Changes);
+        Assert.Empty(preview.Kept);
+    }
+
+    [Fact]
+    public async Task A_correction_shows_whose_score_changes_reopens_their_decisions_and_is_undone_exactly()
+    {
+        var round = await Round.Of(database, Choice, Asked, "0", "1", "2");
+        await round.Decides(Decision.Advance, Decision.Open, Decision.Decline);
+        var request = await round.Corrects(Choice, OtherKey);
+
+        var preview = await round.Previews(request);
+        Assert.Equal(
+            [("Raft", 1, 0, Decision.Advance), ("FTP", 0, 1, Decision.Open)],
+            preview.Changes.Select(change => (change.Answer, (int)change.Before, (int)change.After, change.Decision)));
+        Assert.False(await round.Applies(request, reason: " "));
+        Assert.Equal("1 Advance, 0 Open, 0 Decline", await round.Standing());
+
+        Assert.True(await round.Applies(request));
+        Assert.False(await round.Applies(request));
+        Assert.Equal("0 Open, 1 Open, 0 Decline", await round.Standing());
+        Assert.Equal(TeamAct.CorrectedQuestion, await round.LastAct());
+
+        await round.Decides(Decision.Open, Decision.Advance);
+        Assert.True(await round.Undoes(1));
+        Assert.False(await round.Undoes(1));
+        Assert.Equal("1 Advance, 0 Open, 0 Decline", await round.Standing());
+        Assert.Equal(TeamAct.UndidCorrection, await round.LastAct());
+    }
+
+    [Fact]
+    public async Task The_first_text_can_come_back_and_undo_goes_one_correction_back()
+    {
+        var round = await Round.Of(database, Choice, Asked, "0");
+        await round.Applies(await round.Corrects(Choice, OtherKey));
+
+        Assert.True(await round.Applies(await round.Corrects(Choice, Asked)));
+        Assert.Equal("1 Open", await round.Standing());
+        Assert.False(await round.Undoes(1));
+        Assert.True(await round.Undoes(2));
+        Assert.Equal("0 Open", await round.Standing());
+    }
+
+    [Fact]
+    public async Task A_reworded_option_is_asked_about_and_unless_it_is_the_same_its_answers_keep_their_score()
+    {
+        var round = await Round.Of(database, Choice, Asked, "0", "1");
+        var request = await round.Corrects(Choice, "Which one?\n\n- [x] FTP\n- [ ] DNS\n- [ ] The Raft protocol");
+
+        var other = await round.Previews(request);
+        var same = await round.Previews(request with { Same = new Dictionary<int, int> { [0] = 2 } });
+        await round.Applies(request);
+
+        var reworded = Assert.Single(other.Reworded);
+        Assert.Equal(("Raft", "The Raft protocol"), (reworded.Part.Text, reworded.Choices.Single().Text));
+        Assert.Equal(("Raft", "FTP"), (other.Kept.Single().Answer, other.Changes.Single().Answer));
+        Assert.Equal(["Raft", "FTP"], same.Changes.Select(change => change.Answer));
+        Assert.Equal("1 Open, 1 Open", await round.Standing());
+        Assert.Equal([0.5, 0, 0], (await round.Report()).Options.Select(option => option.Share));
+    }
+
+    [Fact]
+    public async Task The_pick_of_a_deleted_candidate_stays_with_its_text()
+    {
+        var round = await Round.Of(database, Choice, Asked, "0");
+        await round.Applies(await round.Corrects(Choice, OtherKey));
+
+        await database.CandidateData.Delete(round.Team.Owner, round.Team.Id, round.Candidates[0], Learner.Cancel);
+
+        Assert.Equal("Raft", (await round.Report()).Options.Single(option => option.Share > 0).Option.Text.Plain);
+        await round.Undoes(1);
+        Assert.Equal(100, (await round.Report()).Statistics.Facility);
+    }
+
+    [Fact]
+    public async Task Scores_that_an_earlier_version_matched_by_place_change_once_the_team_agrees()
+    {
+        var round = await Round.Of(database, Choice, Asked, "0");
+        var request = await round.Corrects(Choice, Swapped);
+        await round.Applies(request);
+        await using var db = database.Context();
+        await db.Corrections.Where(row => row.AssessmentId == round.Assessment)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Entries, (string?)null), Learner.Cancel);
+
+        Assert.Equal(("0 Open", 1), (await round.Standing(), (await round.Report()).Misscored));
+        Assert.True(await round.Applies(request));
+        Assert.Equal(("1 Open", 0), (await round.Standing(), (await round.Report()).Misscored));
+        Assert.True(await round.Undoes(2));
+        Assert.Equal("0 Open", await round.Standing());
+    }
+
+    [Fact]
+    public async Task A_number_that_an_earlier_version_misread_counts_once_the_team_agrees()
+    {
+        var round = await Round.Of(database, MisreadAnswerTests.Number, "How many pages?", "2", "3");
+        await MisreadAnswerTests.Upgrade(database, round.Question);
+        await round.Hears("2");
+        var request = new CorrectionRequest(round.Question.ContentHash, round.Question.ContentHash);
+
+        Assert.Equal(("0 Open, 0 Open, 0 Open", 1), (await round.Standing(), (await round.Report()).Misscored));
+        var change = Assert.Single((await round.Previews(request)).Changes);
+        Assert.Equal(("2", "2,000"), (change.Answer, change.Meant));
+        Assert.True(await round.Applies(request));
+        Assert.Equal(("1 Open, 0 Open, 0 Open", 0), (await round.Standing(), (await round.Report()).Misscored));
+    }
+
+    /// <summary>An assessment with one question, and a candidate for each answer.</summary>
+    private sealed record Round(Team Team, Guid Assessment, Question Question)
+    {
+        public List<Guid> Candidates { get; } = [];
+
+        private Database Database => Team.Database;
+
+        public static async Task<Round> Of(Database database, string keys, string body, params string[] answers)
+        {
+            var team = await Team.Create(database);
+            var question = await team.Writes(keys, body);
+            var set = await team.Publishes(new FixedPart(question.Id));
+            var round = new Round(team, await team.Assesses(set), question);
+            foreach (var answer in answers)
+            {
+                await round.Hears(answer);
+            }
+
+            return round;
+        }
+
+        public async Task Hears(string answer)
+        {
+            var attempt = await Attempt.Start(Database, (await Team.Invites(Assessment)).Key);
+            await attempt.Answers(0, answer);
+            await attempt.Submits();
+            Candidates.Add(attempt.Candidate);
+        }
+
+        /// <summary>Decides about the candidates in their order; <see cref="Decision.Open"/> skips one.</summary>
+        public async Task Decides(params Decision[] decisions)
+        {
+            foreach (var (candidate, decision) in Candidates.Zip(decisions).Where(one => one.Second != Decision.Open))
+            {
+                await Database.Services.GetRequiredService<CandidateDecisions>()
+                    .Decide(Team.Owner, Team.Id, candidate, decision, "Why", Later());
+            }
+        }
+
+        public async Task<CorrectionRequest> Corrects(string keys, string body) =>
+            new(Question.ContentHash, (await Team.Writes(keys, body, Question.Id)).ContentHash);
+
+        public async Task<CorrectionPreview> Previews(CorrectionRequest request) =>
+            (await Database.Corrections.Preview(Team.Curator, Team.Id, Assessment, request, Learner.Cancel))!;
+
+        public Task<bool> Applies(CorrectionRequest request, string reason = "The key was wrong") =>
+            Database.Corrections.Apply(Team.Curator, Team.Id, Assessment, request, reason, Later());
+
+        public Task<bool> Undoes(int number) =>
+            Database.Corrections.Undo(Team.Curator, Team.Id, Assessment, Question.ContentHash, number, Later());
+
+        public async Task<PaperItem> Item(int candidate) =>
+            (await Database.TeamReports.Find(Team.Viewer, Team.Id, Candidates[candidate], Learner.Cancel))!.Items[0];
+
+        public async Task<ItemReport> Report() =>
+            (await Database.TeamReports.Statistics(Team.Viewer, Team.Id, Assessment, Learner.Cancel))!.Items[0];
+
+        public async Task<string> Standing() => string.Join(
+            ", ",
+            (await Database.TeamReports.Rank(Team.Viewer, Team.Id, Assessment, Learner.Cancel))!
+                .OrderBy(one => one.Number).Select(one => $"{(int)one.Points} {one.Decision}"));
+
+        public async Task<TeamAct> LastAct() =>
+            (await Database.Audit.Page(Team.Owner, Team.Id, 1, 1, Learner.Cancel))![0].Act;
+
+        /// <summary>Ids follow the clock.</summary>
+        private CancellationToken Later()
+        {
+            Database.Clock.Advance(TimeSpan.FromSeconds(1));
+            return Learner.Cancel;
+        }
+    }
+}
+
+public sealed class CorrectionsOnSqlite(SqliteWithoutBank fixture)
+    : CorrectionTests(fixture.Database), IClassFixture<SqliteWithoutBank>;
+
+public sealed class CorrectionsOnPostgreSql(PostgreSqlWithoutBank fixture)
+    : CorrectionTests(fixture.Database), IClassFixture<PostgreSqlWithoutBank>;

@@ -1,0 +1,110 @@
+using Interview.Data.Crash;
+using Interview.Data.Teams;
+using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Sessions;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Data.Tests.Teams.Sets;
+
+public abstract class QuestionSetTests(Database database)
+{
+    private QuestionSets Sets => database.Sets;
+
+    [Fact]
+    public async Task A_published_version_stays_as_it_is()
+    {
+        var team = await Team.Create(database);
+        var (first, second) = (Ask("a"), Ask("b"));
+        var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel))!.Value;
+        await Save(team, set, new FixedPart(first));
+        Assert.Equal(1, (await Sets.Publish(team.Curator, team.Id, set, Learner.Cancel))!.Version);
+        var before = (await Sets.Version(team.Viewer, team.Id, set, 1, Learner.Cancel))!;
+
+        database.Bank.Put(SelfGraded.Ask(first, "Another wording"));
+        await Save(team, set, new FixedPart(first), new FixedPart(second));
+        Assert.Equal(2, (await Sets.Publish(team.Curator, team.Id, set, Learner.Cancel))!.Version);
+
+        var after = (await Sets.Version(team.Viewer, team.Id, set, 1, Learner.Cancel))!;
+        Assert.Equal(before.Items, after.Items);
+        Assert.Equal([1, 2], (await Sets.Find(team.Viewer, team.Id, set, Learner.Cancel))!.Versions
+            .Select(version => version.Number));
+        var changes = (await Sets.Compare(team.Viewer, team.Id, set, 1, 2, Learner.Cancel))!;
+        Assert.Equal(
+            [$"{first} > {first}", $" > {second}"],
+            changes.Cast<PartChange>().Select(change => $"{change.Before?.Subject} > {change.After?.Subject}"));
+    }
+
+    [Fact]
+    public async Task A_set_with_faults_is_not_published()
+    {
+        var team = await Team.Create(database);
+        var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel))!.Value;
+
+        Assert.Null((await Sets.Publish(team.Curator, team.Id, set, Learner.Cancel))!.Version);
+        await Save(team, set, new FixedPart("nobody/knows"));
+        var check = (await Sets.Publish(team.Curator, team.Id, set, Learner.Cancel))!;
+
+        Assert.Equal(new SetFault(0, 0, check.Faults[0].Problem), Assert.Single(check.Faults));
+        Assert.Null(await Sets.Version(team.Viewer, team.Id, set, 1, Learner.Cancel));
+    }
+
+    [Fact]
+    public async Task A_set_says_how_many_answers_stand_on_this_site()
+    {
+        var team = await Team.Create(database);
+        var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel))!.Value;
+        await Save(team, set, new FixedPart(Ask("a")), new FixedPart(Ask("b")));
+
+        var check = (await Sets.Check(team.Viewer, team.Id, set, Learner.Cancel))!;
+
+        Assert.Null(check.Version);
+        Assert.Equal((2, 2), (check.Questions, check.PublicQuestions));
+    }
+
+    [Fact]
+    public async Task An_import_is_saved_whole_or_not_at_all()
+    {
+        var (team, other) = (await Team.Create(database), await Team.Create(database));
+        var imports = database.Services.GetRequiredService<SetImports>();
+        var questions = database.Own.NewIds().Take(2)
+            .Select(id => database.Own.Read(id, $"{id}: A question").Question!).ToList();
+        Assert.True(await database.TeamItems.Save(other.Curator, other.Id, questions[1], Learner.Cancel));
+        var imported = new ImportedSet(null, "Senior", SetDefinition.Empty, [.. questions]);
+
+        Assert.Null(await imports.Save(team.Curator, team.Id, imported, Learner.Cancel));
+        Assert.Empty((await database.TeamItems.Of(team.Viewer, team.Id, Learner.Cancel))!);
+        Assert.Empty((await Sets.Of(team.Viewer, team.Id, Learner.Cancel))!);
+
+        var own = imported with { Questions = [questions[0]] };
+        var set = await imports.Save(team.Curator, team.Id, own, Learner.Cancel);
+        var again = await imports.Save(
+            team.Curator, team.Id, own with { Set = set, Title = "Staff" }, Learner.Cancel);
+
+        Assert.Equal(set, again);
+        Assert.Equal("Staff", Assert.Single((await Sets.Of(team.Viewer, team.Id, Learner.Cancel))!).Title);
+        var item = Assert.Single((await database.TeamItems.Of(team.Viewer, team.Id, Learner.Cancel))!);
+        Assert.Equal((questions[0].Id, ItemState.Draft), (item.Question.Id, item.State));
+        var log = (await database.Audit.Page(team.Owner, team.Id, page: 1, size: 50, Learner.Cancel))!;
+        Assert.Equal(
+            ["1", "1"], log.Where(entry => entry.Act == TeamAct.ImportedSet).Select(entry => entry.Detail));
+    }
+
+    /// <summary>A question of the bank that no other test edits.</summary>
+    private string Ask(string name) => database.Bank.Put(SelfGraded.Ask($"{Guid.NewGuid():n}/{name}")).Id;
+
+    private Task<bool> Save(Team team, Guid set, params SetPart[] parts) => Sets.Save(
+        team.Curator,
+        team.Id,
+        set,
+        "Senior",
+        new SetDefinition([new SetSection("Core", 1, 30, IsShuffled: false, [.. parts])], []),
+        Learner.Cancel);
+}
+
+public sealed class QuestionSetsOnSqlite(SqliteDatabase database)
+    : QuestionSetTests(database), IClassFixture<SqliteDatabase>;
+
+public sealed class QuestionSetsOnPostgreSql(PostgreSqlDatabase database)
+    : QuestionSetTests(database), IClassFixture<PostgreSqlDatabase>;

@@ -1,0 +1,93 @@
+using Interview.Data.Crash;
+using Interview.Data.Teams.Sets;
+
+namespace Interview.Data.Tests.Teams.Sets;
+
+public sealed class SetDrawTests
+{
+    private static readonly SetSection Core = new("Core", Points: 2, Minutes: 20, IsShuffled: false, []);
+
+    [Fact]
+    public void The_same_seed_draws_the_same_and_another_seed_something_else()
+    {
+        var set = Freeze(new([Core with { Parts = [new DrawnPart(3, "replication", 3, 4)] }], [])).Set;
+
+        Assert.Equal(Draw(set, 1), Draw(set, 1));
+        Assert.Contains(Enumerable.Range(2, 20), seed => !Draw(set, 1).SequenceEqual(Draw(set, (ulong)seed)));
+        Assert.Equal(3, Draw(set, 1).Distinct().Count());
+        Assert.All(Draw(set, 1), id => Assert.StartsWith("replication/", id, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Two_alternatives_never_meet()
+    {
+        var set = Freeze(new(
+            [Core with { Parts = [new DrawnPart(7, "replication", 1, 5)] }],
+            [["replication/1", "replication/2"]])).Set;
+
+        Assert.All(Enumerable.Range(0, 50), seed => Assert.Single(
+            Draw(set, (ulong)seed), id => id is "replication/1" or "replication/2"));
+    }
+
+    [Fact]
+    public void A_fixed_question_is_not_drawn_again_even_by_an_earlier_draw()
+    {
+        var set = Freeze(new(
+            [
+                Core with { Parts = [new DrawnPart(7, "replication", 1, 5)] },
+                Core with { Parts = [new FixedPart("replication/3")] },
+            ],
+            [])).Set;
+
+        Assert.All(Enumerable.Range(0, 20), seed => Assert.Equal(8, Draw(set, (ulong)seed).Distinct().Count()));
+    }
+
+    [Fact]
+    public void Own_questions_are_drawn_before_those_whose_answer_is_public()
+    {
+        var freezer = Freeze(new([Core with { Parts = [new DrawnPart(3, "tests", 1, 5)] }], []));
+
+        Assert.Equal(["own/1", "own/2"], Draw(freezer.Set, 5).Take(2).Order(StringComparer.Ordinal));
+        Assert.Equal((3, 1), (freezer.Check(null).Questions, freezer.Check(null).PublicQuestions));
+    }
+
+    [Fact]
+    public void A_draw_can_take_one_kind_of_question_only()
+    {
+        var (kind, other) = (SelfGraded.Ask("tests/1").Kind, "another-kind");
+
+        var same = Freeze(new([Core with { Parts = [new DrawnPart(3, "replication", 1, 5, kind)] }], []));
+        var none = Freeze(new([Core with { Parts = [new DrawnPart(3, "replication", 1, 5, other)] }], []));
+
+        Assert.Equal(3, Draw(same.Set, 1).Count);
+        Assert.Equal(
+            "No question is left for this draw. Choose another topic, or more levels.",
+            Assert.Single(none.Faults).Problem);
+    }
+
+    [Theory]
+    [InlineData(8, 1, null)]
+    [InlineData(9, 1, "Only 8 questions are left for this draw. Draw fewer, or choose more levels.")]
+    [InlineData(0, 1, "Draw at least 1 question.")]
+    [InlineData(5, 2, "Only 3 questions are left for this draw. Draw fewer, or choose more levels.")]
+    public void A_draw_that_could_come_up_short_is_a_fault(int count, int draws, string? problem)
+    {
+        var parts = Enumerable.Repeat<SetPart>(new DrawnPart(count, "replication", 1, 5), draws);
+
+        var faults = Freeze(new([Core with { Parts = [.. parts] }], [])).Faults;
+
+        Assert.Equal(problem, faults.LastOrDefault()?.Problem);
+    }
+
+    private static List<string> Draw(FrozenSet set, ulong seed) =>
+        [.. SetDraw.Pick(set, seed).SelectMany(items => items).Select(item => item.Question)];
+
+    /// <summary>A bank with eight questions on replication, two of a team's own, and two others.</summary>
+    private static SetFreezer Freeze(SetDefinition definition) => SetFreezer.Freeze(
+        definition,
+        [
+            .. Enumerable.Range(1, 8).Select(number =>
+                SelfGraded.Ask($"replication/{number}") with { Topic = "replication/lag", Level = 3 }),
+            .. new[] { "own/1", "own/2", "tests/1", "tests/2" }.Select(id => SelfGraded.Ask(id)),
+        ]);
+}

@@ -1,0 +1,90 @@
+using Interview.Data.Crash;
+using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Sessions;
+
+namespace Interview.Data.Tests.Teams.Sets;
+
+public abstract class SetReviewTests(Database database)
+{
+    [Fact]
+    public async Task A_set_is_published_by_a_second_person_where_the_team_wants_it()
+    {
+        var (team, set) = await SetInReview();
+        var own = (await Review(team, team.Curator, set))!;
+        var review = (await Review(team, team.Reviewer, set))!;
+
+        Assert.Equal((true, false), (own.IsInReview, own.CanApprove));
+        Assert.False(await Take(team, team.Curator, set, own.ContentHash, ItemStep.Published));
+        Assert.True(review.CanApprove);
+        Assert.True(await Take(team, team.Reviewer, set, review.ContentHash, ItemStep.Published));
+        Assert.False(await Take(team, team.Owner, set, review.ContentHash, ItemStep.Published));
+
+        var after = (await Review(team, team.Reviewer, set))!;
+        Assert.False(after.IsInReview);
+        Assert.Equal([ItemStep.SentToReview, ItemStep.Published], after.Events.Select(one => one.Step));
+        Assert.Equal(1, await Versions(team, set));
+    }
+
+    [Fact]
+    public async Task A_changed_draft_is_reviewed_again()
+    {
+        var (team, set) = await SetInReview();
+        var before = (await Review(team, team.Reviewer, set))!;
+        var draft = (await database.Sets.Find(team.Curator, team.Id, set, Learner.Cancel))!.Draft;
+        var changed = draft with { Sections = [draft.Sections[0] with { Points = 2 }] };
+
+        await database.Sets.Save(team.Curator, team.Id, set, "Senior", changed, Learner.Cancel);
+        await database.Sets.Publish(team.Curator, team.Id, set, Learner.Cancel);
+
+        Assert.False(await Take(team, team.Reviewer, set, before.ContentHash, ItemStep.Published));
+        Assert.Equal(0, await Versions(team, set));
+    }
+
+    [Fact]
+    public async Task A_draft_that_was_sent_back_says_why_and_is_not_published()
+    {
+        var (team, set) = await SetInReview();
+        var review = (await Review(team, team.Reviewer, set))!;
+
+        Assert.False(await Take(team, team.Reviewer, set, review.ContentHash, ItemStep.Commented));
+        Assert.True(await Take(team, team.Reviewer, set, review.ContentHash, ItemStep.SentBack, "Too long"));
+        Assert.False(await Take(team, team.Reviewer, set, review.ContentHash, ItemStep.Published));
+
+        var after = (await Review(team, team.Curator, set))!;
+        Assert.Equal((false, "Too long"), (after.IsInReview, after.Events[^1].Comment));
+        Assert.Equal(0, await Versions(team, set));
+    }
+
+    private Task<SetReview?> Review(Team team, Guid member, Guid set) =>
+        database.SetReviews.Find(member, team.Id, set, Learner.Cancel);
+
+    private Task<bool> Take(
+        Team team, Guid member, Guid set, string contentHash, ItemStep step, string comment = "")
+    {
+        // What happens is listed in the order of the clock.
+        database.Clock.Advance(TimeSpan.FromMilliseconds(1));
+        return database.SetReviews.Take(member, team.Id, set, contentHash, step, comment, Learner.Cancel);
+    }
+
+    private async Task<int> Versions(Team team, Guid set) =>
+        (await database.Sets.Find(team.Viewer, team.Id, set, Learner.Cancel))!.Versions.Length;
+
+    /// <summary>A set that a curator wants to publish.</summary>
+    private async Task<(Team Team, Guid Set)> SetInReview()
+    {
+        var team = await Team.Create(database);
+        Assert.True(await database.Organizations.ReviewSets(team.Owner, team.Id, isWanted: true, Learner.Cancel));
+        var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id;
+        var set = await team.Publishes(new FixedPart(question));
+        Assert.Equal(0, await Versions(team, set));
+        return (team, set);
+    }
+}
+
+public sealed class SetReviewsOnSqlite(SqliteDatabase database)
+    : SetReviewTests(database), IClassFixture<SqliteDatabase>;
+
+public sealed class SetReviewsOnPostgreSql(PostgreSqlDatabase database)
+    : SetReviewTests(database), IClassFixture<PostgreSqlDatabase>;

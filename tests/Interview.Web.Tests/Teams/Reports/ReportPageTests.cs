@@ -1,0 +1,260 @@
+using System.Net;
+using AngleSharp.Html.Dom;
+using CsvHelper;
+using Interview.Data.Teams;
+using Interview.Questions.Kinds.Open;
+using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Hosting;
+
+namespace Interview.Web.Tests.Teams.Reports;
+
+public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
+{
+    private const string Choice = "replication/overlap";
+    private const string Claim = "replication/claim";
+
+    [Fact]
+    public async Task Three_of_four_have_finished_and_the_middle_one_has_one_of_two_points()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(Choice, Claim);
+        await team.Hears(assessment, "Nothing right", "1", "true");
+        await team.Hears(assessment, "All right", "0", "false");
+        await team.Hears(assessment, "Half right", "0", "true");
+        await team.Invites(assessment, "Not yet here");
+
+        var page = await team.Browser.Page(assessment);
+        var byName = await team.Browser.Page($"{assessment}?show=decide&sort=name");
+
+        var figures = Texts(page, ".figures dd");
+        Assert.Equal(("4", "1 of 2", "0"), (figures[0], figures[2], figures[3]));
+        Assert.Equal(["All right", "Half right", "Nothing right"], Texts(page, ".ranking tbody th"));
+        Assert.Equal(["2", "1", "0"], Texts(page, ".points strong"));
+        Assert.Equal(["All right", "Half right", "Nothing right"], Texts(byName, ".ranking tbody th"));
+        Assert.Empty(Texts(await team.Browser.Page($"{assessment}?show=decided"), ".ranking tbody th"));
+    }
+
+    [Fact]
+    public async Task A_reviewer_sees_neither_name_nor_marks_before_their_own()
+    {
+        var team = await HiringTeam.Create(app);
+        var reviewer = await team.Gets(TeamRole.Reviewer);
+        var assessment = await team.Assesses(TeamApp.Written);
+        var report = await team.Hears(
+            assessment, "Some Name", OpenQuestion.Submission("", "Two quorums share a replica."));
+        using var first = await Mark(team.Browser, report, "0", "1");
+
+        var before = await reviewer.Page(report);
+        Assert.Equal("Candidate 1", Assert.Single(Texts(before, "h1")));
+        Assert.DoesNotContain("Some Name", before.Body!.TextContent, StringComparison.Ordinal);
+        Assert.Null(before.QuerySelector("#reviews"));
+        using var second = await Mark(reviewer, report, "0");
+
+        var after = await reviewer.Page(report);
+        Assert.Equal("Some Name", Assert.Single(Texts(after, "h1")));
+        Assert.Equal(
+            ["Something in parts: 2 of 3 points", "Something in parts: 1 of 3 points"],
+            Texts(after, "section[aria-labelledby=reviews] li"));
+    }
+
+    [Fact]
+    public async Task After_the_marks_a_link_leads_to_the_next_candidate_who_waits_for_those_of_this_reviewer()
+    {
+        var team = await HiringTeam.Create(app);
+        var reviewer = await team.Gets(TeamRole.Reviewer);
+        var assessment = await team.Assesses(TeamApp.Written);
+        var answer = OpenQuestion.Submission("", "Two quorums share a replica.");
+        var first = await team.Hears(assessment, "Some Name", answer);
+        var second = await team.Hears(assessment, "Another Name", answer);
+        using var byOwner = await Mark(team.Browser, second, "0");
+
+        Assert.Null(Next(await reviewer.Page(first)));
+        using var markedFirst = await Mark(reviewer, first, "0");
+        Assert.Equal(second, Next(await reviewer.Page(first)));
+        using var markedSecond = await Mark(reviewer, second, "0");
+        Assert.Null(Next(await reviewer.Page(second)));
+
+        static string? Next(IHtmlDocument page) => page.QuerySelector(".next-to-mark a")?.GetAttribute("href");
+    }
+
+    [Fact]
+    public async Task A_stage_of_a_mock_interview_is_answered_in_writing_and_marked_by_its_rubric()
+    {
+        var team = await HiringTeam.Create(app);
+        var report = await team.Hears(
+            await team.Assesses(TeamApp.Stage), "Some Name", OpenQuestion.Submission("", "It's slow, and it stops."));
+
+        var before = await team.Browser.Page(report);
+        using var marked = await Mark(team.Browser, report, "0", "2");
+        var after = await team.Browser.Page(report);
+
+        Assert.Equal(
+            ["Weighs speed.", "Weighs safety.", "Names a quorum."], Texts(before, "form[action$='/marks'] .check"));
+        Assert.Equal(
+            ["Follow-ups: Walk me through a lost read: 2 of 3 points"],
+            Texts(after, "section[aria-labelledby=reviews] li"));
+    }
+
+    [Fact]
+    public async Task A_decision_has_a_reason_and_the_reports_show_both()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(Choice);
+        var report = await team.Hears(assessment, "Some Name", "0");
+        using var read = await team.Browser.Submit(report, "form[action$='/marks']", ("reads", "on"));
+
+        using var without = await Decide(" ");
+        using var with = await Decide("Knows <quorums>.");
+
+        Assert.Equal(HttpStatusCode.NotFound, without.StatusCode);
+        Assert.Equal(report, with.Target());
+        Assert.Contains("Knows <quorums>.", Texts(await team.Browser.Page(report), "blockquote"));
+        Assert.Equal(["Advances"], Texts(await team.Browser.Page(assessment), ".ranking tbody td:last-child"));
+
+        Task<HttpResponseMessage> Decide(string reason) => team.Browser.Submit(
+            report, "form[action$='/decision']", ("decision", "Advance"), ("reason", reason));
+    }
+
+    [Fact]
+    public async Task An_interview_in_the_mock_room_joins_the_report_with_its_marks_and_notes()
+    {
+        var team = await HiringTeam.Create(app);
+        var reviewer = await team.Gets(TeamRole.Reviewer);
+        var viewer = await team.Gets(TeamRole.Viewer);
+        var report = await team.Hears(await team.Assesses(Choice), "Some Name", "0");
+        await HoldInterview(team, report);
+        using var noted = await team.Browser.Submit(report, "form[action$='/notes']", ("notes", "Knows <quorums>."));
+
+        var page = await viewer.Page(report);
+
+        Assert.Equal(
+            ["Clarify: 1 of 1 points", "Answer: not marked", "Follow-ups: not marked", "What if: not marked"],
+            Texts(page, "section[aria-labelledby=interviews] li"));
+        Assert.Equal(["Knows <quorums>."], Texts(page, "section[aria-labelledby=interviews] blockquote"));
+        var whole = page.QuerySelector("section[aria-labelledby=interviews] a")!.GetAttribute("href")!;
+        Assert.Contains("Interviewer: met", Texts(await viewer.Page(whole), ".mark"));
+        Assert.Null((await reviewer.Page(report)).QuerySelector("#interviews"));
+        await reviewer.Page(whole, HttpStatusCode.NotFound);
+        await (await HiringTeam.Create(app)).Browser.Page(whole, HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task Files_and_shared_links_have_the_interviews_that_their_reader_may_see()
+    {
+        var team = await HiringTeam.Create(app);
+        var (viewer, reviewer) = (await team.Gets(TeamRole.Viewer), await team.Gets(TeamRole.Reviewer));
+        var assessment = await team.Assesses(Choice);
+        await HoldInterview(team, await team.Hears(assessment, "=1+1", "0"));
+        using var shared = await team.Browser.Submit($"{assessment}/share", "main form", ("days", "7"));
+        var link = new Uri((await shared.Page()).QuerySelector("#report-link")!.GetAttribute("value")!).PathAndQuery;
+
+        Assert.Equal(
+            [
+                "'=1+1: Clarify, 1 marked",
+                "'=1+1: Answer, 0 marked",
+                "'=1+1: Follow-ups, 0 marked",
+                "'=1+1: What if, 0 marked",
+            ],
+            await Stages(viewer));
+        Assert.Empty(await Stages(reviewer));
+        const string Shown = "section[aria-labelledby=interviews] li";
+        Assert.Equal("Clarify: 1 of 1 points", Texts(await app.CreateClient().Page(link), Shown)[0]);
+        Assert.Empty(Texts(await reviewer.Page(link), Shown));
+
+        async Task<List<string>> Stages(HttpClient browser)
+        {
+            var address = new Uri($"{assessment}/export.csv?table=interviews", UriKind.Relative);
+            var text = await browser.GetStringAsync(address, TestContext.Current.CancellationToken);
+            using var table = CsvReader.FromText(text, new CsvReaderOptions());
+            var stages = new List<string>();
+            while (table.Read())
+            {
+                var (name, marked) = (table.GetString("Name"), table.GetString("Points marked"));
+                stages.Add($"{name}: {table.GetString("Stage")}, {marked} marked");
+            }
+
+            return stages;
+        }
+    }
+
+    [Fact]
+    public async Task A_candidate_who_asks_for_it_is_gone_and_their_scores_stay_in_the_statistics()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(Choice);
+        var report = await team.Hears(assessment, "Some Name", "0");
+
+        using var unsure = await team.Browser.Submit(report, "form[action$='/delete']");
+        Assert.Equal(HttpStatusCode.NotFound, unsure.StatusCode);
+        using var deleted = await team.Browser.Submit(report, "form[action$='/delete']", ("sure", "on"));
+
+        Assert.Equal(assessment, deleted.Target());
+        await team.Browser.Page(report, HttpStatusCode.NotFound);
+        Assert.Equal(["1", "1 of 1"], Texts(await team.Browser.Page($"{assessment}/questions"), ".item dd")[..2]);
+    }
+
+    [Fact]
+    public async Task Another_team_and_another_assessment_find_nothing()
+    {
+        var team = await HiringTeam.Create(app);
+        var (assessment, other) = (await team.Assesses(Choice), await team.Assesses(Choice));
+        var report = await team.Hears(assessment, "Some Name", "0");
+        var stranger = await HiringTeam.Create(app);
+        var mixed = assessment.Replace($"{team.Id}", $"{stranger.Id}", StringComparison.Ordinal);
+
+        await team.Browser.Page(
+            report.Replace(assessment, other, StringComparison.Ordinal), HttpStatusCode.NotFound);
+        foreach (var address in new[] { assessment, mixed })
+        {
+            foreach (var part in new[] { "", "/questions", "/share", "/export.csv", "/export.xlsx", "/export.json" })
+            {
+                await stranger.Browser.Page(address + part, HttpStatusCode.NotFound);
+            }
+        }
+
+        await stranger.Browser.Page(report, HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task A_shared_link_shows_scores_and_no_questions_until_it_is_withdrawn()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(Choice);
+        await team.Hears(assessment, "Some Name", "0");
+        using var created = await team.Browser.Submit($"{assessment}/share", "main form", ("days", "7"));
+        var link = new Uri((await created.Page()).QuerySelector("#report-link")!.GetAttribute("value")!).PathAndQuery;
+        var manager = app.CreateClient();
+
+        var page = await manager.Page(link);
+        Assert.Equal(["Some Name"], Texts(page, ".ranking tbody th"));
+        Assert.DoesNotContain("What W+R>N guarantees", page.Body!.TextContent, StringComparison.Ordinal);
+        Assert.Equal(0L, await app.Query(
+            "SELECT count(*) FROM report_links WHERE key_hash = $key", ("$key", link.Split('/')[^1])));
+        using var withdrawn = await team.Browser.Submit($"{assessment}/share", "form[action$='/withdraw']");
+
+        Assert.Equal($"{assessment}/share", withdrawn.Target());
+        await manager.Page(link, HttpStatusCode.NotFound);
+    }
+
+    /// <summary>The owner holds an interview in which the candidate meets the only point of the first stage.</summary>
+    private async Task HoldInterview(HiringTeam team, string report)
+    {
+        using var read = await team.Browser.Submit(report, "form[action$='/marks']", ("reads", "on"));
+        using var opened = await team.Browser.Submit(
+            report, "form[action$='/interviews']", ("mock", "lost-read"), ("minutes", "25"), ("level", "Senior"));
+        var room = opened.Target()!;
+        var link = (await team.Browser.Page(room)).QuerySelector("#invite")!.GetAttribute("value")!;
+        using var joined = await app.CreateClient().Submit(new Uri(link).AbsolutePath, "form[action$='/join']");
+        Assert.Equal(room, joined.Target());
+        using var started = await team.Browser.Submit(room, "form[action$='/act']", ("act", "start"));
+        using var ended = await team.Browser.Submit(room, "form[action$='/act']", ("act", "end"));
+        using var marked = await team.Browser.Submit(
+            $"{room}/report", "form[action$='/mark']", ("point", "0.0"), ("mark", "met"));
+    }
+
+    private static Task<HttpResponseMessage> Mark(HttpClient browser, string report, params string[] found) =>
+        browser.Submit(report, "form[action$='/marks']", [.. found.Select(point => ("found-0", point))]);
+
+    private static string[] Texts(IHtmlDocument page, string selector) =>
+        [.. page.QuerySelectorAll(selector).Select(element => element.TextContent.Trim())];
+}
