@@ -129,6 +129,30 @@ document.addEventListener("click", (event) => {
   }
 });
 
+// MudBlazor's fold opens at the space bar, and would let the page scroll as well.
+document.addEventListener("keydown", (event) => {
+  if (event.key === " " && event.target.matches?.(".fold-title[role=button]")) {
+    event.preventDefault();
+  }
+});
+
+// Without a circuit, MudBlazor's switch would keep saying what it was when the page came.
+document.addEventListener("change", ({ target }) => {
+  if (target.matches("[role=switch]")) {
+    target.setAttribute("aria-checked", target.checked);
+  }
+});
+
+// [data-adds]: the "–" and "+" of a number field change it as typing does.
+document.addEventListener("click", ({ target }) => {
+  const field = target.closest("[data-adds]")?.parentElement.querySelector("input:read-write");
+  if (field) {
+    const sum = Number(field.value) + target.dataset.adds * (Number(field.step) || 1);
+    field.value = Math.min(Math.max(Number(sum.toFixed(9)), field.min || -Infinity), field.max || Infinity);
+    ["input", "change"].forEach((type) => field.dispatchEvent(new Event(type, { bubbles: true })));
+  }
+});
+
 // <send-form>: sends the form around it, now that the circuit has put the last choices into its fields.
 class SendForm extends HTMLElement {
   connectedCallback() {

@@ -1,0 +1,47 @@
+using System.Globalization;
+using Microsoft.AspNetCore.Components;
+
+namespace Interview.Web.Components.Kit;
+
+/// <summary>The number field of all pages.</summary>
+/// <typeparam name="T">A type of numbers, nullable if the field may be empty; or text, as a form sent it.</typeparam>
+public sealed partial class NumberField<T>
+{
+    /// <summary>MudBlazor's field starts over after an entry that isn't a <typeparamref name="T"/>.</summary>
+    private int _refused;
+
+    /// <summary>The number.</summary>
+    [Parameter, EditorRequired] public required T Value { get; set; }
+
+    /// <summary>Tells a live part the new number.</summary>
+    [Parameter] public EventCallback<T> ValueChanged { get; set; }
+
+    /// <summary>The smallest number, if there is one.</summary>
+    [Parameter] public decimal? Min { get; set; }
+
+    /// <summary>The largest number, if there is one.</summary>
+    [Parameter] public decimal? Max { get; set; }
+
+    /// <summary>How far apart the numbers are; null allows any.</summary>
+    [Parameter] public decimal? Step { get; set; } = 1;
+
+    private decimal? Number => decimal.TryParse(Text(Value), CultureInfo.InvariantCulture, out var number)
+        ? number
+        : null;
+
+    private static string? Text(object? value) =>
+        value is null ? null : Convert.ToString(value, CultureInfo.InvariantCulture);
+
+    private Task Set(T value) => ValueChanged.InvokeAsync(value);
+
+    private Task SetNumber(decimal? number)
+    {
+        if (BindConverter.TryConvertTo<T>(Text(number), CultureInfo.InvariantCulture, out var value))
+        {
+            return Set(value);
+        }
+
+        _refused++;
+        return Task.CompletedTask;
+    }
+}

@@ -1,0 +1,119 @@
+using Bunit;
+using Interview.Web.Components.Kit;
+using Interview.Web.Components.Mud;
+using Microsoft.AspNetCore.Components;
+using MudBlazor;
+using MudBlazor.Services;
+
+namespace Interview.Web.Tests.Components;
+
+/// <summary>The select, the switch, the number field, and the fold: by themselves, and where MudBlazor is.</summary>
+public sealed class PieceTests : BunitContext
+{
+    private static readonly SelectOption[] Topics =
+        [new("", "All topics"), new("raft", "Raft", "Consensus"), new("paxos", "Paxos", "Consensus")];
+
+    public PieceTests()
+    {
+        Services.AddMudServices();
+        SetRendererInfo(new("Server", isInteractive: true));
+    }
+
+    [Fact]
+    public void A_select_has_its_label_above_its_options_in_their_groups_and_tells_the_choice()
+    {
+        var chosen = "";
+        var field = Render<SelectField>(it => Topic(it).Add(one => one.ValueChanged, value => chosen = value));
+
+        field.Find("select[name=topic][form=filter]").Change("paxos");
+
+        Assert.Equal("Topic", field.Find("label > :first-child").TextContent);
+        Assert.Equal(["Raft", "Paxos"], field.FindAll("[label=Consensus] option").Select(one => one.TextContent));
+        Assert.Equal("paxos", chosen);
+    }
+
+    [Fact]
+    public void MudBlazors_select_shows_the_text_and_sends_the_value()
+    {
+        var page = InMudBlazor<SelectField>(it => Topic(it).Add(one => one.Value, "raft"));
+
+        Assert.True(page.HasComponent<MudSelect<string>>());
+        Assert.Equal("Raft", page.Find("[role=combobox]").GetAttribute("value"));
+        Assert.Equal("raft", page.Find("[name=topic][form=filter]").GetAttribute("value"));
+    }
+
+    [Fact]
+    public void Each_of_several_choices_is_sent()
+    {
+        var page = InMudBlazor<SelectField>(it => Topic(it).Add(one => one.Values, ["raft", "paxos"]));
+
+        Assert.Equal(["raft", "paxos"], page.FindAll("[name=topic]").Select(one => one.GetAttribute("value")));
+    }
+
+    [Fact]
+    public void A_switch_is_MudBlazors_on_any_page_and_needs_neither_its_script_nor_an_inline_style()
+    {
+        var isOn = false;
+        var field = Render<SwitchField>(it => it
+            .Add(one => one.Label, "Ask").Add(one => one.Name, "ask").Add(one => one.IsOnChanged, on => isOn = on));
+
+        field.Find(".mud-switch [type=checkbox][role=switch][name=ask][value=on]").Change(true);
+
+        Assert.True(isOn);
+        Assert.Empty(field.FindAll("[style]"));
+        Assert.Empty(JSInterop.Invocations);
+    }
+
+    [Fact]
+    public void A_number_field_tells_the_browser_its_limits_and_the_page_what_is_typed()
+    {
+        var points = 1m;
+        var field = Render<NumberField<decimal>>(it => it
+            .Add(one => one.Label, "Points").Add(one => one.Min, 0.5m).Add(one => one.Step, 0.5m)
+            .Bind(one => one.Value, points, value => points = value));
+
+        field.Find("[min='0.5'][step='0.5']:not([max])").Change("2.5");
+
+        Assert.Equal(2.5m, points);
+    }
+
+    [Theory]
+    [InlineData("7", 7)]
+    [InlineData("99", 10)]
+    [InlineData("2.5", 5)]
+    [InlineData("", 5)]
+    public void MudBlazors_number_field_gives_only_whole_numbers_within_the_limits(string typed, int expected)
+    {
+        var count = 5;
+        var page = InMudBlazor<NumberField<int>>(it => it
+            .Add(one => one.Label, "Questions").Add(one => one.Min, 1m).Add(one => one.Max, 10m)
+            .Bind(one => one.Value, count, value => count = value));
+
+        page.Find("input.mud-input-root").Change(typed);
+
+        Assert.Equal(expected, count);
+    }
+
+    [Fact]
+    public void MudBlazors_fold_has_its_content_once_it_is_unfolded()
+    {
+        var page = InMudBlazor<Fold>(it => it.Add(fold => fold.Title, "In words").AddChildContent("<i>One.</i>"));
+        Assert.Empty(page.FindAll("i"));
+
+        page.Find(".mud-expand-panel > .fold-title").Click();
+
+        Assert.Equal("One.", page.Find("i").TextContent);
+    }
+
+    private static ComponentParameterCollectionBuilder<SelectField> Topic(
+        ComponentParameterCollectionBuilder<SelectField> field) => field
+        .Add(one => one.Label, "Topic").Add(one => one.Name, "topic").Add(one => one.Options, Topics)
+        .AddUnmatched("form", "filter");
+
+    private IRenderedComponent<MudPlaces> InMudBlazor<T>(Action<ComponentParameterCollectionBuilder<T>> piece)
+        where T : IComponent
+    {
+        JSInterop.Mode = JSRuntimeMode.Loose;
+        return Render<MudPlaces>(it => it.AddChildContent(piece));
+    }
+}
