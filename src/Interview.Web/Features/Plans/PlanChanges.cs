@@ -32,14 +32,10 @@ internal sealed class PlanChanges(
 
     /// <summary>Does what the pressed button of a sent form says.</summary>
     /// <returns>What to correct first, as a sentence; null where it is done.</returns>
-    public async Task<string?> Apply(HttpContext context, StudyPlan plan)
-    {
-        var form = await context.Request.ReadFormAsync();
-        var change = form[Field].ToString();
-        return change == "start" ? await Start(context, plan, form)
-            : context.User.VisitorId() is { } user ? await Apply(user, change, plan)
-            : "Start the plan first.";
-    }
+    public async Task<string?> Apply(HttpContext context, StudyPlan plan, PlanForm form) =>
+        form.Change == "start" ? await Start(context, plan, form)
+        : context.User.VisitorId() is { } user ? await Apply(user, form.Change, plan)
+        : "Start the plan first.";
 
     /// <summary>Does what a button says, but for the one that starts a plan.</summary>
     /// <returns>What to correct first, as a sentence; null where it is done.</returns>
@@ -72,19 +68,19 @@ internal sealed class PlanChanges(
     private static bool IsOf(PlanProgress progress, string tick) =>
         progress.Days.Any(day => day.Tick == tick || day.Work.All.Any(item => item.Tick == tick));
 
-    private async Task<string?> Start(HttpContext context, StudyPlan plan, IFormCollection form)
+    private async Task<string?> Start(HttpContext context, StudyPlan plan, PlanForm form)
     {
         // The form may be from before midnight, or from before the server knew where the learner is.
         var today = Times.StudyDay(time.GetUtcNow());
         if (!DateOnly.TryParseExact(
-                form["first"], "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var first)
+                form.First, "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var first)
             || first < today.AddDays(-1)
             || first > today.AddDays(DaysAheadMax))
         {
             return "Start date: choose a date from today on, within a year.";
         }
 
-        var week = form["week"].Aggregate(
+        var week = form.Week.Aggregate(
             Weekdays.None, (all, text) => Enum.TryParse<Weekdays>(text, out var day) ? all | day : all);
         if ((week & Weekdays.All) == Weekdays.None)
         {

@@ -2,13 +2,13 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Interview.Data.Preferences;
 using Interview.Practice.Memory;
+using Motions = Interview.Data.Settings.Motion;
 
 namespace Interview.Web.Features.Preferences;
 
 /// <summary>Settings as the form sends them.</summary>
-/// <param name="Settings">What was sent; where a field cannot be used, what was there before.</param>
-/// <param name="Problems">A sentence for each field that cannot be used.</param>
-internal sealed record SettingsForm(LearnerSettings Settings, ImmutableArray<string> Problems)
+/// <remarks>Each property is the field of its name, as text: what can't be used gets a sentence of ours.</remarks>
+internal sealed class SettingsForm
 {
     /// <summary>The least that can be wanted, in percent.</summary>
     public static readonly int LeastPercent = Percent(SpacedRepetition.LeastRetention);
@@ -16,13 +16,23 @@ internal sealed record SettingsForm(LearnerSettings Settings, ImmutableArray<str
     /// <summary>The most that can be wanted, in percent.</summary>
     public static readonly int MostPercent = Percent(SpacedRepetition.MostRetention);
 
-    /// <summary>Reads the fields.</summary>
-    public static SettingsForm Read(IFormCollection form, LearnerSettings before)
+    public string? Theme { get; set; }
+    public string? Motion { get; set; }
+    public string? Keys { get; set; }
+    public string? Certainty { get; set; }
+    public string? Emails { get; set; }
+    public string? Level { get; set; }
+    public string? Daily { get; set; }
+    public string? Retention { get; set; }
+    public string? Zone { get; set; }
+
+    /// <summary>The settings as sent. A field that can't be used keeps its value, and gets a sentence.</summary>
+    public (LearnerSettings Settings, ImmutableArray<string> Problems) Read(LearnerSettings before)
     {
         var most = LearnerSettings.MostDailyQuestions;
-        var daily = Number(form["daily"], 1, most);
-        var retention = Number(form["retention"], LeastPercent, MostPercent);
-        var zone = form["zone"].ToString();
+        var daily = Number(Daily, 1, most);
+        var retention = Number(Retention, LeastPercent, MostPercent);
+        var zone = Zone ?? "";
         var isZone = zone.Length == 0 || LearnerSettings.IsTimeZone(zone);
         var problems = new[]
         {
@@ -32,17 +42,17 @@ internal sealed record SettingsForm(LearnerSettings Settings, ImmutableArray<str
         };
         var settings = before with
         {
-            Theme = Enum.TryParse<Theme>(form["theme"], out var theme) && Enum.IsDefined(theme) ? theme : before.Theme,
-            Motion = form["motion"] == nameof(Motion.Reduced) ? Motion.Reduced : Motion.System,
-            IgnoresSingleKeys = form["keys"] == "off",
-            AsksCertainty = form["certainty"] == "on",
-            EmailsReviews = form["emails"] == "on",
-            Level = Enum.TryParse<InterviewLevel>(form["level"], out var level) && Enum.IsDefined(level) ? level : null,
+            Theme = Enum.TryParse<Theme>(Theme, out var theme) && Enum.IsDefined(theme) ? theme : before.Theme,
+            Motion = Motion == nameof(Motions.Reduced) ? Motions.Reduced : Motions.System,
+            IgnoresSingleKeys = Keys == "off",
+            AsksCertainty = Certainty == "on",
+            EmailsReviews = Emails == "on",
+            Level = Enum.TryParse<InterviewLevel>(Level, out var level) && Enum.IsDefined(level) ? level : null,
             DesiredRetention = retention / 100.0 ?? before.DesiredRetention,
             DailyQuestions = daily ?? before.DailyQuestions,
             TimeZone = !isZone ? before.TimeZone : zone.Length > 0 ? zone : null,
         };
-        return new SettingsForm(settings, [.. problems.OfType<string>()]);
+        return (settings, [.. problems.OfType<string>()]);
     }
 
     /// <summary>Settings as the fields of the form.</summary>
