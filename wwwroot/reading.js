@@ -13,7 +13,7 @@ class ReadingPlace extends HTMLElement {
     if (place && !location.hash) {
       const link = this.querySelector("a");
       link.href = place.address;
-      link.textContent = place.title;
+      link.textContent = `Continue: ${place.title}`;
       this.hidden = false;
     }
 

@@ -88,7 +88,7 @@ public sealed class KeepingTests(Chromium chromium, AppProcess app) : BrowserTes
         foreach (var address in new[] { "/guides", "/guides/replication" })
         {
             await Page.GotoAsync(address);
-            await Expect(Page.Locator("reading-place")).ToHaveTextAsync("Continue where you left off: Quorums");
+            await Expect(Page.Locator("reading-place")).ToHaveTextAsync("Continue: Quorums");
             await Page.Locator("reading-place a").ClickAsync();
             await Expect(Page.Locator("#quorum-heading")).ToBeInViewportAsync();
         }

@@ -13,6 +13,8 @@ export function shape(part) {
     clock.removeAttribute("seconds");
   });
   copy.querySelectorAll("details[open]").forEach((one) => one.removeAttribute("open"));
+  copy.querySelectorAll(".mud-switch").forEach((one) => one.removeAttribute("id")); // new at each rendering
+  copy.querySelectorAll("[role=switch]").forEach((one) => one.removeAttribute("aria-checked"));
   return copy.innerHTML;
 }
 

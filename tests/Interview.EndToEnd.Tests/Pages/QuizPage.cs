@@ -41,7 +41,7 @@ public sealed class QuizPage(IPage page)
         var start = page.GetByRole(AriaRole.Button, new() { Name = button });
         if (withCertainty)
         {
-            await page.Locator("form.way").Filter(new() { Has = start }).GetByRole(AriaRole.Checkbox).CheckAsync();
+            await page.Locator("form.way").Filter(new() { Has = start }).GetByRole(AriaRole.Switch).CheckAsync();
         }
 
         await start.ClickAsync();

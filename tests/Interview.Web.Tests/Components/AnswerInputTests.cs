@@ -6,7 +6,7 @@ using Interview.Web.Features.Answering;
 
 namespace Interview.Web.Tests.Components;
 
-public sealed class AnswerInputTests : BunitContext
+public sealed class AnswerInputTests : ReadPage
 {
     private static readonly Question Single = Samples.Read(Samples.SingleChoice);
     private static readonly Question Several = Samples.Read(Samples.MultipleChoice);

@@ -5,7 +5,7 @@ using Interview.Web.Features.Answering;
 
 namespace Interview.Web.Tests.Components;
 
-public sealed class AnswerMarksTests : BunitContext
+public sealed class AnswerMarksTests : ReadPage
 {
     private static readonly Question Single = Samples.Read(Samples.SingleChoice);
     private static readonly Question Several = Samples.Read(Samples.MultipleChoice);

@@ -5,7 +5,7 @@ using Interview.Web.Features.Results;
 
 namespace Interview.Web.Tests.Components;
 
-public sealed class ResultTests : BunitContext
+public sealed class ResultTests : ReadPage
 {
     [Theory]
     [InlineData(1.0, "right", "Correct", false, "W = 2, R = 2W = 3, R = 1")]

@@ -26,8 +26,8 @@ public sealed partial class PracticeChoices(QuestionBank bank, Coach coach, Lear
     private int _today;
     private ImmutableArray<Question> _questions = [];
     private Wish _wish = Wish.Best;
-    private ImmutableArray<string> _modules = [];
-    private ImmutableArray<string> _kinds = [];
+    private IReadOnlyCollection<string> _modules = [];
+    private IReadOnlyCollection<string> _kinds = [];
     private int _length = PracticeStart.UsualLength;
 
     /// <summary>A start goes through the circuit, behind the choices before it that aren't in the form yet.</summary>
@@ -37,18 +37,27 @@ public sealed partial class PracticeChoices(QuestionBank bank, Coach coach, Lear
     [Parameter]
     public string? Module { get; set; }
 
+    /// <summary>Whether the page has something more important to do.</summary>
+    [Parameter]
+    public bool IsAside { get; set; }
+
     [CascadingParameter]
     private Task<AuthenticationState> Authentication { get; set; } = null!;
 
     private IEnumerable<Module> Modules => bank.Topics.Select(topic => topic.Module).Distinct()
         .Concat(_questions.Length > coach.Questions.Length ? [Coach.Own] : []);
 
-    private IEnumerable<Question> Kinds =>
-        _questions.DistinctBy(question => question.Kind, StringComparer.Ordinal);
+    private IEnumerable<SelectOption> ModuleOptions =>
+        Modules.Select(module => new SelectOption(module.Slug, module.Title)).Prepend(new("", "All topics"));
+
+    private IEnumerable<SelectOption> KindOptions => _questions
+        .DistinctBy(question => question.Kind, StringComparer.Ordinal)
+        .Select(question => new SelectOption(question.Kind, KindWords.Of(question)))
+        .Prepend(new("", "All kinds"));
 
     private int Matching => _questions.Count(question =>
-        (_modules.IsEmpty || _modules.Contains(Coach.ModuleOf(question), StringComparer.Ordinal))
-        && (_kinds.IsEmpty || _kinds.Contains(question.Kind, StringComparer.Ordinal))
+        (_modules.Count == 0 || _modules.Contains(Coach.ModuleOf(question), StringComparer.Ordinal))
+        && (_kinds.Count == 0 || _kinds.Contains(question.Kind, StringComparer.Ordinal))
         && (_wish != Wish.OnlyDue || _due.Contains(question.Id)));
 
     private string StartText => Math.Min(_length, Matching) switch
@@ -94,9 +103,4 @@ public sealed partial class PracticeChoices(QuestionBank bank, Coach coach, Lear
             .TakeWhile(answer => Times.StudyDay(answer.At, learner.Days) == today)
             .Count();
     }
-
-    private string NameOfModule(string? slug) => Modules.FirstOrDefault(module => module.Slug == slug)?.Title ?? "";
-
-    private string NameOfKind(string? kind) =>
-        Kinds.FirstOrDefault(question => question.Kind == kind) is { } found ? KindWords.Of(found) : "";
 }

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Interview.Data.Preferences;
 using Interview.Practice.Memory;
-using Motions = Interview.Data.Settings.Motion;
+using Motions = Interview.Data.Preferences.Motion;
 
 namespace Interview.Web.Features.Preferences;
 

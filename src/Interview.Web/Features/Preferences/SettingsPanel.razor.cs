@@ -1,4 +1,5 @@
 using Interview.Data.Preferences;
+using Interview.Web.Components.Kit;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 using MudBlazor;
@@ -10,6 +11,12 @@ public sealed partial class SettingsPanel(IJSRuntime scripts, ISnackbar snackbar
 {
     /// <summary>The id of the form around the panel.</summary>
     public const string FormId = "settings";
+
+    private static readonly SelectOption[] Zones =
+    [
+        new("", "Same as my browser"),
+        .. TimeZones.Names.Select(zone => new SelectOption(zone, zone.Replace('_', ' '))),
+    ];
 
     private LearnerSettings _settings = LearnerSettings.Default;
 
@@ -33,11 +40,6 @@ public sealed partial class SettingsPanel(IJSRuntime scripts, ISnackbar snackbar
 
     /// <inheritdoc/>
     protected override void OnParametersSet() => _settings = Saved;
-
-    private static Task<IEnumerable<string>> FindZones(string? words, CancellationToken cancel) =>
-        Task.FromResult(TimeZones.Names.Where(zone =>
-            string.IsNullOrWhiteSpace(words)
-            || zone.Replace('_', ' ').Contains(words.Replace('_', ' '), StringComparison.OrdinalIgnoreCase)));
 
     private async Task Set(LearnerSettings changed)
     {
