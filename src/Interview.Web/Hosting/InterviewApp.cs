@@ -14,6 +14,7 @@ using Interview.Web.Features.Preferences;
 using Interview.Web.Features.Scenarios;
 using Interview.Web.Features.Scenarios.Stage;
 using Interview.Web.Features.Search;
+using Interview.Web.Features.Teams;
 using Interview.Web.Features.Visitors;
 using Interview.Web.Hosting.Draining;
 using Microsoft.AspNetCore.HttpOverrides;
@@ -111,6 +112,7 @@ internal static class InterviewApp
         app.UseAntiforgery();
         app.UseMiddleware<FormGuard>();
         app.UseMiddleware<SentDrafts>();
+        app.UseMiddleware<EarlierButtons>();
     }
 
     private static void UseCircuits(WebApplication app)

@@ -136,7 +136,7 @@ public sealed class ApiTests(SmallApp app) : IClassFixture<SmallApp>
         var key = (await owner.Browser.Page($"{team}/keys"))
             .QuerySelector("button[form=withdraw]")!.GetAttribute("value")!;
 
-        using var withdrawn = await owner.Sends($"{team}/keys", "withdraw", ("key", key));
+        using var withdrawn = await owner.Browser.Submit($"{team}/keys", "#withdraw", ("key", key));
 
         await client.Gets("/sets", HttpStatusCode.Unauthorized);
     }

@@ -1,6 +1,8 @@
 using System.Net;
 using Interview.Questions;
 using Interview.Web.Tests.Hosting;
+using Microsoft.AspNetCore.Antiforgery;
+using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Pages;
@@ -80,6 +82,18 @@ public sealed class RouteTests(App app) : IClassFixture<App>
             var page = await _browser.Page($"/docs/{document.Slug}");
             Assert.Equal(document.Title, page.QuerySelector("h1")!.TextContent);
         }
+    }
+
+    [Fact]
+    public void Every_endpoint_of_a_form_asks_for_its_token()
+    {
+        var open =
+            from endpoint in app.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
+            where endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods is ["POST"]
+            where endpoint.Metadata.GetMetadata<IAntiforgeryMetadata>() is null
+            select endpoint.RoutePattern.RawText;
+
+        Assert.All(open, route => Assert.StartsWith("/api/", route, StringComparison.Ordinal));
     }
 
     [Fact]

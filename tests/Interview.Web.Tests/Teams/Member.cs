@@ -60,7 +60,7 @@ internal sealed class Member
     /// <summary>Creates a set with a fixed question and publishes it, and gives the address of the set.</summary>
     public async Task<string> Publishes(string team, string question = "replication/overlap")
     {
-        using var created = await Browser.Submit(team, $"form[action='{team}/sets']", ("title", "Senior"));
+        using var created = await Sends(team, "new-set", ("title", "Senior"));
         var address = created.Target()!;
         var (id, set) = (Guid.Parse(team.Split('/')[^1]), Guid.Parse(address.Split('/')[^1]));
         var sets = _app.Services.GetRequiredService<QuestionSets>();

@@ -2,7 +2,9 @@ using System.Net;
 using AngleSharp.Html.Dom;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Sets;
+using Interview.Web.Features.Api;
 using Interview.Web.Features.Teams.Sets;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
@@ -47,7 +49,7 @@ public sealed class TeamPageTests(SmallApp app) : IClassFixture<SmallApp>
         var colleague = await owner.Invites(team, TeamRole.Reviewer);
         using var chosen = await owner.Browser.Submit(
             $"{team}/members", "form[action$='/sets/reviews']", ("reviews", "on"));
-        using var created = await owner.Browser.Submit(team, $"form[action='{team}/sets']", ("title", "Senior"));
+        using var created = await owner.Sends(team, "new-set", ("title", "Senior"));
         var address = created.Target()!;
         var (id, set) = (Guid.Parse(team.Split('/')[^1]), Guid.Parse(address.Split('/')[^1]));
         var sets = app.Services.GetRequiredService<QuestionSets>();
@@ -179,6 +181,78 @@ public sealed class TeamPageTests(SmallApp app) : IClassFixture<SmallApp>
     }
 
     [Fact]
+    public async Task A_set_without_a_title_is_refused_beside_its_field()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+
+        using var refused = await owner.Sends(team, "new-set", ("title", " "));
+
+        Assert.StartsWith("Enter a title", await Problem(refused), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Terms_that_cannot_be_read_are_refused_in_words_and_the_rest_stays_as_typed()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var terms = (await owner.Assesses(team, await owner.Publishes(team)))
+            .Replace("/candidates", "/terms", StringComparison.Ordinal);
+
+        using var empty = await owner.Sends(terms, "change");
+        Assert.Equal("Enter a title.", await Problem(empty));
+        foreach (var minutes in new[] { "", "many", "1.5", "99999999999" })
+        {
+            using var refused = await owner.Sends(
+                terms,
+                "change",
+                [("title", "Staff"), ("title", "Twice"), ("minutes", minutes), ("shows", "All"), ("focus", "on")]);
+
+            Assert.Equal("Set a time limit from 1 minute to 24 hours.", await Problem(refused));
+            Assert.Equal(2, (await refused.Page()).QuerySelectorAll("[value=Staff], [name=focus][checked]").Length);
+        }
+    }
+
+    [Fact]
+    public async Task A_key_has_each_scope_that_was_checked_and_withdrawing_it_twice_does_no_harm()
+    {
+        var owner = await Member.Register(app);
+        var keys = $"{await owner.CreatesTeam()}/keys";
+        using var refused = await owner.Sends(keys, "create", ("name", "Tracker"), ("scope", "Everything"));
+        using var created = await owner.Sends(
+            keys, "create", ("name", "Tracker"), ("scope", "ReadSets"), ("scope", "ManageCandidates"));
+        var page = await created.Page();
+        var key = ("key", page.QuerySelector("button[name=key]")!.GetAttribute("value")!);
+
+        using var first = await owner.Browser.Post($"{keys}/withdraw", Token(page), key);
+        using var second = await owner.Browser.Post($"{keys}/withdraw", Token(page), key);
+
+        Assert.StartsWith("Enter a name and choose", await Problem(refused), StringComparison.Ordinal);
+        Assert.Equal(
+            ScopeWords.All(ApiScopes.ReadSets | ApiScopes.ManageCandidates),
+            page.QuerySelector(".account-list small")!.TextContent);
+        Assert.Equal((keys, keys), (first.Target(), second.Target()));
+    }
+
+    [Fact]
+    public async Task A_page_of_an_earlier_release_that_is_still_open_keeps_working()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var token = Token(await owner.Browser.Page(team));
+
+        using var created = await owner.Browser.Post($"{team}/sets", token, ("title", "Senior"));
+        Assert.Equal("Senior", (await owner.Browser.Page(created.Target()!)).Title);
+        foreach (var (page, form) in new[] { ("keys", "withdraw"), ("webhooks", "remove"), ("webhooks", "again") })
+        {
+            using var passed = await owner.Browser.Post($"{team}/{page}", token, ("_handler", form));
+
+            Assert.Equal(HttpStatusCode.TemporaryRedirect, passed.StatusCode);
+            Assert.Equal($"{team}/{page}/{form}", passed.Headers.Location!.OriginalString);
+        }
+    }
+
+    [Fact]
     public async Task Without_an_account_one_signs_in_first_and_comes_back()
     {
         var visitor = app.CreateClient();
@@ -189,6 +263,15 @@ public sealed class TeamPageTests(SmallApp app) : IClassFixture<SmallApp>
         Assert.StartsWith("/account/sign-in?returnUrl=%2Fteams%2F", answer.Target(), StringComparison.Ordinal);
         await visitor.Page("/teams/join/unknown", HttpStatusCode.NotFound);
     }
+
+    private static async Task<string> Problem(HttpResponseMessage answer)
+    {
+        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        return (await answer.Page()).QuerySelector("main form .callout p")!.TextContent;
+    }
+
+    private static (string Name, string Value) Token(IHtmlDocument page) =>
+        ("__RequestVerificationToken", page.QuerySelector("[name=__RequestVerificationToken]")!.GetAttribute("value")!);
 
     private static async Task<string> Next(Member member, string team) =>
         (await member.Browser.Page(team)).QuerySelector("main .callout strong")!.TextContent;

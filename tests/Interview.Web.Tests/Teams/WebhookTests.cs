@@ -31,7 +31,7 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
         Assert.Contains($"{candidate}", body, StringComparison.Ordinal);
 
         var delivery = (await owner.Browser.Page(page)).QuerySelector("button[form=again]")!.GetAttribute("value")!;
-        using var again = await owner.Sends(page, "again", ("delivery", delivery));
+        using var again = await owner.Browser.Submit(page, "#again", ("delivery", delivery));
         Assert.Equal(page, again.Target());
         Assert.Equal(headers["webhook-id"], (await receiver.Next()).Headers["webhook-id"]);
     }

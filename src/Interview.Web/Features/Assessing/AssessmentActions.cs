@@ -56,7 +56,7 @@ internal static class AssessmentActions
 
     /// <summary>Starts the clock. Where that can't be, the page says why.</summary>
     private static async Task<IResult> Start(
-        string key, IFormCollection _, AssessmentSeats seats, VisitorAccounts visitors, HttpContext context)
+        string key, [FromForm] string? _, AssessmentSeats seats, VisitorAccounts visitors, HttpContext context)
     {
         await seats.Start(key, await context.EnsureVisitor(visitors), context.RequestAborted);
         return TypedResults.LocalRedirect(AddressOf(key));
@@ -64,7 +64,7 @@ internal static class AssessmentActions
 
     /// <summary>Continues in this browser, and ends the attempt in the one before.</summary>
     private static async Task<IResult> Move(
-        string key, IFormCollection _, AssessmentSeats seats, VisitorAccounts visitors, HttpContext context)
+        string key, [FromForm] string? _, AssessmentSeats seats, VisitorAccounts visitors, HttpContext context)
     {
         await seats.Move(key, await context.EnsureVisitor(visitors), context.RequestAborted);
         return TypedResults.LocalRedirect(AddressOf(key));
@@ -72,7 +72,7 @@ internal static class AssessmentActions
 
     /// <summary>Passes on to the team that it shall delete the candidate's data.</summary>
     private static async Task<IResult> AskForDeletion(
-        string key, IFormCollection _, DeletionRequests requests, HttpContext context)
+        string key, [FromForm] string? _, DeletionRequests requests, HttpContext context)
     {
         await requests.Ask(key, context.RequestAborted);
         return TypedResults.LocalRedirect($"{AddressOf(key)}#data-heading");

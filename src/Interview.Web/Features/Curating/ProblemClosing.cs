@@ -1,4 +1,5 @@
 using Interview.Data.Problems;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Features.Curating;
 
@@ -9,14 +10,14 @@ internal static class ProblemClosing
         routes.MapPost("/coverage/reports/{report:guid}", Close);
 
     private static async Task<IResult> Close(
-        Guid report, IFormCollection form, Curators curators, ProblemReports reports, HttpContext context)
+        Guid report, [FromForm] string? closed, Curators curators, ProblemReports reports, HttpContext context)
     {
         if (!await curators.Include(context.User))
         {
             return TypedResults.NotFound();
         }
 
-        await reports.Close(report, form["closed"] == "on");
+        await reports.Close(report, closed == "on");
         return TypedResults.LocalRedirect("/coverage/reports");
     }
 }

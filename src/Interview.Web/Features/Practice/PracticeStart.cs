@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Interview.Data.Sessions;
 using Interview.Data.Visitors;
 using Interview.Practice.Choosing;
+using Interview.Web.Components;
 using Interview.Web.Features.Visitors;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Features.Practice;
 
@@ -18,32 +19,37 @@ internal static class PracticeStart
         routes.MapPost("/practice/start", Start);
 
     private static async Task<IResult> Start(
-        IFormCollection form, Coach coach, VisitorAccounts visitors, HttpContext context)
+        [FromForm] FormValue[] module,
+        [FromForm] FormValue[] kind,
+        [FromForm] string? wish,
+        [FromForm] string? length,
+        [FromForm] string? certainty,
+        Coach coach,
+        VisitorAccounts visitors,
+        HttpContext context)
     {
         // Names that no question has are not kept: anyone can send any, of any length.
         var questions = await coach.QuestionsOf(context.User.VisitorId());
-        var modules = Known(form["module"], questions.Select(Coach.ModuleOf));
-        var kinds = Known(form["kind"], questions.Select(question => question.Kind));
+        var modules = Known(module, questions.Select(Coach.ModuleOf));
+        var kinds = Known(kind, questions.Select(question => question.Kind));
         var wishes = new PracticeWishes(
-            Enum.TryParse<Wish>(form["wish"], out var wish) && Enum.IsDefined(wish) ? wish : Wish.Best,
-            int.TryParse(form["length"], CultureInfo.InvariantCulture, out var length)
-                ? Math.Clamp(length, 1, PracticeWishes.MostQuestions)
-                : UsualLength,
+            FormText.Choice<Wish>(wish) ?? Wish.Best,
+            Math.Clamp(FormText.Number(length) ?? UsualLength, 1, PracticeWishes.MostQuestions),
             modules,
             kinds);
-        if ((modules.IsEmpty && form["module"].Count > 0) || (kinds.IsEmpty && form["kind"].Count > 0))
+        if ((modules.IsEmpty && module.Length > 0) || (kinds.IsEmpty && kind.Length > 0))
         {
             return Nothing(wishes);
         }
 
         var user = await context.EnsureVisitor(visitors);
-        return await coach.Start(user, wishes, form["certainty"] == "on") is { } session
+        return await coach.Start(user, wishes, certainty == "on") is { } session
             ? TypedResults.LocalRedirect($"/quiz/{PracticeSessions.Slug}/{session}")
             : Nothing(wishes);
     }
 
-    private static ImmutableArray<string> Known(IEnumerable<string?> sent, IEnumerable<string> known) =>
-        [.. sent.OfType<string>().Intersect(known, StringComparer.Ordinal)];
+    private static ImmutableArray<string> Known(FormValue[] sent, IEnumerable<string> known) =>
+        [.. sent.Select(one => one.Text).Intersect(known, StringComparer.Ordinal)];
 
     private static RedirectHttpResult Nothing(PracticeWishes wishes) =>
         TypedResults.LocalRedirect($"/practice?nothing={wishes.Wish}");

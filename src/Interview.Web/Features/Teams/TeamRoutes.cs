@@ -1,5 +1,7 @@
+using Interview.Web.Features.Teams.Keys;
 using Interview.Web.Features.Teams.Members;
 using Interview.Web.Features.Teams.Sets;
+using Interview.Web.Features.Teams.Webhooks;
 
 namespace Interview.Web.Features.Teams;
 
@@ -11,6 +13,8 @@ internal static class TeamRoutes
         var team = routes.MapGroup("/teams/{organization:guid}").RequireAuthorization();
         team.MapMembers();
         team.MapSets();
+        team.MapKeys();
+        team.MapWebhooks();
         routes.MapGet($"/quiz/{SetTrial.Slug}", () => TypedResults.LocalRedirect("/teams"));
         routes.MapGet(
             SetTrial.Route, (Guid team, Guid set) => TypedResults.LocalRedirect($"/teams/{team}/sets/{set}"));

@@ -12,8 +12,6 @@ namespace Interview.Web.Features.Try;
 public abstract class TryPage<TResult> : DeferredComponent
     where TResult : class
 {
-    private IFormCollection? _form;
-
     /// <summary>The request, as the pages are static.</summary>
     [CascadingParameter]
     public HttpContext Context { get; set; } = null!;
@@ -37,6 +35,9 @@ public abstract class TryPage<TResult> : DeferredComponent
     /// <summary>What follows from the text; null before there is one, and where something is wrong with it.</summary>
     protected TResult? Result { get; private set; }
 
+    [SupplyParameterFromForm(Name = "text")]
+    private string? SentText { get; set; }
+
     [Inject]
     private SearchQueue Queue { get; set; } = null!;
 
@@ -47,20 +48,12 @@ public abstract class TryPage<TResult> : DeferredComponent
     /// <exception cref="FormatException">The text is malformed or too large; the message says where.</exception>
     protected abstract TResult Check(string text, CancellationToken cancel);
 
-    /// <summary>Another field of the form as it was sent.</summary>
-    protected string Field(string name, string otherwise) =>
-        _form?[name].FirstOrDefault() is { Length: > 0 } given ? given : otherwise;
-
     /// <summary>Shows what the address asks for.</summary>
     protected override Task OnInitializedAsync() =>
         HttpMethods.IsGet(Context.Request.Method) && Asked is { } asked ? Show(asked) : Task.CompletedTask;
 
     /// <summary>Takes the form.</summary>
-    protected async Task Submit()
-    {
-        _form = await Context.Request.ReadFormAsync();
-        await Show(_form["text"].ToString().TrimStart('\uFEFF').ReplaceLineEndings("\n"));
-    }
+    protected Task Submit() => Show((SentText ?? "").TrimStart('\uFEFF').ReplaceLineEndings("\n"));
 
     private async Task Show(string text)
     {

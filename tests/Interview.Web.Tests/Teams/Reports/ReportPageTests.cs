@@ -106,13 +106,46 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
         using var without = await Decide(" ");
         using var with = await Decide("Knows <quorums>.");
 
-        Assert.Equal(HttpStatusCode.NotFound, without.StatusCode);
+        var refused = await without.Page();
+        Assert.StartsWith("Enter a reason", Assert.Single(Texts(refused, "form .callout p")), StringComparison.Ordinal);
+        Assert.Equal("Advance", refused.QuerySelector("[name=decision] [selected]")!.GetAttribute("value"));
         Assert.Equal(report, with.Target());
         Assert.Contains("Knows <quorums>.", Texts(await team.Browser.Page(report), "blockquote"));
         Assert.Equal(["Advances"], Texts(await team.Browser.Page(assessment), ".ranking tbody td:last-child"));
 
         Task<HttpResponseMessage> Decide(string reason) => team.Browser.Submit(
-            report, "form[action$='/decision']", ("decision", "Advance"), ("reason", reason));
+            report, "form:has([value=decide])", ("decision", "Advance"), ("reason", reason));
+    }
+
+    [Fact]
+    public async Task A_link_to_no_interview_is_refused_beside_its_field()
+    {
+        var team = await HiringTeam.Create(app);
+        var report = await team.Hears(await team.Assesses(Choice), "Some Name", "0");
+        using var read = await team.Browser.Submit(report, "form[action$='/marks']", ("reads", "on"));
+
+        using var refused = await team.Browser.Submit(report, "form:has([name=link])", ("link", "/mock"));
+
+        var page = await refused.Page();
+        Assert.StartsWith("Use the link of", Texts(page, "details[open] .callout p")[0], StringComparison.Ordinal);
+        Assert.Equal("/mock", page.QuerySelector("[name=link]")!.GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task The_address_that_earlier_releases_sent_a_decision_to_still_takes_it()
+    {
+        var team = await HiringTeam.Create(app);
+        var report = await team.Hears(await team.Assesses(Choice), "Some Name", "0");
+        using var read = await team.Browser.Submit(report, "form[action$='/marks']", ("reads", "on"));
+        var token = (await team.Browser.Page(report)).QuerySelector("[name=__RequestVerificationToken]")!;
+
+        using var decided = await team.Browser.Post(
+            $"{report}/decision",
+            (token.GetAttribute("name")!, token.GetAttribute("value")!),
+            ("decision", "Advance"),
+            ("reason", "Knows quorums."));
+
+        Assert.Contains("Knows quorums.", Texts(await team.Browser.Page(decided.Target()!), "blockquote"));
     }
 
     [Fact]

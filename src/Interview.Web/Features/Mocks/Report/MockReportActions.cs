@@ -24,26 +24,31 @@ internal static class MockReportActions
     public static string Address(Guid id) => $"{RoomActions.Address(id)}/report";
 
     private static async Task<IResult> Mark(
-        Guid id, IFormCollection form, QuestionBank bank, MockSessions sessions, HttpContext context)
+        Guid id,
+        [FromForm(Name = "point")] string? place,
+        [FromForm(Name = "mark")] string? word,
+        QuestionBank bank,
+        MockSessions sessions,
+        HttpContext context)
     {
         if (context.User.VisitorId() is not { } user
             || await sessions.Find(user, id, context.RequestAborted) is not { } session
             || bank.Mocks.FirstOrDefault(mock => mock.Slug == session.Mock) is not { } mock
-            || MockPlace.Read(form["point"].ToString()) is not { } point
+            || MockPlace.Read(place ?? "") is not { } point
             || mock.PointAt(point) is null
-            || !MockMarks.IsWord(form["mark"].ToString()))
+            || !MockMarks.IsWord(word ?? ""))
         {
             return TypedResults.NotFound();
         }
 
-        var mark = new NewMockEvent(session.Role, MockEventKind.Marked, $"{point} {form["mark"]}");
+        var mark = new NewMockEvent(session.Role, MockEventKind.Marked, $"{point} {word}");
         return await sessions.Add(user, id, _ => [mark])
             ? TypedResults.LocalRedirect($"{Address(id)}#{DesignAddress.PlaceOf(mock.Stages[point.Stage])}")
             : TypedResults.Conflict();
     }
 
     private static async Task<IResult> Share(
-        Guid id, IFormCollection form, MockSessions sessions, HttpContext context)
+        Guid id, [FromForm] string? shared, MockSessions sessions, HttpContext context)
     {
         if (context.User.VisitorId() is not { } user
             || await sessions.Find(user, id, context.RequestAborted)
@@ -52,7 +57,7 @@ internal static class MockReportActions
             return TypedResults.NotFound();
         }
 
-        await sessions.Share(user, id, form["shared"] == "on");
+        await sessions.Share(user, id, shared == "on");
         return TypedResults.LocalRedirect($"{Address(id)}#{ShareForm.Place}");
     }
 

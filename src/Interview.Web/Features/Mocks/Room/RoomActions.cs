@@ -1,11 +1,10 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Interview.Data.Mocks;
 using Interview.Data.Preferences;
 using Interview.Data.Visitors;
 using Interview.Questions;
 using Interview.Questions.Mocks;
-using Interview.Simulation.Scenarios;
+using Interview.Web.Components;
 using Interview.Web.Features.Drafts;
 using Interview.Web.Features.Mocks.Report;
 using Interview.Web.Features.Visitors;
@@ -31,32 +30,33 @@ internal static class RoomActions
     public static string Address(Guid id) => $"/mock/sessions/{id}";
 
     private static async Task<IResult> Start(
-        IFormCollection form,
+        [FromForm(Name = "mock")] string? slug,
+        [FromForm] string? level,
+        [FromForm] string? minutes,
+        [FromForm] string? when,
+        [FromForm(Name = "partner")] string? role,
         QuestionBank bank,
         MockSessions sessions,
         VisitorAccounts visitors,
         TimeProvider time,
         HttpContext context)
     {
-        if (bank.Mocks.FirstOrDefault(mock => mock.Slug == form["mock"]) is not { } mock)
+        if (bank.Mocks.FirstOrDefault(mock => mock.Slug == slug) is not { } mock)
         {
             return TypedResults.NotFound();
         }
 
-        var level = Enum.TryParse<InterviewLevel>(form["level"], out var chosen) && Enum.IsDefined(chosen)
-            ? chosen
-            : InterviewLevel.Senior;
-        var minutes = int.TryParse(form["minutes"], CultureInfo.InvariantCulture, out var length)
-            && StageTimes.Lengths.Contains(length) ? length : mock.Minutes;
-        var when = Appointment.Read(form["when"], time.GetUtcNow());
-        var partner = form["partner"].ToString() switch
+        var chosen = FormText.Choice<InterviewLevel>(level) ?? InterviewLevel.Senior;
+        var length = FormText.Number(minutes) is { } sent && StageTimes.Lengths.Contains(sent) ? sent : mock.Minutes;
+        var at = Appointment.Read(when, time.GetUtcNow());
+        var partner = role switch
         {
-            "candidate" => new Partner(MockRole.Candidate, when),
-            "interviewer" => new Partner(MockRole.Interviewer, when),
+            "candidate" => new Partner(MockRole.Candidate, at),
+            "interviewer" => new Partner(MockRole.Interviewer, at),
             _ => null,
         };
         var user = await context.EnsureVisitor(visitors);
-        var id = await sessions.Create(user, mock.Slug, level, minutes, partner);
+        var id = await sessions.Create(user, mock.Slug, chosen, length, partner);
         if (partner is null)
         {
             await sessions.Add(user, id, _ => Interviewer.Start);
@@ -75,7 +75,7 @@ internal static class RoomActions
     }
 
     private static async Task<IResult> Act(
-        Guid id, IFormCollection form, QuestionBank bank, MockSessions sessions, HttpContext context)
+        Guid id, [AsParameters] RoomMove move, QuestionBank bank, MockSessions sessions, HttpContext context)
     {
         if (context.User.VisitorId() is not { } user
             || await sessions.Find(user, id, context.RequestAborted) is not { } session
@@ -84,44 +84,43 @@ internal static class RoomActions
             return TypedResults.NotFound();
         }
 
-        if (Step(mock, form, bank, context.RequestAborted) is not { } step || !await sessions.Add(user, id, step))
+        if (Step(mock, move, bank, context.RequestAborted) is not { } step || !await sessions.Add(user, id, step))
         {
             return TypedResults.Conflict();
         }
 
-        return TypedResults.LocalRedirect(form["act"] == "end" ? $"{Address(id)}/report" : Address(id));
+        return TypedResults.LocalRedirect(move.Act == "end" ? $"{Address(id)}/report" : Address(id));
     }
 
     /// <summary>What a button stands for; null where there is no such button.</summary>
     private static Func<MockSession, IEnumerable<NewMockEvent>>? Step(
-        MockInterview mock, IFormCollection form, QuestionBank bank, CancellationToken cancel)
+        MockInterview mock, RoomMove move, QuestionBank bank, CancellationToken cancel)
     {
-        var place = MockPlace.Read(form["place"].ToString());
-        return form["act"].ToString() switch
+        var place = MockPlace.Read(move.Place ?? "");
+        return move.Act switch
         {
             "start" => _ => Interviewer.Start,
             "pause" => Clock(MockEventKind.Paused),
             "resume" => Clock(MockEventKind.Resumed),
             "end" => session =>
                 [new(session.IsAlone ? MockRole.Interviewer : session.Role, MockEventKind.Ended)],
-            "say" when form["text"].ToString().ReplaceLineEndings("\n").Trim() is { Length: > 0 } words =>
+            "say" when FormText.Lines(move.Text) is { Length: > 0 } words =>
                 session => Interviewer.Hear(mock, session, words),
             "next" => session => Interviewer.GoOn(mock, session),
             "hint" => session => Interviewer.Hints(mock, session).Take(1),
             "interrupt" => session => Interviewer.Interrupt(mock, session),
-            "stage" when int.TryParse(form["stage"], CultureInfo.InvariantCulture, out var stage)
-                && stage >= 0 && stage < mock.Stages.Length =>
+            "stage" when FormText.Number(move.Stage) is >= 0 and var stage && stage < mock.Stages.Length =>
                 session => Interviewer.Enter(mock, session, stage),
             "ask" when mock.PromptAt(place) is not null =>
                 _ => [new(MockRole.Interviewer, MockEventKind.Asked, $"{place}")],
             "answer" when mock.PromptAt(place) is not null =>
                 _ => [new(MockRole.Interviewer, MockEventKind.Answered, $"{place}")],
-            "mark" when mock.PointAt(place) is not null && MockMarks.IsWord(form["mark"].ToString()) =>
-                session => [new(session.Role, MockEventKind.Marked, $"{place} {form["mark"]}")],
-            "claim" when bank.Claims.FirstOrDefault(claim => claim.Id == form["claim"]) is { } claim =>
-                Claimed(ClaimedDesign.Search(claim, Design(claim.Scenario, form), cancel)),
+            "mark" when mock.PointAt(place) is not null && MockMarks.IsWord(move.Mark ?? "") =>
+                session => [new(session.Role, MockEventKind.Marked, $"{place} {move.Mark}")],
+            "claim" when bank.Claims.FirstOrDefault(claim => claim.Id == move.Claim) is { } claim =>
+                Claimed(ClaimedDesign.Search(claim, move.Design(claim.Scenario), cancel)),
             "repair" when Repair.Of(mock, place) is { } repair =>
-                Repaired(repair with { Settings = repair.Broken.With(Stated(repair.Choices, form)).Settings }),
+                Repaired(repair with { Settings = repair.Broken.With(move.Stated(repair.Choices)).Settings }),
             _ => null,
         };
     }
@@ -135,30 +134,22 @@ internal static class RoomActions
     private static Func<MockSession, IEnumerable<NewMockEvent>> Repaired(Repair repair) =>
         _ => [new(MockRole.Candidate, MockEventKind.Repaired, $"{repair}")];
 
-    /// <summary>The settings that a form states; all others stay at their defaults.</summary>
-    private static Settings Design(IScenario scenario, IFormCollection form) =>
-        Settings.Read(scenario, Stated(scenario.Parameters, form)).Settings;
-
-    private static ImmutableArray<KeyValuePair<string, string>> Stated(
-        ImmutableArray<Parameter> parameters, IFormCollection form) =>
-    [
-        .. from parameter in parameters
-           where form.ContainsKey(parameter.Name)
-           select KeyValuePair.Create(parameter.Name, form[parameter.Name][0] ?? ""),
-    ];
-
     private static async Task<IResult> Write(
-        Guid id, MockPaper paper, IFormCollection form, MockSessions sessions, HttpContext context)
+        Guid id,
+        MockPaper paper,
+        [FromForm(Name = "text")] string? typed,
+        [FromForm] string? number,
+        MockSessions sessions,
+        HttpContext context)
     {
-        int? basedOn = int.TryParse(form["number"], CultureInfo.InvariantCulture, out var number) ? number : null;
-        var text = form["text"].ToString().ReplaceLineEndings("\n");
+        var text = (typed ?? "").ReplaceLineEndings("\n");
         if (text.Length > MockSessions.PaperMost)
         {
             return DraftChange.TooLarge;
         }
 
         return context.User.VisitorId() is { } user
-            && await sessions.Write(user, id, paper, text, basedOn) is { } written
+            && await sessions.Write(user, id, paper, text, FormText.Number(number)) is { } written
             ? TypedResults.Ok(new { written.Number, IsSaved = written.Text == text })
             : TypedResults.NotFound();
     }

@@ -34,10 +34,10 @@ internal sealed record DeletedQuestion(Question Question, bool IsBookmarked, str
         };
     }
 
-    /// <summary>Reads the form of a page on which it was deleted; null where it has no question.</summary>
-    public static DeletedQuestion? Read(OwnQuestions own, string id, IFormCollection form) =>
-        own.Read(id, form["text"].ToString()).Question is { } question
-            ? new DeletedQuestion(question, form["bookmark"] == On, form["note"].ToString())
+    /// <summary>Reads its <see cref="Fields"/>; null where they have no question.</summary>
+    public static DeletedQuestion? Read(OwnQuestions own, string id, string text, string? bookmark, string? note) =>
+        own.Read(id, text).Question is { } question
+            ? new DeletedQuestion(question, bookmark == On, note ?? "")
             : null;
 
     /// <summary>Brings it back; false where there is no more room for it.</summary>

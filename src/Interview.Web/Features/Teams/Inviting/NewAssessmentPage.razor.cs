@@ -22,6 +22,9 @@ public sealed partial class NewAssessmentPage
     [SupplyParameterFromQuery]
     public string? Version { get; set; }
 
+    [SupplyParameterFromForm(Name = "")]
+    private TermsForm? Sent { get; set; }
+
     [Inject]
     private QuestionSets Sets { get; set; } = null!;
 
@@ -49,7 +52,7 @@ public sealed partial class NewAssessmentPage
 
     private async Task Create()
     {
-        _terms = TermsForm.Read(await Context.Request.ReadFormAsync(), _terms!);
+        _terms = (Sent ?? new()).Read(_terms!);
         if (await Assessments.Create(User, Id, _set, _version, _terms) is { } assessment)
         {
             Navigation.NavigateTo($"{Start}/assessments/{assessment}/candidates");

@@ -1,14 +1,31 @@
-using System.Globalization;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
+using Interview.Web.Components;
 
 namespace Interview.Web.Features.Teams.Inviting;
 
-/// <summary>The terms of an assessment, as a form has them.</summary>
-internal static class TermsForm
+/// <summary>The terms of an assessment, as a form has them: a property for each field.</summary>
+/// <remarks>Pages bind it with an empty name, so that the names of its fields have no prefix.</remarks>
+internal sealed class TermsForm
 {
     private const int DaysOpen = 14;
     private const int DaysKept = 180;
+
+    public string? Title { get; init; }
+
+    public string? Opens { get; init; }
+
+    public string? Closes { get; init; }
+
+    public string? Minutes { get; init; }
+
+    public string? Keep { get; init; }
+
+    public string? Shows { get; init; }
+
+    public string? Focus { get; init; }
+
+    public string? Pastes { get; init; }
 
     /// <summary>What most teams want.</summary>
     /// <param name="title">The title of the question set.</param>
@@ -24,19 +41,6 @@ internal static class TermsForm
         Shows = CandidateView.Score,
     };
 
-    /// <summary>Takes what was typed; what can't be read stays as it was.</summary>
-    public static AssessmentTerms Read(IFormCollection form, AssessmentTerms before) => new()
-    {
-        Title = form["title"].ToString().Trim(),
-        OpensAt = LocalMoment.Read(form["opens"]) ?? before.OpensAt,
-        ClosesAt = LocalMoment.Read(form["closes"]) ?? before.ClosesAt,
-        Minutes = int.TryParse(form["minutes"], CultureInfo.InvariantCulture, out var minutes) ? minutes : 0,
-        KeepUntil = LocalMoment.Read(form["keep"]) ?? before.KeepUntil,
-        Shows = Enum.TryParse<CandidateView>(form["shows"], out var shows) ? shows : before.Shows,
-        RecordsFocus = form["focus"] == "on",
-        RecordsPastes = form["pastes"] == "on",
-    };
-
     /// <summary>What to change in terms that were refused.</summary>
     public static string Problem(AssessmentTerms terms) => terms switch
     {
@@ -46,5 +50,18 @@ internal static class TermsForm
         _ when terms.OpensAt >= terms.ClosesAt => "The last start has to be after the first one.",
         _ when terms.ClosesAt >= terms.KeepUntil => "Keep the answers until some time after the last start.",
         _ => "These terms can't be saved. Once a candidate has started, the time limit and what's recorded stay.",
+    };
+
+    /// <summary>Takes what was typed; what can't be read stays as it was.</summary>
+    public AssessmentTerms Read(AssessmentTerms before) => new()
+    {
+        Title = Title?.Trim() ?? "",
+        OpensAt = LocalMoment.Read(Opens) ?? before.OpensAt,
+        ClosesAt = LocalMoment.Read(Closes) ?? before.ClosesAt,
+        Minutes = FormText.Number(Minutes) ?? 0,
+        KeepUntil = LocalMoment.Read(Keep) ?? before.KeepUntil,
+        Shows = FormText.Choice<CandidateView>(Shows) ?? before.Shows,
+        RecordsFocus = Focus == "on",
+        RecordsPastes = Pastes == "on",
     };
 }

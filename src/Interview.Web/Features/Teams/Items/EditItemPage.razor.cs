@@ -20,6 +20,12 @@ public sealed partial class EditItemPage
     [Parameter]
     public string? Slug { get; set; }
 
+    [SupplyParameterFromForm(Name = "text")]
+    private string? Text { get; set; }
+
+    [SupplyParameterFromForm(Name = "basis")]
+    private string? Basis { get; set; }
+
     [Inject]
     private TeamItems Items { get; set; } = null!;
 
@@ -43,9 +49,8 @@ public sealed partial class EditItemPage
 
     private async Task Save()
     {
-        var form = await Context.Request.ReadFormAsync();
-        _text = form["text"].ToString();
-        _basis = Slug is not null && form["basis"] is [{ Length: > 0 } basis] ? basis : _basis;
+        _text = Text ?? "";
+        _basis = Slug is not null && Basis is { Length: > 0 } ? Basis : _basis;
         var read = Own.Read(_id, ItemText.WithId(_id, _text));
         if (read.Question is { } question
             && await (_basis is null ? Items.Save(User, Id, question) : Items.Replace(User, Id, _basis, question)))

@@ -1,4 +1,5 @@
 using Interview.Data.Teams.Items;
+using Interview.Web.Components;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Features.Teams.Items;
@@ -8,12 +9,20 @@ public sealed partial class ItemPage
 {
     private TeamItem? _item;
     private string? _reviewed;
-    private string? _comment;
     private string? _problem;
 
     /// <summary>The question's name in addresses.</summary>
     [Parameter]
     public required string Slug { get; set; }
+
+    [SupplyParameterFromForm(Name = "text")]
+    private string? ContentHash { get; set; }
+
+    [SupplyParameterFromForm(Name = "step")]
+    private string? Step { get; set; }
+
+    [SupplyParameterFromForm(Name = "comment")]
+    private string? Comment { get; set; }
 
     [Inject]
     private TeamItems Items { get; set; } = null!;
@@ -39,16 +48,13 @@ public sealed partial class ItemPage
 
     private async Task Take()
     {
-        var form = await Context.Request.ReadFormAsync();
-        _comment = form["comment"].ToString().ReplaceLineEndings("\n").Trim();
-        var isDone = Enum.TryParse<ItemStep>(form["step"], out var step)
-            && await Items.Take(User, Id, ItemIds.Of(Slug), form["text"].ToString(), step, _comment);
-        if (isDone)
+        var (step, comment) = (FormText.Choice<ItemStep>(Step), FormText.Lines(Comment));
+        if (step is { } taken && await Items.Take(User, Id, ItemIds.Of(Slug), ContentHash ?? "", taken, comment))
         {
             Navigation.NavigateTo($"{Start}/items/{Slug}");
         }
 
-        _problem = _comment.Length == 0 && step == ItemStep.Commented
+        _problem = comment.Length == 0 && step == ItemStep.Commented
             ? "Write a comment first."
             : "Someone else changed this question in the meantime. Read it again, then decide.";
     }

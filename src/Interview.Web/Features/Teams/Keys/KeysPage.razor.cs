@@ -1,4 +1,5 @@
 using Interview.Data.Teams.Keys;
+using Interview.Web.Components;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Features.Teams.Keys;
@@ -10,36 +11,27 @@ public sealed partial class KeysPage
     private string? _key;
     private string? _problem;
 
-    [Inject]
-    private ApiKeys Keys { get; set; } = null!;
+    [SupplyParameterFromForm(Name = "name")]
+    private string? Name { get; set; }
+
+    [SupplyParameterFromForm(Name = "scope")]
+    private string[]? Scopes { get; set; }
 
     [Inject]
-    private NavigationManager Navigation { get; set; } = null!;
+    private ApiKeys Keys { get; set; } = null!;
 
     /// <inheritdoc/>
     protected override async Task Read() => _keys = await Keys.Of(User, Id);
 
     private async Task Create()
     {
-        var form = await Context.Request.ReadFormAsync();
-        var scopes = form["scope"]
-            .Select(text => Enum.TryParse<ApiScopes>(text, out var scope) ? scope : ApiScopes.None)
+        var scopes = (Scopes ?? [])
+            .Select(text => FormText.Choice<ApiScopes>(text) ?? ApiScopes.None)
             .Aggregate(ApiScopes.None, (all, scope) => all | scope);
-        _key = await Keys.Create(User, Id, form["name"].ToString(), scopes);
+        _key = await Keys.Create(User, Id, Name ?? "", scopes);
         _problem = _key is null
             ? $"Enter a name and choose what the key can do. A team can have up to {ApiKeys.Most} keys."
             : null;
         await Read();
-    }
-
-    private async Task Withdraw()
-    {
-        var form = await Context.Request.ReadFormAsync();
-        if (Guid.TryParse(form["key"], out var key))
-        {
-            await Keys.Withdraw(User, Id, key);
-        }
-
-        Navigation.NavigateTo($"{Start}/keys");
     }
 }

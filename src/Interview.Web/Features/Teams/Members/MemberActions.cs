@@ -1,5 +1,7 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
+using Interview.Web.Components;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Features.Teams.Members;
 
@@ -18,15 +20,15 @@ internal static class MemberActions
     }
 
     private static async Task<IResult> ChangeRole(
-        Guid organization, Guid member, IFormCollection form, Organizations organizations, HttpContext context)
+        Guid organization, Guid member, [FromForm] string? role, Organizations organizations, HttpContext context)
     {
-        var isDone = Enum.TryParse<TeamRole>(form["role"], out var role)
-            && await organizations.ChangeRole(context.Member(), organization, member, role);
+        var isDone = FormText.Choice<TeamRole>(role) is { } chosen
+            && await organizations.ChangeRole(context.Member(), organization, member, chosen);
         return isDone.Then($"/teams/{organization}/members");
     }
 
     private static async Task<IResult> Remove(
-        Guid organization, Guid member, IFormCollection _, Organizations organizations, HttpContext context)
+        Guid organization, Guid member, [FromForm] string? _, Organizations organizations, HttpContext context)
     {
         var user = context.Member();
         var isDone = await organizations.Remove(user, organization, member);
@@ -34,31 +36,36 @@ internal static class MemberActions
     }
 
     private static async Task<IResult> WithdrawLeftovers(
-        Guid organization, Guid member, IFormCollection _, Leftovers leftovers, HttpContext context) =>
+        Guid organization, Guid member, [FromForm] string? _, Leftovers leftovers, HttpContext context) =>
         (await leftovers.Withdraw(context.Member(), organization, member)).Then($"/teams/{organization}/members");
 
     private static async Task<IResult> KeepLeftovers(
-        Guid organization, Guid member, IFormCollection _, Leftovers leftovers, HttpContext context) =>
+        Guid organization, Guid member, [FromForm] string? _, Leftovers leftovers, HttpContext context) =>
         (await leftovers.Keep(context.Member(), organization, member)).Then($"/teams/{organization}/members");
 
     private static async Task<IResult> Withdraw(
-        Guid organization, Guid invitation, IFormCollection _, Organizations organizations, HttpContext context)
+        Guid organization, Guid invitation, [FromForm] string? _, Organizations organizations, HttpContext context)
     {
         var isDone = await organizations.Withdraw(context.Member(), organization, invitation);
         return isDone.Then($"/teams/{organization}/members");
     }
 
     private static async Task<IResult> SetRule(
-        Guid organization, IFormCollection form, JoinRules rules, HttpContext context)
+        Guid organization,
+        [FromForm] string? provider,
+        [FromForm] string? domain,
+        [FromForm] string? role,
+        JoinRules rules,
+        HttpContext context)
     {
-        var company = new CompanySignIn(form["provider"].ToString(), form["domain"].ToString());
-        var isDone = Enum.TryParse<TeamRole>(form["role"], out var role)
-            && await rules.Set(context.Member(), organization, company, role);
+        var company = new CompanySignIn(provider ?? "", domain ?? "");
+        var isDone = FormText.Choice<TeamRole>(role) is { } chosen
+            && await rules.Set(context.Member(), organization, company, chosen);
         return isDone.Then($"/teams/{organization}/members");
     }
 
     private static async Task<IResult> RemoveRule(
-        Guid organization, Guid rule, IFormCollection _, JoinRules rules, HttpContext context)
+        Guid organization, Guid rule, [FromForm] string? _, JoinRules rules, HttpContext context)
     {
         var isDone = await rules.Remove(context.Member(), organization, rule);
         return isDone.Then($"/teams/{organization}/members");

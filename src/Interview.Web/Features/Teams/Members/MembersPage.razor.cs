@@ -1,5 +1,6 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
+using Interview.Web.Components;
 using Interview.Web.Features.Accounts.Emails;
 using Microsoft.AspNetCore.Components;
 
@@ -15,6 +16,12 @@ public sealed partial class MembersPage
     private TeamRole _role = TeamRole.Curator;
     private string? _link;
     private string? _problem;
+
+    [SupplyParameterFromForm(Name = "role")]
+    private string? InvitedRole { get; set; }
+
+    [SupplyParameterFromForm(Name = "name")]
+    private string? Name { get; set; }
 
     [Inject]
     private JoinRules Joining { get; set; } = null!;
@@ -39,8 +46,7 @@ public sealed partial class MembersPage
 
     private async Task Invite()
     {
-        var form = await Context.Request.ReadFormAsync();
-        _role = Enum.TryParse<TeamRole>(form["role"], out var role) && Enum.IsDefined(role) ? role : TeamRole.Viewer;
+        _role = FormText.Choice<TeamRole>(InvitedRole) ?? TeamRole.Viewer;
         var key = await Teams.Invite(User, Id, _role);
         _link = key is null ? null : Site.To($"/teams/join/{key}", Context.Request);
         await Read();
@@ -48,8 +54,7 @@ public sealed partial class MembersPage
 
     private async Task Rename()
     {
-        var form = await Context.Request.ReadFormAsync();
-        if (await Teams.Rename(User, Id, form["name"].ToString()))
+        if (await Teams.Rename(User, Id, Name ?? ""))
         {
             Navigation.NavigateTo($"{Start}/members");
         }

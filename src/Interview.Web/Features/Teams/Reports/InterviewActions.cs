@@ -1,9 +1,10 @@
-using System.Globalization;
 using Interview.Data.Preferences;
 using Interview.Data.Teams.Reports;
 using Interview.Questions;
+using Interview.Web.Components;
 using Interview.Web.Features.Mocks;
 using Interview.Web.Features.Mocks.Room;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Features.Teams.Reports;
 
@@ -28,36 +29,38 @@ internal static class InterviewActions
     private static async Task<IResult> Create(
         Guid organization,
         Guid candidate,
-        IFormCollection form,
+        [FromForm] string? mock,
+        [FromForm] string? level,
+        [FromForm] string? minutes,
+        [FromForm] string? when,
         QuestionBank bank,
         CandidateInterviews interviews,
         TimeProvider time,
         HttpContext context)
     {
-        if (bank.Mocks.FirstOrDefault(mock => mock.Slug == form["mock"]) is not { } mock
-            || !Enum.TryParse<InterviewLevel>(form["level"], out var level)
-            || !Enum.IsDefined(level)
-            || !int.TryParse(form["minutes"], CultureInfo.InvariantCulture, out var minutes)
-            || !StageTimes.Lengths.Contains(minutes))
+        if (!bank.Mocks.Any(one => one.Slug == mock)
+            || FormText.Choice<InterviewLevel>(level) is not { } chosen
+            || FormText.Number(minutes) is not { } length
+            || !StageTimes.Lengths.Contains(length))
         {
             return TypedResults.NotFound();
         }
 
-        var when = Appointment.Read(form["when"], time.GetUtcNow());
         var session = await interviews.Create(
-            context.Member(), organization, candidate, mock.Slug, level, minutes, when);
+            context.Member(), organization, candidate, mock!, chosen, length, Appointment.Read(when, time.GetUtcNow()));
         return (session is not null).Then(RoomActions.Address(session ?? default));
     }
 
+    /// <summary>Takes the form of earlier releases; today, <see cref="HeldInterviewForm"/> takes its own.</summary>
     private static async Task<IResult> Add(
         Guid organization,
         Guid assessment,
         Guid candidate,
-        IFormCollection form,
+        [FromForm] string? link,
         CandidateInterviews interviews,
         HttpContext context)
     {
-        var isDone = SessionOf(form["link"].ToString()) is { } session
+        var isDone = SessionOf(link ?? "") is { } session
             && await interviews.Attach(context.Member(), organization, candidate, session);
         return isDone.Then(Report(organization, assessment, candidate));
     }
@@ -67,12 +70,12 @@ internal static class InterviewActions
         Guid assessment,
         Guid candidate,
         Guid session,
-        IFormCollection form,
+        [FromForm] string? notes,
         CandidateInterviews interviews,
         HttpContext context)
     {
-        var notes = form["notes"].ToString().ReplaceLineEndings("\n").Trim();
-        var isDone = await interviews.Annotate(context.Member(), organization, candidate, session, notes);
+        var isDone = await interviews.Annotate(
+            context.Member(), organization, candidate, session, FormText.Lines(notes));
         return isDone.Then(Report(organization, assessment, candidate));
     }
 

@@ -1,6 +1,7 @@
-using System.Globalization;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
+using Interview.Web.Components;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Features.Teams.Reports;
 
@@ -21,27 +22,28 @@ internal static class ReportActions
         Guid organization,
         Guid assessment,
         Guid candidate,
-        IFormCollection form,
+        [AsParameters] SentMarks sent,
+        [FromForm] string? comment,
         CandidateReviews reviews,
         HttpContext context)
     {
-        var comment = form["comment"].ToString().ReplaceLineEndings("\n").Trim();
-        var isDone = Marks(form) is { } marks
-            && await reviews.Mark(context.Member(), organization, candidate, marks, comment);
+        var isDone = sent.Read() is { } marks
+            && await reviews.Mark(context.Member(), organization, candidate, marks, FormText.Lines(comment));
         return isDone.Then($"{Address(organization, assessment)}/candidates/{candidate}/report");
     }
 
+    /// <summary>Takes the form of earlier releases; today, <see cref="DecisionCard"/> takes its own.</summary>
     private static async Task<IResult> Decide(
         Guid organization,
         Guid assessment,
         Guid candidate,
-        IFormCollection form,
+        [FromForm] string? decision,
+        [FromForm] string? reason,
         CandidateDecisions decisions,
         HttpContext context)
     {
-        var reason = form["reason"].ToString().ReplaceLineEndings("\n").Trim();
-        var isDone = Enum.TryParse<Decision>(form["decision"], out var decision)
-            && await decisions.Decide(context.Member(), organization, candidate, decision, reason);
+        var isDone = FormText.Choice<Decision>(decision) is { } chosen
+            && await decisions.Decide(context.Member(), organization, candidate, chosen, FormText.Lines(reason));
         return isDone.Then($"{Address(organization, assessment)}/candidates/{candidate}/report");
     }
 
@@ -49,33 +51,45 @@ internal static class ReportActions
         Guid organization,
         Guid assessment,
         Guid candidate,
-        IFormCollection form,
+        [FromForm] string? sure,
         CandidateData data,
         HttpContext context)
     {
-        var isDone = form["sure"] == "on" && await data.Delete(context.Member(), organization, candidate);
+        var isDone = sure == "on" && await data.Delete(context.Member(), organization, candidate);
         return isDone.Then(Address(organization, assessment));
     }
 
     private static async Task<IResult> Correct(
-        Guid organization, Guid assessment, IFormCollection form, Corrections corrections, HttpContext context)
+        Guid organization,
+        Guid assessment,
+        [FromForm] string? text,
+        [FromForm] string? by,
+        [FromForm] FormValue[] same,
+        [FromForm] string? reason,
+        Corrections corrections,
+        HttpContext context)
     {
-        var request = new CorrectionRequest($"{form["text"]}", $"{form["by"]}") { Same = SameParts.Read(form["same"]) };
-        var isDone = await corrections.Apply(context.Member(), organization, assessment, request, $"{form["reason"]}");
-        return isDone.Then($"{Address(organization, assessment)}/questions#{request.ContentHash}");
+        var parts = SameParts.Read(same.Select(one => one.Text));
+        var request = new CorrectionRequest(text ?? "", by ?? "") { Same = parts };
+        var isDone = await corrections.Apply(context.Member(), organization, assessment, request, reason ?? "");
+        return isDone.Then($"{Address(organization, assessment)}/questions#{text}");
     }
 
     private static async Task<IResult> Undo(
-        Guid organization, Guid assessment, IFormCollection form, Corrections corrections, HttpContext context)
+        Guid organization,
+        Guid assessment,
+        [FromForm] string? text,
+        [FromForm] string? number,
+        Corrections corrections,
+        HttpContext context)
     {
-        var text = form["text"].ToString();
-        var isDone = Number(form["number"]) is { } number
-            && await corrections.Undo(context.Member(), organization, assessment, text, number);
+        var isDone = FormText.Number(number) is { } undone
+            && await corrections.Undo(context.Member(), organization, assessment, text ?? "", undone);
         return isDone.Then($"{Address(organization, assessment)}/questions#{text}");
     }
 
     private static async Task<IResult> Withdraw(
-        Guid organization, Guid assessment, Guid link, IFormCollection _, ReportLinks links, HttpContext context)
+        Guid organization, Guid assessment, Guid link, [FromForm] string? _, ReportLinks links, HttpContext context)
     {
         var isDone = await links.Withdraw(context.Member(), organization, link);
         return isDone.Then($"{Address(organization, assessment)}/share");
@@ -83,25 +97,4 @@ internal static class ReportActions
 
     private static string Address(Guid organization, Guid assessment) =>
         $"/teams/{organization}/assessments/{assessment}";
-
-    /// <summary>The marks of a form; none where the member only reads, and null where it can't be read.</summary>
-    private static List<ReviewMark>? Marks(IFormCollection form)
-    {
-        var marks = new List<ReviewMark>();
-        foreach (var text in form["reads"] == "on" ? default : form["place"])
-        {
-            var found = form[$"found-{text}"].Select(Number).ToList();
-            if (Number(text) is not { } place || found.Contains(null))
-            {
-                return null;
-            }
-
-            marks.Add(new ReviewMark(place, [.. found.OfType<int>()]));
-        }
-
-        return marks;
-    }
-
-    private static int? Number(string? text) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Interview.Data.Teams.Reports;
+using Interview.Web.Components;
 using Interview.Web.Features.Accounts.Emails;
 using Microsoft.AspNetCore.Components;
 
@@ -14,6 +14,9 @@ public sealed partial class SharePage
     private IReadOnlyList<ReportLink>? _links;
     private string? _link;
 
+    [SupplyParameterFromForm(Name = "days")]
+    private string? Days { get; set; }
+
     [Inject]
     private ReportLinks Links { get; set; } = null!;
 
@@ -25,9 +28,7 @@ public sealed partial class SharePage
 
     private async Task Share()
     {
-        var form = await Context.Request.ReadFormAsync();
-        _ = int.TryParse(form["days"], NumberStyles.None, CultureInfo.InvariantCulture, out var days);
-        var key = await Links.Share(User, Id, AssessmentId, days);
+        var key = await Links.Share(User, Id, AssessmentId, FormText.Number(Days) ?? 0);
         _link = key is null ? null : Site.To($"/reports/{key}", Context.Request);
         await ReadResults();
     }

@@ -1,6 +1,7 @@
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
 using Interview.Web.Features.Teams.Sets.Files;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Features.Teams.Sets;
 
@@ -14,10 +15,11 @@ internal static class SetActions
         team.MapPost("/sets/reviews", ChooseReviews);
     }
 
+    /// <summary>Takes the form of earlier releases; today, <see cref="NewSetForm"/> takes its own.</summary>
     private static async Task<IResult> Create(
-        Guid organization, IFormCollection form, QuestionSets sets, HttpContext context)
+        Guid organization, [FromForm] string? title, QuestionSets sets, HttpContext context)
     {
-        var set = await sets.Create(context.Member(), organization, form["title"].ToString());
+        var set = await sets.Create(context.Member(), organization, title ?? "");
         return (set is not null).Then($"/teams/{organization}/sets/{set}");
     }
 
@@ -30,9 +32,9 @@ internal static class SetActions
     }
 
     private static async Task<IResult> ChooseReviews(
-        Guid organization, IFormCollection form, Organizations organizations, HttpContext context)
+        Guid organization, [FromForm] string? reviews, Organizations organizations, HttpContext context)
     {
-        var isDone = await organizations.ReviewSets(context.Member(), organization, form["reviews"] == "on");
+        var isDone = await organizations.ReviewSets(context.Member(), organization, reviews == "on");
         return isDone.Then($"/teams/{organization}/members");
     }
 }

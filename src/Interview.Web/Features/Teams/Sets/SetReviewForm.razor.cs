@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Web.Components;
 using Interview.Web.Features.Visitors;
 using Microsoft.AspNetCore.Components;
 
@@ -11,7 +12,6 @@ namespace Interview.Web.Features.Teams.Sets;
 public sealed partial class SetReviewForm
 {
     private SetReview? _review;
-    private string? _comment;
     private string? _problem;
 
     /// <summary>The team's id.</summary>
@@ -28,6 +28,15 @@ public sealed partial class SetReviewForm
 
     [CascadingParameter]
     private HttpContext Context { get; set; } = null!;
+
+    [SupplyParameterFromForm(Name = "text")]
+    private string? ContentHash { get; set; }
+
+    [SupplyParameterFromForm(Name = "step")]
+    private string? Step { get; set; }
+
+    [SupplyParameterFromForm(Name = "comment")]
+    private string? Comment { get; set; }
 
     [Inject]
     private SetReviews Reviews { get; set; } = null!;
@@ -50,16 +59,13 @@ public sealed partial class SetReviewForm
 
     private async Task Take()
     {
-        var form = await Context.Request.ReadFormAsync();
-        _comment = form["comment"].ToString().ReplaceLineEndings("\n").Trim();
-        var isDone = Enum.TryParse<ItemStep>(form["step"], out var step)
-            && await Reviews.Take(User, TeamId, Set, form["text"].ToString(), step, _comment);
-        if (isDone)
+        var (step, comment) = (FormText.Choice<ItemStep>(Step), FormText.Lines(Comment));
+        if (step is { } taken && await Reviews.Take(User, TeamId, Set, ContentHash ?? "", taken, comment))
         {
             Navigation.NavigateTo($"/teams/{TeamId}/sets/{Set}");
         }
 
-        _problem = _comment.Length == 0 && step == ItemStep.Commented
+        _problem = comment.Length == 0 && step == ItemStep.Commented
             ? "Write a comment first."
             : "Someone else changed this set in the meantime, or it has a problem. Read it again, then decide.";
     }

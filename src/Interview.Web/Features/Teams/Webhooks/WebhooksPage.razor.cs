@@ -12,14 +12,14 @@ public sealed partial class WebhooksPage
     private string? _secret;
     private string? _problem;
 
+    [SupplyParameterFromForm(Name = "address")]
+    private string? Address { get; set; }
+
     [Inject]
     private WebhookEndpoints Webhooks { get; set; } = null!;
 
     [Inject]
     private WebhookAddresses Addresses { get; set; } = null!;
-
-    [Inject]
-    private NavigationManager Navigation { get; set; } = null!;
 
     /// <inheritdoc/>
     protected override async Task Read()
@@ -30,8 +30,7 @@ public sealed partial class WebhooksPage
 
     private async Task Add()
     {
-        var form = await Context.Request.ReadFormAsync();
-        _address = form["address"].ToString();
+        _address = Address ?? "";
         if (Addresses.Read(_address) is { } address
             && await Webhooks.Add(User, Id, address.AbsoluteUri) is { } added)
         {
@@ -41,31 +40,5 @@ public sealed partial class WebhooksPage
         }
 
         _problem = $"Enter an address that starts with https://. A team can have up to {WebhookEndpoints.Most}.";
-    }
-
-    private async Task Remove()
-    {
-        if (await Chosen("webhook") is { } webhook)
-        {
-            await Webhooks.Remove(User, Id, webhook);
-        }
-
-        Navigation.NavigateTo($"{Start}/webhooks");
-    }
-
-    private async Task SendAgain()
-    {
-        if (await Chosen("delivery") is { } delivery)
-        {
-            await Webhooks.SendAgain(User, Id, delivery);
-        }
-
-        Navigation.NavigateTo($"{Start}/webhooks");
-    }
-
-    private async Task<Guid?> Chosen(string field)
-    {
-        var form = await Context.Request.ReadFormAsync();
-        return Guid.TryParse(form[field], out var id) ? id : null;
     }
 }

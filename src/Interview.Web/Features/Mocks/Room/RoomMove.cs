@@ -1,0 +1,47 @@
+using System.Collections.Immutable;
+using Interview.Simulation.Scenarios;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Interview.Web.Features.Mocks.Room;
+
+/// <summary>What a button of the room sends.</summary>
+internal sealed class RoomMove
+{
+    /// <summary>What to do; it says which of the other fields count.</summary>
+    [FromForm]
+    public string? Act { get; init; }
+
+    /// <summary>The prompt or the point that it is about.</summary>
+    [FromForm]
+    public string? Place { get; init; }
+
+    /// <summary>What the candidate says.</summary>
+    [FromForm]
+    public string? Text { get; init; }
+
+    /// <summary>The number of the stage to enter.</summary>
+    [FromForm]
+    public string? Stage { get; init; }
+
+    /// <summary>How well a point was made.</summary>
+    [FromForm]
+    public string? Mark { get; init; }
+
+    /// <summary>The id of what the candidate claims.</summary>
+    [FromForm]
+    public string? Claim { get; init; }
+
+    /// <summary>Settings are in fields named after a scenario's parameters, which can't be bound.</summary>
+    public required IFormCollection Form { get; init; }
+
+    /// <summary>The settings that the form states; all others stay at their defaults.</summary>
+    public Settings Design(IScenario scenario) => Settings.Read(scenario, Stated(scenario.Parameters)).Settings;
+
+    /// <summary>What the form states for some parameters.</summary>
+    public ImmutableArray<KeyValuePair<string, string>> Stated(ImmutableArray<Parameter> parameters) =>
+    [
+        .. from parameter in parameters
+           where Form.ContainsKey(parameter.Name)
+           select KeyValuePair.Create(parameter.Name, Form[parameter.Name][0] ?? ""),
+    ];
+}

@@ -1,0 +1,22 @@
+using Interview.Data.Teams.Keys;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Interview.Web.Features.Teams.Keys;
+
+/// <summary>The button beside a key. Pressed twice, it does no harm.</summary>
+internal static class KeyActions
+{
+    public static void MapKeys(this IEndpointRouteBuilder team) => team.MapPost("/keys/withdraw", Withdraw);
+
+    private static async Task<IResult> Withdraw(
+        Guid organization, [FromForm] string? key, ApiKeys keys, HttpContext context)
+    {
+        if (!Guid.TryParse(key, out var id))
+        {
+            return TypedResults.NotFound();
+        }
+
+        await keys.Withdraw(context.Member(), organization, id);
+        return TypedResults.LocalRedirect($"/teams/{organization}/keys");
+    }
+}
