@@ -248,7 +248,7 @@ class SavedDraft extends HTMLElement {
       name in fields && validity.valid && (type !== "number" || value !== ""));
     return new Promise((resolve) => {
       this.#heard = resolve;
-      setTimeout(() => resolve("slow"), this.form.disabled ? 0 : retryMs);
+      setTimeout(() => resolve("slow"), this.closest(".live:disabled") ? 0 : retryMs);
       changed.forEach((field) => field.dispatchEvent(new Event("change", { bubbles: true })));
       changed.length === 0 && resolve({ number: 0 });
     });

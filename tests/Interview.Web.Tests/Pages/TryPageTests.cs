@@ -101,7 +101,7 @@ public sealed class TryPageTests(App app) : IClassFixture<App>
         var page = await _browser.Page("/try/log?example=commit");
 
         var log = page.QuerySelector("textarea")!.TextContent.Trim();
-        var expression = page.QuerySelectorAll(".how-to code")[^1].TextContent;
+        var expression = page.QuerySelectorAll(".fold code")[^1].TextContent;
         var events = Regex.Matches(log, expression, RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1));
 
         Assert.Equal(log.Split('\n').Length, 2 * events.Count);

@@ -40,6 +40,16 @@ public sealed class ImportTests(SmallApp app) : IClassFixture<SmallApp>
         Assert.Equal(before, await app.Count("own_questions"));
     }
 
+    [Fact]
+    public async Task The_preview_shows_the_answer_of_a_card_once()
+    {
+        using var answer = await _browser.Upload("cards.csv", "Lease,It ends\nLock,It stays\n"u8.ToArray());
+
+        var card = (await _browser.Page(answer.Target()!)).QuerySelector(".question-list li")!;
+
+        Assert.Equal(1, card.TextContent.AsSpan().Count("It ends"));
+    }
+
     [Theory]
     [InlineData("cards.csv", "Lease,It ends\nLock,It stays\n", "2 questions found")]
     [InlineData("cards.txt", "A \"lease\"\tIt ends, at last\nLock\tIt stays, for now\n", "2 questions found")]

@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using AngleSharp.Dom;
 using Bunit;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
@@ -9,12 +10,14 @@ using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Authorization;
 using Microsoft.Extensions.DependencyInjection;
+using MudBlazor.Services;
 
 namespace Interview.Web.Tests.Teams;
 
 public sealed class SetEditorTests : BunitContext, IClassFixture<SmallApp>
 {
     private const string Group = "fieldset fieldset ";
+    private const string Count = ".draw [type=number]";
 
     private readonly SmallApp _app;
 
@@ -25,7 +28,8 @@ public sealed class SetEditorTests : BunitContext, IClassFixture<SmallApp>
             .AddSingleton(app.Services.GetRequiredService<TeamItems>())
             .AddSingleton(app.Services.GetRequiredService<QuestionBank>())
             .AddSingleton(app.Services.GetRequiredService<BankSearch>())
-            .AddSingleton(app.Services.GetRequiredService<SetTrial>());
+            .AddSingleton(app.Services.GetRequiredService<SetTrial>())
+            .AddMudServices();
         SetRendererInfo(new RendererInfo("Server", isInteractive: true));
     }
 
@@ -49,7 +53,7 @@ public sealed class SetEditorTests : BunitContext, IClassFixture<SmallApp>
 
         await Press(editor, "Add a random draw");
         editor.WaitForAssertion(() => Assert.StartsWith("3 questions", Total(editor), StringComparison.Ordinal));
-        await editor.InvokeAsync(() => editor.Find("[aria-label='How many questions']").Change(9));
+        await editor.InvokeAsync(() => editor.Find(Count).Change(9));
         editor.WaitForElement("li [role=status]");
         Assert.Contains("left for this draw", editor.Find("li [role=status]").TextContent, StringComparison.Ordinal);
 
@@ -66,7 +70,7 @@ public sealed class SetEditorTests : BunitContext, IClassFixture<SmallApp>
 
         await Press(editor, "Add a random draw");
         editor.WaitForAssertion(() => Assert.Equal("from 4 questions", editor.Find(".pool").TextContent));
-        await editor.InvokeAsync(() => editor.Find("[aria-label='Kind of question']").Change("single-choice"));
+        await editor.InvokeAsync(() => Kind(editor).Change("single-choice"));
         editor.WaitForAssertion(() => Assert.Equal("from 1 question", editor.Find(".pool").TextContent));
     }
 
@@ -75,13 +79,13 @@ public sealed class SetEditorTests : BunitContext, IClassFixture<SmallApp>
     {
         var editor = await Open();
         await Press(editor, "Add a random draw");
-        editor.WaitForElement("[aria-label='How many questions']");
-        await editor.InvokeAsync(() => editor.Find("[aria-label='How many questions']").Change(2));
+        editor.WaitForElement(Count);
+        await editor.InvokeAsync(() => editor.Find(Count).Change(2));
         editor.WaitForAssertion(() => Assert.StartsWith("2 questions", Total(editor), StringComparison.Ordinal));
 
-        await editor.InvokeAsync(() => editor.Find("[aria-label='Kind of question']").Change("single-choice"));
+        await editor.InvokeAsync(() => Kind(editor).Change("single-choice"));
         editor.WaitForElement("li [role=status]");
-        await editor.InvokeAsync(() => editor.Find("[aria-label='Kind of question']").Change(""));
+        await editor.InvokeAsync(() => Kind(editor).Change(""));
         editor.WaitForAssertion(() => Assert.Empty(editor.FindAll("li [role=status]")));
 
         await editor.InvokeAsync(() => editor.FindAll("details")[^1].TriggerEvent("ontoggle", EventArgs.Empty));
@@ -113,6 +117,8 @@ public sealed class SetEditorTests : BunitContext, IClassFixture<SmallApp>
 
     private static Task Type(IRenderedComponent<SetEditor> editor, string field, object value) =>
         editor.InvokeAsync(() => editor.Find($"[name={field}]").ChangeAsync(new() { Value = $"{value}" }));
+
+    private static IElement Kind(IRenderedComponent<SetEditor> editor) => editor.FindAll(".draw select")[^1];
 
     private static string Total(IRenderedComponent<SetEditor> editor) => editor.Find(".set-total").TextContent;
 

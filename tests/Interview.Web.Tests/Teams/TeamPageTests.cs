@@ -235,6 +235,22 @@ public sealed class TeamPageTests(SmallApp app) : IClassFixture<SmallApp>
     }
 
     [Fact]
+    public async Task Withdraw_looks_the_same_for_members_keys_and_candidates()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var candidates = await owner.Assesses(team, await owner.Publishes(team));
+
+        using var member = await owner.Sends($"{team}/members", "invite", ("role", "Viewer"));
+        using var key = await owner.Sends($"{team}/keys", "create", ("name", "Tracker"), ("scope", "ReadSets"));
+        using var candidate = await owner.Sends(candidates, "invite", ("people", "Some Name <name@example.org>"));
+
+        var pages = await Task.WhenAll(member.Page(), key.Page(), candidate.Page());
+        Assert.All(pages, page => Assert.Empty(
+            page.QuerySelectorAll("button").Single(button => button.TextContent == "Withdraw").ClassList));
+    }
+
+    [Fact]
     public async Task A_page_of_an_earlier_release_that_is_still_open_keeps_working()
     {
         var owner = await Member.Register(app);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Interview.Questions;
+using Interview.Web.Components.Kit;
 using Interview.Web.Features.Scenarios.Search;
 using Microsoft.AspNetCore.Components;
 
@@ -14,6 +15,7 @@ public sealed partial class ItemEditor
     private ItemReading _reading = ItemReading.Nothing;
     private ImmutableArray<(string Shows, string Text)> _examples = [];
     private string _text = "";
+    private string _example = "0";
     private bool _isExample;
     private int _changes;
 
@@ -34,6 +36,9 @@ public sealed partial class ItemEditor
     [Inject]
     private VisitorTurns Turns { get; set; } = null!;
 
+    private IEnumerable<SelectOption> Examples =>
+        _examples.Select((example, place) => new SelectOption($"{place}", example.Shows));
+
     /// <inheritdoc/>
     protected override Task OnParametersSetAsync()
     {
@@ -43,10 +48,10 @@ public sealed partial class ItemEditor
         return Read(Text);
     }
 
-    private Task Choose(ChangeEventArgs chosen)
+    private Task Choose(string place)
     {
         _changes++;
-        _text = _examples[int.Parse($"{chosen.Value}", CultureInfo.InvariantCulture)].Text;
+        (_example, _text) = (place, _examples[int.Parse(place, CultureInfo.InvariantCulture)].Text);
         return Read(_text);
     }
 

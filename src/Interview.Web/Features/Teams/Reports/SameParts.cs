@@ -1,15 +1,19 @@
 using System.Globalization;
 using Interview.Data.Teams.Reports;
+using Interview.Web.Components.Kit;
 
 namespace Interview.Web.Features.Teams.Reports;
 
 /// <summary>Which reworded parts of a question are still the same, as a form says it: <c>2-0</c> for each.</summary>
 internal static class SameParts
 {
-    /// <summary>Says that a part is gone.</summary>
-    public const string None = "no";
-
-    public static string Write(QuestionPart before, QuestionPart after) => $"{before.Place}-{after.Place}";
+    /// <summary>What people can say about a part: that it is one of some new ones, or that it is gone.</summary>
+    public static IEnumerable<SelectOption> Options(QuestionPart before, IEnumerable<QuestionPart> choices) =>
+    [
+        new("", "Choose…"),
+        .. choices.Select(after => new SelectOption($"{before.Place}-{after.Place}", $"Yes: {after.Text}")),
+        new("no", "No"),
+    ];
 
     /// <summary>The new place for each old one; what is no pair says nothing.</summary>
     public static Dictionary<int, int> Read(IEnumerable<string?> pairs)

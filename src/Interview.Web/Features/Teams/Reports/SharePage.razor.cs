@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Data.Teams.Reports;
 using Interview.Web.Components;
+using Interview.Web.Components.Kit;
 using Interview.Web.Features.Accounts.Emails;
 using Microsoft.AspNetCore.Components;
 
@@ -9,7 +10,13 @@ namespace Interview.Web.Features.Teams.Reports;
 /// <summary>Links to the results for people outside the team.</summary>
 public sealed partial class SharePage
 {
-    private static readonly ImmutableArray<int> Lives = [1, 7, 30, ReportLinks.DaysMost];
+    private static readonly ImmutableArray<SelectOption> Lives =
+    [
+        new("1", "1 day"),
+        new("7", "7 days"),
+        new("30", "30 days"),
+        new($"{ReportLinks.DaysMost}", $"{ReportLinks.DaysMost} days"),
+    ];
 
     private IReadOnlyList<ReportLink>? _links;
     private string? _link;
