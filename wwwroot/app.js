@@ -345,9 +345,10 @@ function turn(button, isOn) {
   button?.setAttribute("value", isOn ? "off" : "on");
 }
 
-// <form data-live="id">: what one types or chooses acts at once: the part of the page with that id is asked for again, and
-// the address keeps what was chosen.
+// <form data-live="id id">: what one types or chooses acts at once: the parts of the page with those ids and the form's
+// chips are asked for again, and the address keeps what was chosen. A link that is followed meanwhile wins.
 let filtered = new AbortController();
+window.Blazor.addEventListener("enhancednavigationstart", () => filtered.abort());
 document.addEventListener("input", async ({ target }) => {
   const form = target.closest("form[data-live]");
   if (!form) {
@@ -365,13 +366,21 @@ document.addEventListener("input", async ({ target }) => {
   const chosen = [...new FormData(form)].filter(([, value]) => value !== "");
   const address = `${form.action}${chosen.length > 0 ? "?" : ""}${new URLSearchParams(chosen)}`;
   const answer = await fetch(address, { signal }).catch(() => null);
-  const text = answer?.ok ? await answer.text() : null;
+  const text = answer?.ok ? await answer.text().catch(() => null) : null;
   if (text !== null && !signal.aborted) {
     const page = new DOMParser().parseFromString(text, "text/html");
-    document.getElementById(form.dataset.live).replaceWith(page.getElementById(form.dataset.live));
+    const parts = form.dataset.live.split(" ").map((id) => document.getElementById(id));
+    [...parts, ...form.querySelectorAll(".chips")].forEach((part) => refill(part, page.getElementById(part.id)));
     history.replaceState(history.state, "", address);
   }
 });
+
+// The part itself stays, so that a screen reader hears of a live region's change. The focus stays at its link's place.
+function refill(part, fresh) {
+  const place = [...part.querySelectorAll("a")].indexOf(document.activeElement);
+  part.replaceChildren(...fresh.childNodes);
+  part.querySelectorAll("a")[place]?.focus();
+}
 
 // [data-loads="file"]: an element with a script of its own, which comes with the first page that has one.
 function loadScripts() {
@@ -471,21 +480,6 @@ function choiceIn(form) {
 
 if (!customElements.get("saving-note")) {
   customElements.define("saving-note", SavingNote);
-}
-
-// <page-address href="...">: a live page keeps its address in step, for a reload, the way back and a link.
-class PageAddress extends HTMLElement {
-  static observedAttributes = ["href"];
-
-  attributeChangedCallback(name, before, href) {
-    if (before !== null) {
-      history.replaceState(history.state, "", href);
-    }
-  }
-}
-
-if (!customElements.get("page-address")) {
-  customElements.define("page-address", PageAddress);
 }
 
 // <in-view>: what has just come below it can be seen, on a small screen too.

@@ -8,7 +8,7 @@ namespace Interview.EndToEnd.Tests;
 /// <summary>Looking back on quizzes, and on what they say.</summary>
 public sealed class ProgressTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
-    private ILocator Rows => Page.Locator(".mud-table-body tr");
+    private ILocator Rows => Page.Locator(".data-list tbody tr");
 
     private ILocator Heading => Page.GetByRole(AriaRole.Heading, new() { Level = 1 });
 
@@ -21,20 +21,19 @@ public sealed class ProgressTests(Chromium chromium, AppProcess app) : BrowserTe
         await Page.GotoAsync("/history");
         await Expect(Heading).ToHaveTextAsync("3 sessions");
 
-        await Page.GetByRole(AriaRole.Columnheader, new() { Name = "Quiz" })
-            .GetByRole(AriaRole.Button, new() { Name = "Sort" }).ClickAsync();
+        await Link("Quiz").ClickAsync();
         await Page.WaitForURLAsync("**/history?sort=-title");
         await Expect(Rows.First).ToContainTextAsync("Caches");
 
-        await Page.GetByRole(AriaRole.Button, new() { Name = "Exam" }).ClickAsync();
+        await Link("Exam").ClickAsync();
         await Expect(Heading).ToHaveTextAsync("1 exam");
-        await Page.GetByRole(AriaRole.Combobox, new() { Name = "Quiz" }).ClickAsync();
-        await Page.GetByRole(AriaRole.Option, new() { Name = "Caches" }).ClickAsync();
+        await Page.GetByRole(AriaRole.Group, new() { Name = "Quiz" }).GetByText("Caches").ClickAsync();
         await Expect(Page.GetByText("Nothing matches these filters.")).ToBeVisibleAsync();
+        await Page.WaitForURLAsync("**/history?sort=-title&mode=exam&quiz=load");
         await Page.ReloadAsync();
 
         await Expect(Heading).ToContainTextAsync("No exams of “Caches");
-        await Page.GetByRole(AriaRole.Link, new() { Name = "Clear filters" }).ClickAsync();
+        await Link("Clear filters").ClickAsync();
         await Expect(Rows).ToHaveCountAsync(3);
     }
 
@@ -45,10 +44,8 @@ public sealed class ProgressTests(Chromium chromium, AppProcess app) : BrowserTe
         await quiz.Check(0);
         await Page.GotoAsync("/progress");
         await Expect(Heading).ToHaveTextAsync("Too early to tell");
-        var topics = Page.GetByRole(AriaRole.Button, new() { Name = "Topics" });
-        await Expect(topics).ToBeEnabledAsync();
 
-        await topics.FocusAsync();
+        await Link("Topics").FocusAsync();
         await Page.Keyboard.PressAsync("Enter");
         await Page.WaitForURLAsync("**/progress?show=topics");
         await Expect(Rows).ToHaveCountAsync(1);
@@ -57,5 +54,9 @@ public sealed class ProgressTests(Chromium chromium, AppProcess app) : BrowserTe
 
         await Expect(Page.GetByRole(AriaRole.Columnheader, new() { Name = "Topic" }))
             .ToHaveAttributeAsync("aria-sort", "ascending");
+        await Expect(Link("Topic")).ToBeFocusedAsync();
+        await Expect(Link("Topic")).ToBeInViewportAsync();
     }
+
+    private ILocator Link(string name) => Page.GetByRole(AriaRole.Link, new() { Name = name, Exact = true });
 }

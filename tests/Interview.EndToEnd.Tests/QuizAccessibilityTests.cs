@@ -27,7 +27,7 @@ public sealed class QuizAccessibilityTests(Chromium chromium, AppProcess app) : 
         await Page.GotoAsync("/history");
         await Look("history");
         await Page.GotoAsync("/progress?show=topics");
-        await Expect(Page.GetByRole(AriaRole.Button, new() { Name = "Topics" })).ToBeEnabledAsync();
+        await Expect(Page.GetByRole(AriaRole.Link, new() { Name = "Topics", Exact = true })).ToBeVisibleAsync();
         await Page.EvaluateAsync("document.querySelectorAll('details').forEach(one => one.open = true)");
         await Look("progress");
         Report();

@@ -13,14 +13,14 @@ public sealed class ReadingTests(Chromium chromium, AppProcess app) : BrowserTes
         var heading = Page.GetByRole(AriaRole.Heading, new() { Level = 1 });
         var words = Page.GetByRole(AriaRole.Searchbox, new() { Name = "Search questions" });
         await Page.GotoAsync("/questions");
-        await Expect(words).ToBeEnabledAsync();
         await words.FillAsync("replicas down");
-        await Page.WaitForURLAsync("**/questions?q=replicas%20down");
+        await Page.WaitForURLAsync("**/questions?q=replicas+down");
+        await Expect(words).ToBeFocusedAsync();
+        var count = (await heading.InnerTextAsync()).Split(' ')[0];
+        await Expect(Page.Locator("#filter-status [aria-current]")).ToHaveTextAsync($"All {count}");
 
-        await Page.GetByRole(AriaRole.Combobox, new() { Name = "Topic" }).FillAsync("quorums");
-        await Page.Locator(".mud-popover").GetByText("Quorums", new() { Exact = true }).ClickAsync();
-        await Page.GetByRole(AriaRole.Combobox, new() { Name = "Level" }).ClickAsync();
-        await Page.GetByRole(AriaRole.Option, new() { Name = "Level 2" }).ClickAsync();
+        await Page.GetByRole(AriaRole.Combobox, new() { Name = "Topic" }).SelectOptionAsync("replication/quorum");
+        await Page.GetByRole(AriaRole.Combobox, new() { Name = "Level" }).SelectOptionAsync("2");
         await Page.WaitForURLAsync("**topic=replication%2Fquorum&level=2");
         await Expect(heading).ToContainTextAsync("on quorums");
         var found = await heading.InnerTextAsync();
@@ -72,7 +72,8 @@ public sealed class ReadingTests(Chromium chromium, AppProcess app) : BrowserTes
 
         await Page.GetByRole(AriaRole.Link, new() { Name = "Clear filters" }).ClickAsync();
 
-        await Expect(Page.Locator(".mud-table-body tr")).ToHaveCountAsync(20);
+        await Expect(Page.Locator(".data-list tbody tr")).ToHaveCountAsync(20);
+        await Expect(Page.GetByRole(AriaRole.Searchbox, new() { Name = "Search questions" })).ToBeEmptyAsync();
     }
 
     [Fact]
@@ -116,6 +117,7 @@ public sealed class ReadingTests(Chromium chromium, AppProcess app) : BrowserTes
         [
             Page.Url, "/", "/docs", "/docs/operating", "/scenarios", "/quizzes", "/guides",
             "/guides/load", "/designs", "/designs/url-shortener", "/glossary", "/sources", "/plans",
+            "/questions", "/history", "/progress", "/coverage", "/coverage/load", "/coverage/quizzes/load",
         ];
         foreach (var address in addresses)
         {

@@ -42,7 +42,7 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
     [Fact]
     public async Task A_row_of_a_table_opens_itself()
     {
-        const string Row = ".linked tbody tr:nth-child(2)";
+        const string Row = ".data-list tbody tr:nth-child(2)";
         await Open("/questions");
         var question = await browser.Evaluate($"document.querySelector('{Row} a').pathname");
 

@@ -147,7 +147,8 @@ public sealed class BookmarkTests(App app) : IClassFixture<App>
         var shown = await _browser.Page($"/{noun}s?kept=done");
         Assert.Equal($"1 {noun} you've {verb}", shown.QuerySelector(".count")!.TextContent);
         Assert.NotNull(shown.QuerySelector(item));
-        Assert.Equal("done", shown.QuerySelector("select[name=kept] [selected]")!.GetAttribute("value"));
+        Assert.Equal($"/{noun}s?kept=done", shown.QuerySelector(".chip[aria-current]")!.GetAttribute("href"));
+        Assert.Equal("1", shown.QuerySelector(".chip[aria-current] small")!.TextContent);
         var left = await _browser.Page($"/{noun}s?kept=open");
         Assert.EndsWith(
             $" {noun}s you haven't {verb}", left.QuerySelector(".count")!.TextContent, StringComparison.Ordinal);
@@ -161,7 +162,7 @@ public sealed class BookmarkTests(App app) : IClassFixture<App>
 
     private async Task<string[]> Kept(string address) =>
     [
-        .. (await _browser.Page(address)).QuerySelectorAll(".question-list li > a")
+        .. (await _browser.Page(address)).QuerySelectorAll(".data-list td > a")
             .Select(link => link.GetAttribute("href")!),
     ];
 

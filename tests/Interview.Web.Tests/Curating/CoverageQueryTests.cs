@@ -1,22 +1,22 @@
 using Interview.Questions.Tests;
 using Interview.Web.Features.Curating;
+using Microsoft.AspNetCore.WebUtilities;
 
 namespace Interview.Web.Tests.Curating;
 
 public sealed class CoverageQueryTests
 {
-    [Theory]
-    [InlineData("/coverage", "/coverage")]
-    [InlineData("/coverage/replication?kind=order&level=3&show=unasked&page=2", null)]
-    [InlineData("/coverage?file=quizzes%2Ffirst.md&show=gaps", null)]
-    [InlineData("/coverage?level=9&show=everything&page=0&kind=", "/coverage")]
-    [InlineData("/coverage?show=Gaps&level=x", "/coverage")]
-    public void An_address_keeps_what_was_chosen_and_drops_what_means_nothing(string asked, string? kept)
-    {
-        var query = CoverageQuery.Read(new Uri($"https://localhost{asked}"));
+    [Fact]
+    public void An_address_says_what_was_chosen() =>
+        Assert.Equal(
+            new CoverageQuery { Kind = "order", Level = 3, File = "a/b.md", View = CoverageView.Unasked, Page = 2 },
+            Read("kind=order&level=3&file=a%2Fb.md&show=unasked&page=2"));
 
-        Assert.Equal(kept ?? asked, query.Address(query.Page));
-    }
+    [Theory]
+    [InlineData("")]
+    [InlineData("level=9&show=everything&page=0")]
+    [InlineData("show=Gaps&level=x")]
+    public void What_means_nothing_is_dropped(string query) => Assert.Equal(new CoverageQuery(), Read(query));
 
     [Theory]
     [InlineData(null, null, true)]
@@ -26,5 +26,8 @@ public sealed class CoverageQueryTests
     public void A_question_counts_if_it_is_of_the_chosen_kind_and_level(string? kind, int? level, bool counts) =>
         Assert.Equal(
             counts,
-            new CoverageQuery("/coverage") { Kind = kind, Level = level }.Admits(Samples.Read(Samples.Numeric)));
+            new CoverageQuery { Kind = kind, Level = level }.Admits(Samples.Read(Samples.Numeric)));
+
+    private static CoverageQuery Read(string query) =>
+        CoverageQuery.Read(name => QueryHelpers.ParseQuery(query).GetValueOrDefault(name));
 }

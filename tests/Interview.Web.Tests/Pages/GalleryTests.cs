@@ -72,16 +72,17 @@ public sealed class GalleryTests(App app) : IClassFixture<App>
 
         var section = Assert.Single(page.QuerySelectorAll("main section"));
         Assert.Equal("Replication and quorums", section.QuerySelector("h2")!.TextContent);
-        var chosen = page.QuerySelector("main nav a[aria-current]")!;
-        Assert.Equal("/scenarios?module=replication", chosen.GetAttribute("href"));
+        Assert.Equal("replication", page.QuerySelector("[name=module] [selected]")!.GetAttribute("value"));
     }
 
     [Fact]
-    public async Task Another_module_keeps_the_words_and_the_filter()
+    public async Task One_filter_keeps_the_words_and_the_other_filter()
     {
-        var page = await _browser.Page("/scenarios?q=clock&kept=open");
+        var page = await _browser.Page("/scenarios?q=clock&module=replication&kept=open");
 
-        Assert.NotNull(page.QuerySelector("main nav a[href='/scenarios?module=replication&q=clock&kept=open']"));
+        Assert.NotNull(page.QuerySelector("a.chip[href='/scenarios?q=clock&module=replication&kept=done']"));
+        var form = page.QuerySelector("form:has(select[name=module])")!;
+        Assert.Equal(2, form.QuerySelectorAll("[name=q][value=clock], [name=kept][value=open]").Length);
     }
 
     [Theory]

@@ -46,7 +46,7 @@ public sealed class HeaderTests(App app) : IClassFixture<App>
     [Fact]
     public async Task A_page_of_mudblazor_parts_allows_their_styles_and_no_more()
     {
-        using var request = new HttpRequestMessage(HttpMethod.Get, "/questions");
+        using var request = new HttpRequestMessage(HttpMethod.Get, "/plans/four-weeks");
         request.Headers.Accept.ParseAdd("text/html; blazor-enhanced-nav=on");
 
         using var answer = await app.CreateClient().SendAsync(request, Cancel);

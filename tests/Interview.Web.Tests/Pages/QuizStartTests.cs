@@ -31,7 +31,7 @@ public sealed class QuizStartTests(App app) : IClassFixture<App>
     }
 
     [Fact]
-    public async Task The_card_of_a_quiz_says_how_much_is_solved_and_continues_what_was_begun()
+    public async Task The_row_of_a_quiz_says_how_much_is_solved_and_continues_what_was_begun()
     {
         var browser = app.CreateClient();
         const string Question = "replication/quorum-overlap";
@@ -41,11 +41,11 @@ public sealed class QuizStartTests(App app) : IClassFixture<App>
         await browser.Answer(Question, ("answer", right));
         var session = await browser.StartQuiz();
 
-        var card = (await browser.Page("/quizzes")).QuerySelector($".cards > li:has(a[href='{Quiz}'])")!;
+        var row = (await browser.Page("/quizzes")).QuerySelector($".data-list tr:has(a[href='{Quiz}'])")!;
 
-        Assert.Contains("1 of 30 solved", card.TextContent, StringComparison.Ordinal);
-        Assert.Equal(session, card.QuerySelector(".actions a")!.GetAttribute("href"));
-        Assert.Null(card.QuerySelector("button"));
+        Assert.Contains("1 of 30 solved", row.TextContent, StringComparison.Ordinal);
+        Assert.Equal(session, row.QuerySelector("a.button")!.GetAttribute("href"));
+        Assert.Null(row.QuerySelector("button"));
     }
 
     [Theory]

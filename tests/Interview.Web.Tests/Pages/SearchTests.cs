@@ -11,7 +11,7 @@ namespace Interview.Web.Tests.Pages;
 public sealed class SearchTests : IClassFixture<App>
 {
     /// <summary>The link of a row in the list of questions.</summary>
-    private const string Row = ".mud-table-body td:first-child > a";
+    private const string Row = ".data-list td:first-child > a";
 
     private readonly App _app;
     private readonly HttpClient _browser;

@@ -103,7 +103,7 @@ public sealed class OwnQuestionPageTests(SmallApp app) : IClassFixture<SmallApp>
         using var deleted = await _browser.Submit(question, Delete);
         var page = await deleted.Page();
         await _browser.Page(question, HttpStatusCode.NotFound);
-        Assert.Empty((await _browser.Page("/bookmarks")).QuerySelectorAll(".question-list li"));
+        Assert.Empty((await _browser.Page("/bookmarks")).QuerySelectorAll(".data-list"));
         var undo = page.QuerySelectorAll("main input[type=hidden]")
             .Select(field => (field.GetAttribute("name")!, field.GetAttribute("value")!));
         using var undone = await _browser.Post(question, [.. undo]);

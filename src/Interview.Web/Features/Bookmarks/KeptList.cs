@@ -1,64 +1,40 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Interview.Data.Bookmarks;
 using Interview.Web.Components.Kit;
 using Interview.Web.Features.Search;
-using Microsoft.AspNetCore.WebUtilities;
 
 namespace Interview.Web.Features.Bookmarks;
 
 /// <summary>A page of what a learner has bookmarked and written notes on.</summary>
+/// <param name="Items">All of it, on every page and in every view.</param>
 /// <param name="View">What is listed.</param>
-/// <param name="Views">What can be listed, its name, and how much there is of it.</param>
 /// <param name="Rows">The items of this page with their notes; an entry is null if its item is gone.</param>
 /// <param name="Page">The page, from 1.</param>
-/// <param name="Pages">How many pages there are.</param>
 internal sealed record KeptList(
+    ImmutableArray<KeptItem> Items,
     KeptView View,
-    ImmutableArray<(KeptView View, string Name, int Count)> Views,
     ImmutableArray<(string Id, Entry? Entry, string? Note)> Rows,
-    int Page,
-    int Pages)
+    int Page)
 {
-    private const int PageSize = 20;
-
     /// <summary>The list of somebody who keeps nothing.</summary>
-    public static KeptList Empty { get; } = new(KeptView.All, [], [], 1, 1);
-
-    /// <summary>How many items there are in all views together.</summary>
-    public int Total => Views.Select(view => view.Count).FirstOrDefault();
+    public static KeptList Empty { get; } = new([], KeptView.All, [], 1);
 
     /// <summary>Reads a page of the list.</summary>
     public static async Task<KeptList> Read(
         KeptItems kept, Func<string, Entry?> named, Guid user, string? show, int page)
     {
-        var all = (await kept.Of(user)).Where(item => item.IsBookmarked || item.HasNote).ToList();
+        var all = (await kept.Of(user)).Where(item => item.IsBookmarked || item.HasNote).ToImmutableArray();
         var view = Find(null, show);
         var shown = all.Where(item => IsIn(view, item)).ToList();
-        var pages = Pager.Count(shown.Count, PageSize);
-        page = Math.Min(page, pages);
-        var items = shown.Skip((page - 1) * PageSize).Take(PageSize).Select(item => item.Item).ToList();
+        page = Math.Min(page, Pager.Count(shown.Count, Pager.Size));
+        var items = shown.Skip((page - 1) * Pager.Size).Take(Pager.Size).Select(item => item.Item).ToList();
         var notes = await kept.Notes(user, items);
         return new KeptList(
-            view,
-            [
-                (KeptView.All, "All", all.Count),
-                (KeptView.Bookmarks, "Bookmarked", all.Count(item => item.IsBookmarked)),
-                (KeptView.Notes, "With notes", all.Count(item => item.HasNote)),
-            ],
-            [.. items.Select(item => (item, named(item), notes.GetValueOrDefault(item)))],
-            page,
-            pages);
+            all, view, [.. items.Select(item => (item, named(item), notes.GetValueOrDefault(item)))], page);
     }
 
-    /// <summary>The address of a page of a view.</summary>
-    public static string Address(KeptView view, int page) => QueryHelpers.AddQueryString(
-        "/bookmarks",
-        new Dictionary<string, string?>(StringComparer.Ordinal)
-        {
-            ["show"] = view == KeptView.All ? null : Name(view),
-            ["page"] = page > 1 ? page.ToString(CultureInfo.InvariantCulture) : null,
-        });
+    /// <summary>How many items a view has.</summary>
+    public int Count(KeptView view) => Items.Count(item => IsIn(view, item));
 
     /// <summary>What narrows down a list; only questions can be a learner's own.</summary>
     /// <param name="shelf">What the list has, or null for everything.</param>

@@ -1,19 +1,16 @@
+using Interview.Web.Components.Kit;
 using Interview.Web.Features.Search;
 
 namespace Interview.Web.Features.Bookmarks;
 
-/// <summary>What narrows down the lists of guides and scenarios, in words.</summary>
+/// <summary>What narrows down a list to what a learner keeps, in words.</summary>
 internal static class KeptWords
 {
-    /// <summary>A choice, such as <c>Not read</c>.</summary>
-    public static string Of(KeptView view, Shelf shelf) => (view, shelf) switch
-    {
-        (KeptView.Open, Shelf.Guides) => "Not read",
-        (KeptView.Open, _) => "Not done",
-        (KeptView.Done, Shelf.Guides) => "Read",
-        (KeptView.Done, _) => "Done",
-        _ => "Bookmarked",
-    };
+    /// <summary>What a filter offers.</summary>
+    /// <param name="shelf">What the list has, or null for everything.</param>
+    /// <param name="count">How many rows a view leaves, or null where that isn't counted.</param>
+    public static IEnumerable<FilterOption> Options(Shelf? shelf, Func<KeptView, int?> count) =>
+        KeptList.ViewsOf(shelf).Select(view => new FilterOption(KeptList.Name(view), Of(view, shelf), count(view)));
 
     /// <summary>What a choice leaves, such as <c>12 guides you haven't read</c>.</summary>
     public static string Count(int count, KeptView view, Shelf shelf)
@@ -28,4 +25,15 @@ internal static class KeptWords
             _ => $"{count} {noun}",
         };
     }
+
+    private static string Of(KeptView view, Shelf? shelf) => (view, shelf) switch
+    {
+        (KeptView.Open, Shelf.Guides) => "Not read",
+        (KeptView.Open, _) => "Not done",
+        (KeptView.Done, Shelf.Guides) => "Read",
+        (KeptView.Done, _) => "Done",
+        (KeptView.Notes, _) => "With notes",
+        (KeptView.Mine, _) => "Mine",
+        _ => "Bookmarked",
+    };
 }

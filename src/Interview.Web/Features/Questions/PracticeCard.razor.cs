@@ -36,6 +36,18 @@ public sealed partial class PracticeCard(QuestionBank bank, PracticeCards cards,
     [CascadingParameter]
     private HttpContext Context { get; set; } = null!;
 
+    [SupplyParameterFromForm(Name = "content")]
+    private string? ContentHash { get; set; }
+
+    [SupplyParameterFromForm(Name = "answer")]
+    private string[]? Parts { get; set; }
+
+    [SupplyParameterFromForm(Name = RubricInput.PointsName)]
+    private string[]? Points { get; set; }
+
+    [SupplyParameterFromForm(Name = RubricInput.ComparedName)]
+    private string? Compared { get; set; }
+
     private string? Verdict => (_grade, _isComparing) switch
     {
         (null, true) => Notice.TickPoints.Text,
@@ -76,14 +88,13 @@ public sealed partial class PracticeCard(QuestionBank bank, PracticeCards cards,
 
     private async Task Submit()
     {
-        var form = await Context.Request.ReadFormAsync();
-        if (form["content"] != Question.ContentHash)
+        if (ContentHash != Question.ContentHash)
         {
             _problem = "This question has changed since you opened it. Please answer the new version.";
             return;
         }
 
-        _shown = AnswerParts.Together(Question, form["answer"]);
+        _shown = AnswerParts.Together(Question, Parts ?? []);
         if (_shown.Length == 0)
         {
             _problem = Notice.NoAnswer(Question).Text;
@@ -93,11 +104,11 @@ public sealed partial class PracticeCard(QuestionBank bank, PracticeCards cards,
         var submitted = ShownOptions.ToSubmission(Question, _order, _shown);
         if (Question is OpenQuestion)
         {
-            _found = form[RubricInput.PointsName].ToString();
+            _found = string.Join(',', Points ?? []);
             submitted = OpenQuestion.Submission(_found, _shown);
             _problem = Question.Read(submitted).Problem;
             _isComparing = _problem is null;
-            if (!_isComparing || !form.ContainsKey(RubricInput.ComparedName))
+            if (!_isComparing || Compared is null)
             {
                 return;
             }

@@ -35,17 +35,17 @@ public sealed record QuestionList(
     {
         var found = find(query);
         var fitting = found.Fitting.Select(Row).ToImmutableArray();
-        var rows = fitting
-            .Where(row => query.Status is null || row.Status == query.Status)
-            .Where(row => KeptList.IsIn(query.Kept, row.Kept))
-            .ToImmutableArray();
+        var ofStatus = fitting.Where(row => query.Status is null || row.Status == query.Status).ToList();
+        var rows = ofStatus.Where(IsKept).ToImmutableArray();
         return new QuestionList(
             fitting.IsEmpty ? [.. found.Nearest.Select(Row)] : rows,
-            fitting.CountBy(row => row.Status).ToImmutableDictionary(),
+            fitting.Where(IsKept).CountBy(row => row.Status).ToImmutableDictionary(),
             Enum.GetValues<KeptView>().ToImmutableDictionary(
-                view => view, view => fitting.Count(row => KeptList.IsIn(view, row.Kept))),
+                view => view, view => ofStatus.Count(row => KeptList.IsIn(view, row.Kept))),
             HeadingOf(rows.Length, bank, query),
             fitting.IsEmpty && !found.Nearest.IsEmpty);
+
+        bool IsKept(QuestionRow row) => KeptList.IsIn(query.Kept, row.Kept);
 
         QuestionRow Row(Entry entry)
         {

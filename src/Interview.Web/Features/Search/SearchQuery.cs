@@ -13,8 +13,8 @@ namespace Interview.Web.Features.Search;
 /// <summary>What a reader looks for, as it stands in the address.</summary>
 public sealed record SearchQuery
 {
-    public const int PageSize = 20;
-    public const int TextMost = 100;
+    public const int PageSize = Pager.Size;
+    public const int TextMost = FilterForm.WordsMost;
 
     /// <summary>The page that asks.</summary>
     public string Path { get; init; } = "/search";

@@ -3,7 +3,6 @@ using Interview.Data.Bookmarks;
 using Interview.Questions;
 using Interview.Web.Features.Bookmarks;
 using Interview.Web.Features.Search;
-using Microsoft.AspNetCore.WebUtilities;
 
 namespace Interview.Web.Features.Scenarios.Gallery;
 
@@ -15,10 +14,7 @@ internal sealed record GalleryQuery
     public string? Module { get; private init; }
 
     /// <summary>What the reader has done with the scenarios.</summary>
-    public KeptView Kept { get; private init; }
-
-    /// <summary>Whether it asks for all scenarios.</summary>
-    public bool IsEmpty => this == new GalleryQuery();
+    public KeptView Kept { get; init; }
 
     /// <summary>What is said of a value of the address that means nothing; null where all are in order.</summary>
     public string? Notice { get; private init; }
@@ -53,14 +49,4 @@ internal sealed record GalleryQuery
                 .Where(entry => words.All(word => entry.Mentions(word, bank))),
         ];
     }
-
-    /// <summary>The address that asks the same of another module, or of all.</summary>
-    public string Address(string? module) => QueryHelpers.AddQueryString(
-        "/scenarios",
-        new Dictionary<string, string?>(StringComparer.Ordinal)
-        {
-            ["module"] = module,
-            ["q"] = Text.Length > 0 ? Text : null,
-            ["kept"] = Kept == KeptView.All ? null : KeptList.Name(Kept),
-        });
 }

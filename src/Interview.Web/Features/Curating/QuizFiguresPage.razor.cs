@@ -8,26 +8,29 @@ using Microsoft.AspNetCore.Components;
 namespace Interview.Web.Features.Curating;
 
 /// <summary>Reads what people scored in a quiz the first time.</summary>
-public sealed partial class QuizFigures(QuestionBank bank, FirstRuns runs, NavigationManager navigation)
+public sealed partial class QuizFiguresPage(QuestionBank bank, FirstRuns runs, NavigationManager navigation)
 {
-    private CoverageQuery _query = null!;
-    private Interview.Questions.Quiz _quiz = null!;
+    private Interview.Questions.Quiz? _quiz;
     private TestStatistics _figures = TestStatistics.Of([], []);
     private ImmutableArray<ItemFigures> _items = [];
 
     /// <summary>The quiz's slug.</summary>
-    [Parameter, EditorRequired]
-    public required string Slug { get; set; }
+    [Parameter]
+    public string Slug { get; set; } = "";
 
-    private bool IsReview => _query.View == CoverageView.Review;
+    private bool IsReview => CoverageQuery.Read(navigation.Chosen).View == CoverageView.Review;
 
-    private IEnumerable<ItemFigures> ToReview => _items.Where(item => item.Review is not null);
+    private ImmutableArray<ItemFigures> ToReview => [.. _items.Where(item => item.Review is not null)];
 
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
-        _query = CoverageQuery.Read(new Uri(navigation.Uri));
-        _quiz = bank.FindQuiz(Slug)!;
+        _quiz = bank.FindQuiz(Slug);
+        if (_quiz is null)
+        {
+            return;
+        }
+
         var scores = await runs.Scores(Slug, [.. _quiz.Questions.Select(question => question.Id)]);
         _figures = TestStatistics.Of([.. _quiz.Questions.Select(_ => 1.0)], scores);
         _items = [.. _quiz.Questions.Zip(_figures.Items, (question, item) => new ItemFigures(question, item))];
@@ -38,6 +41,4 @@ public sealed partial class QuizFigures(QuestionBank bank, FirstRuns runs, Navig
     /// <summary>A figure that few people make is chance.</summary>
     private double? Told(double? value) =>
         _figures.Count < ItemStatistics.LeastForDiscrimination ? null : value;
-
-    private void Show(CoverageView view) => _query = _query with { View = view };
 }

@@ -10,23 +10,20 @@ using Microsoft.AspNetCore.Components.Authorization;
 namespace Interview.Web.Features.Progress;
 
 /// <summary>Reads what the learner has answered, once for the whole page.</summary>
-public sealed partial class ProgressBoard(
+public sealed partial class ProgressPage(
     QuestionBank bank, Learners learners, QuizSessions sessions, OwnQuestions own, TimeProvider time)
 {
     private const int ExamsToShow = 5;
 
     private ProgressReport? _report;
     private IReadOnlyList<HistoryEntry> _exams = [];
-    private bool _byTopic;
-    private int _page = 1;
 
-    /// <summary>Whether the address asks for every topic.</summary>
-    [Parameter]
-    public bool IsByTopic { get; set; }
+    /// <summary>With <c>topics</c>, the figures are those of every topic that was met.</summary>
+    [SupplyParameterFromQuery]
+    private string? Show { get; set; }
 
-    /// <summary>The page of the topics that the address asks for.</summary>
-    [Parameter]
-    public string? Page { get; set; }
+    [SupplyParameterFromQuery]
+    private string? Page { get; set; }
 
     [CascadingParameter]
     private Task<AuthenticationState> Authentication { get; set; } = null!;
@@ -34,16 +31,12 @@ public sealed partial class ProgressBoard(
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
-        _byTopic = IsByTopic;
-        _page = Pager.Read(Page);
         if (await Authentication.VisitorId() is { } user && await learners.Read(user) is { Answers.Count: > 0 } learner)
         {
             _exams = await sessions.LastExams(user, ExamsToShow);
             _report = new ProgressReport(bank, learner, time.GetUtcNow(), await own.Of(user));
         }
     }
-
-    private void Show(bool byTopic) => (_byTopic, _page) = (byTopic, 1);
 
     private static string PracticeAddress(TopicProgress? focus) =>
         focus is null ? "/practice" : $"/practice?module={focus.Slug}";

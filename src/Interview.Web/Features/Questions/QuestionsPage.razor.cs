@@ -1,0 +1,42 @@
+using Interview.Questions;
+using Interview.Web.Features.Bookmarks;
+using Interview.Web.Features.Search;
+using Interview.Web.Features.Visitors;
+using Microsoft.AspNetCore.Components;
+
+namespace Interview.Web.Features.Questions;
+
+/// <summary>Finds the questions that the address asks for, in the bank and among the learner's own.</summary>
+public sealed partial class QuestionsPage(QuestionBank bank, TimeProvider time)
+{
+    private SearchQuery _query = null!;
+    private BankSearch _own = null!;
+    private QuestionList _list = null!;
+    private bool _isEarly;
+
+    [CascadingParameter] private HttpContext Context { get; set; } = null!;
+    [Inject] private BankSearch Search { get; set; } = null!;
+    [Inject] private OwnSearch Own { get; set; } = null!;
+    [Inject] private VisitorProgress Progress { get; set; } = null!;
+
+    private bool IsMine => _query.Kept == KeptView.Mine;
+
+    /// <inheritdoc/>
+    protected override async Task OnInitializedAsync()
+    {
+        var (skills, now) = (await Progress.Skills, time.GetUtcNow());
+        _query = SearchQuery.Read(bank, Shelf.Questions, Context.Request.QueryString.ToString());
+        _own = await Own.Of(Context.User.VisitorId());
+        _isEarly = _query.Text.Length > 0 && !IsMine && !Search.IsReady;
+        _list = QuestionList.Of(
+            _isEarly ? _query with { Text = "" } : _query,
+            bank,
+            asked => IsMine ? _own.Find(asked) : Search.Find(asked, _own),
+            id => QuestionStatuses.Of(skills.GetValueOrDefault(id), now),
+            await Progress.Kept);
+    }
+
+    /// <summary>While the learner's own are shown, the bank isn't searched, so its marks aren't counted.</summary>
+    private int? KeptCount(KeptView view) =>
+        view == KeptView.Mine ? _own.Count : IsMine ? null : _list.KeptCounts[view];
+}
