@@ -49,7 +49,6 @@ internal sealed class DeliveryProgram
             [.. Enumerable.Repeat(new Turn(0), done), .. Enumerable.Repeat(new Turn(1), Steps)]);
     }
 
-    /// <summary>How often the effect has been applied.</summary>
     /// <summary>Two deliveries, one after the other, of which one may crash after some steps.</summary>
     public ProgramSystem OneByOne(int? crashAfter) => new(ProgramText.Parse(
         $"mutex turn\n{_declarations}",
@@ -58,6 +57,7 @@ internal sealed class DeliveryProgram
             ? $"lock turn\n{string.Join('\n', _steps.Take(after))}; crash"
             : $"lock turn\n{string.Join('\n', _steps)}\nunlock turn"));
 
+    /// <summary>How often the effect has been applied.</summary>
     public static long Effects(ProgramState state) =>
         state.Counters.Count > 0 ? state.Counters[0] : state.Values[1];
 

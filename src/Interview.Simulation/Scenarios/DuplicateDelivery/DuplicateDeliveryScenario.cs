@@ -111,9 +111,9 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
     ];
 
     /// <inheritdoc/>
-    /// <remarks>The two deliveries at the same time, without a crash.</remarks>
     /// <remarks>
-    /// With a crash, or in sequence, the deliveries come one by one: the one that crashes may be the second as well.
+    /// The two deliveries run at the same time. With a crash, or in sequence, they come one by one: the one that
+    /// crashes may be the second as well.
     /// </remarks>
     public IModel Model(Settings settings)
     {

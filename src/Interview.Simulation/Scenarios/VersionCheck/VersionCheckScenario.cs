@@ -91,7 +91,6 @@ public sealed class VersionCheckScenario : IPlayableScenario
     ];
 
     /// <inheritdoc/>
-    /// <remarks>First attempts in any order; of more than four writers the first four.</remarks>
     /// <remarks>
     /// The steps come in any order. Writers try again where the settings let all of them succeed, otherwise not: a
     /// bound on the retries stands for none. At most as many writers as have their schedules counted.
