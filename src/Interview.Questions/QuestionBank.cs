@@ -51,7 +51,7 @@ public sealed class QuestionBank : IQuestionSource
     /// <summary>The words beside the scenarios, from <c>scenarios/</c>, by slug.</summary>
     public ImmutableArray<ScenarioText> Scenarios => _content.Scenarios;
 
-    /// <summary>How the scenarios are told on their stage, from <c>stories/</c>, by slug.</summary>
+    /// <summary>How the scenarios are told on their stage, by slug.</summary>
     public ImmutableArray<ScenarioStory> Stories { get; }
 
     /// <summary>The mock interviews of <c>mocks/</c>, by slug.</summary>

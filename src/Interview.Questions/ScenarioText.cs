@@ -4,7 +4,7 @@ namespace Interview.Questions;
 
 /// <summary>The words beside a scenario, and its place among the topics.</summary>
 /// <param name="Slug">The scenario's id, which is the file name without the ending.</param>
-/// <param name="Title">Its title, from the front matter.</param>
+/// <param name="Title">Its title: the scenario's own, unless the front matter has another.</param>
 /// <param name="Summary">One sentence for lists, which gives no result away.</param>
 /// <param name="Topics">The slugs of its topics, at least one; the first decides the module.</param>
 /// <param name="Setup">What is set and what happens, up to the first heading: a prediction rests on it.</param>

@@ -77,7 +77,7 @@ public sealed class ScenarioTextTests : IDisposable
         Assert.Equal(ScenarioCatalog.All.Length - 1, faults.Length);
         Assert.Contains(
             "scenarios/ring.md:1: The scenario \"ring\" has no text. "
-            + "Write this file: its title, summary, topics and the text.",
+            + "Write this file: its summary, topics and the text.",
             faults.Select(fault => fault.ToString()));
     }
 

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Interview.Questions.Checking;
 using Interview.Questions.Stories;
 
@@ -5,10 +6,9 @@ namespace Interview.Questions.Tests;
 
 public sealed class StoryTests : IDisposable
 {
-    private const string Good = """
-        ---
-        title: Can a quorum read miss a write?
-        summary: One replica confirms a write, and one answers the next read.
+    private const string Path = "scenarios/quorum.md";
+
+    private const string Keys = """
         promise: Reads see saved writes
         invariant: read-sees-write
         question: Can the read miss the write?
@@ -16,16 +16,25 @@ public sealed class StoryTests : IDisposable
         answer: Yes
         stage: Writer | Reader / (S1 (leader) | S2 | S3)
         words: { w: Replicas that confirm }
-        ---
+        """;
 
+    private const string Text = """
+        A value is kept on three replicas.
+
+        ## What to look for
+
+        The read that misses.
+        """;
+
+    private const string Story = """
         ## Write 1, read 1
 
         `quorum`
 
         1. **S1 stores the new value.** S2 and S3 still
-           have the old one. `Writer -> S1, S2: new` `S1: new` `S2 down` `S3 (candidate)` `@4`
+           have the old one. `Writer -> S1, S2: new` `S1: new` `S2 down` `S3 (candidate)` `@writer is done`
         2. **The read misses the write.** Nothing failed.
-           `S3 -x Reader: old` `cut S1 | S2, S3` `Reader: sees old!` `broken` `@9`
+           `S3 -x Reader: old` `cut S1 | S2, S3` `Reader: sees old!` `broken` `@end`
 
         ## Say
 
@@ -34,6 +43,43 @@ public sealed class StoryTests : IDisposable
         ## Don't say
 
         "One is enough."
+        """;
+
+    private const string Good = $"""
+        ---
+        summary: One replica confirms a write.
+        lead: One replica confirms a write, and one answers the next read.
+        topics: [replication/quorum]
+        {Keys}
+        ---
+
+        {Text}
+
+        # Story
+
+        {Story}
+
+        """;
+
+    private const string TextAlone = $"""
+        ---
+        title: Can a quorum read miss a write?
+        summary: One replica confirms a write.
+        topics: [replication/quorum]
+        ---
+
+        {Text}
+
+        """;
+
+    private const string StoryAlone = $"""
+        ---
+        title: Can a quorum read miss a write?
+        summary: One replica confirms a write, and one answers the next read.
+        {Keys}
+        ---
+
+        {Story}
 
         """;
 
@@ -67,24 +113,108 @@ public sealed class StoryTests : IDisposable
         Assert.Equal("N", story.NameOf("n", "N"));
     }
 
+    [Fact]
+    public void Two_files_with_numbers_of_events_read_like_one_file_with_names()
+    {
+        var one = Load(Good);
+        var numbered = StoryAlone.Replace("@writer is done", "@4", StringComparison.Ordinal)
+            .Replace("@end", "@9", StringComparison.Ordinal);
+
+        var two = _folder.Write(Path, TextAlone).Write("stories/quorum.md", numbered).Load();
+
+        Assert.Empty(Lint(one));
+        Assert.Empty(Lint(two));
+        Assert.Equal(Said(two), Said(one));
+        Assert.Equal([4, 9], one.Stories[0].Situations[0].Moments.Select(moment => moment.Event));
+    }
+
+    [Fact]
+    public void A_file_can_give_its_scenario_another_title_and_needs_no_lead()
+    {
+        var bank = Load(Good.Replace("lead: One", "title: Another", StringComparison.Ordinal));
+
+        var story = Assert.Single(bank.Stories);
+        Assert.StartsWith("Another replica", story.Title, StringComparison.Ordinal);
+        Assert.Equal("One replica confirms a write.", story.Summary);
+        Assert.Equal(story.Title, Assert.Single(bank.Scenarios).Title);
+    }
+
+    [Fact]
+    public void Of_two_stories_of_a_scenario_that_of_its_own_file_is_used_and_the_other_is_a_fault()
+    {
+        _folder.Write("stories/quorum.md", StoryAlone.Replace("saved writes", "all", StringComparison.Ordinal));
+
+        var bank = Load(Good);
+
+        Assert.Equal("Reads see saved writes", Assert.Single(bank.Stories).Promise);
+        Assert.Equal(
+            "stories/quorum.md:1: scenarios/quorum.md has a story, too, so this one isn't used. "
+            + "Move what you want to keep there, and delete this file.",
+            Assert.Single(Lint(bank)).ToString());
+    }
+
+    [Fact]
+    public void Without_the_keys_of_a_story_a_heading_Story_belongs_to_the_text()
+    {
+        var bank = Load($"{TextAlone}\n# Story\n\nIt began at Amazon.\n");
+
+        Assert.Empty(Lint(bank));
+        Assert.Empty(bank.Stories);
+        Assert.Contains("It began at Amazon.", bank.Scenarios[0].Body[0].Plain, StringComparison.Ordinal);
+    }
+
     [Theory]
-    [InlineData("`broken` `@9`", "`kept` `@9`", "\"read-sees-write\" is broken.")]
-    [InlineData("`@9`", "`@99`", "the run has no event 99, the last one is 9.")]
+    [InlineData(
+        "`@writer is done`", "`@writer rests`", 27,
+        "no event is named `@writer rests`. Write one of `@writer sends to S1`, `@S1 hears from writer`, "
+        + "`@S1 sends to writer`, `@writer hears from S1`, `@writer is done`, `@reader sends to S3`, "
+        + "`@S3 hears from reader`, `@S3 sends to reader`, `@reader hears from S3`, `@end`.")]
+    [InlineData(
+        "`@end`", "`@99`", 29,
+        "the run has no event 99, the last one is 9. Write one of `@writer is done`, `@reader sends to S3`, "
+        + "`@S3 hears from reader`, `@S3 sends to reader`, `@reader hears from S3`, `@end`.")]
+    [InlineData(
+        "`@end`", "`@S1 hears from writer`", 29,
+        "`@S1 hears from writer` happens before `@writer is done`. Let each moment end where the next begins.")]
+    [InlineData("`@end`", "`@8` `@end`", 29, "`@8` and `@end` are different events. Keep one of them in this moment.")]
+    public void A_moment_that_points_at_no_fitting_event_is_told_what_to_write(
+        string good, string bad, int line, string said) => Assert.Equal(
+            $"{Path}:{line}: Write 1, read 1: {said}",
+            Assert.Single(Lint(Load(Good.Replace(good, bad, StringComparison.Ordinal)))).ToString());
+
+    [Fact]
+    public void A_name_that_several_events_have_is_a_fault_that_offers_a_name_for_each()
+    {
+        _folder.Write("scenarios/lost-update.md", Good
+            .Replace("`quorum`", "`lost-update`", StringComparison.Ordinal)
+            .Replace("@writer is done", "@A hears from store", StringComparison.Ordinal));
+
+        var bank = _folder.Load();
+
+        Assert.Contains(
+            "scenarios/lost-update.md:27: Write 1, read 1: 2 events are named `@A hears from store`. "
+            + "Write one of `@A finishes step 1`, `@A finishes step 2`.",
+            Lint(bank).Select(fault => fault.ToString()));
+        Assert.Null(bank.Stories[0].Situations[0].Moments[0].Event);
+    }
+
+    [Theory]
+    [InlineData("`broken`", "`kept`", "\"read-sees-write\" is broken.")]
     [InlineData("invariant: read-sees-write\n", "", "nothing proves how it ends")]
     [InlineData("`quorum`", "`quorum` `fact: overlap=1`", "overlap is 0, not 1.")]
     public void A_story_that_its_run_contradicts_is_a_fault(string good, string bad, string problem)
     {
         var bank = Load(Good.Replace(good, bad, StringComparison.Ordinal));
 
-        Assert.Empty(bank.Faults);
-        Assert.Contains(problem, Assert.Single(AnswerProof.Lint(bank)).Problem, StringComparison.Ordinal);
+        Assert.DoesNotContain(bank.Faults, fault => fault.File == Path);
+        Assert.Contains(problem, Assert.Single(Lint(bank)).Problem, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("`S1: new`", "`S9: new`", "\"S9\" is not on the stage.")]
     [InlineData("`S1: new`", "`S1`", "The stage cannot show `S1`.")]
     [InlineData("`broken` ", "", "the promise is not decided once.")]
-    [InlineData("`@4`", "`@10`", "the numbers of the events go back.")]
+    [InlineData("# Story", "# Tale", "The file has the keys of a story, but no story.")]
     [InlineData("`quorum`", "`ring`", "`ring` is another scenario.")]
     [InlineData("`quorum`", "`quorum?w=9`", "w was")]
     [InlineData("`quorum`", "Some text.", "lacks its settings or its moments.")]
@@ -96,11 +226,19 @@ public sealed class StoryTests : IDisposable
     public void A_fault_of_a_story_is_named(string good, string bad, string problem) =>
         Assert.Contains(
             Load(Good.Replace(good, bad, StringComparison.Ordinal)).Faults,
-            fault => fault.File == "stories/quorum.md" && fault.Problem.Contains(problem, StringComparison.Ordinal));
+            fault => fault.File == Path && fault.Problem.Contains(problem, StringComparison.Ordinal));
 
-    private QuestionBank Load(string story)
+    /// <summary>The faults, but for the other scenarios' files, which this small bank lacks.</summary>
+    private static IEnumerable<Fault> Lint(QuestionBank bank) =>
+        AnswerProof.Lint(bank).Where(fault => !fault.Problem.EndsWith("has no text.", StringComparison.Ordinal));
+
+    private static string Said(QuestionBank bank) => JsonSerializer.Serialize(new
     {
-        _folder.Write("stories/quorum.md", story);
-        return _folder.Load();
-    }
+        bank.Stories,
+        bank.Scenarios,
+        Text = bank.Scenarios.SelectMany(text => text.Setup.Concat(text.Body)).Cast<object>(),
+        Actions = bank.Stories[0].Situations[0].Moments.SelectMany(moment => moment.Actions).Cast<object>(),
+    });
+
+    private QuestionBank Load(string file) => _folder.Write(Path, file).Load();
 }

@@ -17,7 +17,7 @@ internal sealed class BankChecks(
     ImmutableArray<ReadQuestion> questions,
     ImmutableArray<ReadQuiz> quizzes,
     ImmutableArray<ReadDocument> docs,
-    ImmutableArray<ReadScenarioText> scenarios,
+    ImmutableArray<ReadScenario> scenarios,
     ImmutableArray<ReadGuide> guides,
     ImmutableArray<ReadPlan> plans,
     ImmutableArray<ReadStory> stories,
@@ -97,15 +97,23 @@ internal sealed class BankChecks(
         }
     }
 
-    private static ImmutableArray<Fault> OfScenario(ReadScenarioText read, LinkTargets targets)
+    private static ImmutableArray<Fault> OfScenario(ReadScenario read, LinkTargets targets)
     {
         var faults = OfLinks(read.File.Path, read.Links, targets);
-        if (ScenarioCatalog.Find(read.Slug) is null)
-        {
-            faults.Add(1, $"There is no scenario \"{read.Slug}\".", "Name the file like the scenario.");
-        }
-
+        CheckScenario(read.Slug, read.Story, faults);
         return faults.ToImmutableArray();
+    }
+
+    private static void CheckScenario(string slug, ReadStory? story, FaultList faults)
+    {
+        if (ScenarioCatalog.Find(slug) is not { } scenario)
+        {
+            faults.Add(1, $"There is no scenario \"{slug}\".", "Name the file like the scenario.");
+        }
+        else if (story is not null)
+        {
+            StoryChecks.Check(story, scenario, faults);
+        }
     }
 
     private static ImmutableArray<Fault> OfPlan(ReadPlan read, LinkTargets targets)
@@ -115,10 +123,18 @@ internal sealed class BankChecks(
         return faults.ToImmutableArray();
     }
 
-    private static ImmutableArray<Fault> OfStory(ReadStory read, LinkTargets targets)
+    private ImmutableArray<Fault> OfStory(ReadStory read, LinkTargets targets)
     {
         var faults = OfLinks(read.File.Path, read.Links, targets);
-        StoryChecks.Check(read, Path.GetFileNameWithoutExtension(read.File.Path), faults);
+        CheckScenario(read.Slug, read, faults);
+        if (scenarios.FirstOrDefault(scenario => scenario.Slug == read.Slug) is { Story: not null } told)
+        {
+            faults.Add(
+                1,
+                $"{told.File.Path} has a story, too, so this one isn't used.",
+                "Move what you want to keep there, and delete this file.");
+        }
+
         return faults.ToImmutableArray();
     }
 
@@ -141,7 +157,7 @@ internal sealed class BankChecks(
             $"scenarios/{scenario.Id}.md",
             1,
             $"The scenario \"{scenario.Id}\" has no text.",
-            "Write this file: its title, summary, topics and the text.");
+            "Write this file: its summary, topics and the text.");
 
     private IEnumerable<Fault> UnusedMisconceptions()
     {

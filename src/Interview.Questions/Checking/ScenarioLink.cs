@@ -26,6 +26,10 @@ internal static class ScenarioLink
         return (scenario, Settings.Read(scenario, query).Settings);
     }
 
+    /// <summary>The run that the scenario's page shows under the link; null for a link with problems.</summary>
+    public static ScenarioRun? RunOf(string link) =>
+        Problems(link).IsEmpty && Read(link) is var (scenario, settings) ? scenario.Run(settings, seed: 1) : null;
+
     private static (string Id, string Query) Parts(string link)
     {
         var cut = link.IndexOf('?', StringComparison.Ordinal);

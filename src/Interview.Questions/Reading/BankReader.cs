@@ -38,11 +38,11 @@ internal sealed class BankReader
         var questions = read.ToFrozenDictionary(question => question.Id);
         var quizzes = Each("quizzes", (slug, file) => QuizReader.Read(slug, file, questions));
         var docs = Each("docs", DocumentReader.Read);
-        var scenarios = Each("scenarios", (slug, file) => ScenarioTextReader.Read(slug, file, registers));
+        var scenarios = Each("scenarios", (slug, file) => ScenarioFileReader.Read(slug, file, registers));
         var terms = new TermMarks(glossary.Entries);
         var guides = Each("guides", (topic, file) => GuideReader.Read(topic, file, registers, terms));
         var plans = Each("plans", PlanReader.Read);
-        var stories = Each("stories", (slug, file) => StoryReader.Read(slug, file));
+        var stories = Each("stories", StoryReader.ReadFile);
         var mocks = Each("mocks", (slug, file) => MockReader.Read(slug, file, registers));
 
         new BankChecks(_folder, read, quizzes, docs, scenarios, guides, plans, stories, mocks, registers).Run(_faults);
@@ -56,7 +56,7 @@ internal sealed class BankReader
             Guides = [.. guides.Select(guide => guide.Guide).OfType<Guide>()],
             Glossary = glossary.Entries,
             Plans = [.. plans.Select(plan => plan.Plan).OfType<StudyPlan>()],
-            Stories = stories,
+            Stories = Told(scenarios, stories),
             Mocks = mocks,
             Claims = claims.Entries,
             Sources = registers.Sources,
@@ -65,6 +65,15 @@ internal sealed class BankReader
             Registers = registers,
         };
     }
+
+    /// <summary>One story for each scenario, by slug: that of its own file, else the one in <c>stories/</c>.</summary>
+    private static ImmutableArray<ReadStory> Told(
+        ImmutableArray<ReadScenario> scenarios, ImmutableArray<ReadStory> stories) =>
+    [
+        .. scenarios.Select(scenario => scenario.Story).OfType<ReadStory>().Concat(stories)
+            .DistinctBy(story => story.Slug, StringComparer.Ordinal)
+            .OrderBy(story => story.Slug, StringComparer.Ordinal),
+    ];
 
     /// <summary>The misconceptions, each with how many questions find it out.</summary>
     private static ImmutableArray<Misconception> Counted(

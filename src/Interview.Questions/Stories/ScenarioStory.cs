@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions.Stories;
 
-/// <summary>How a scenario is told on its stage, from <c>stories/&lt;slug&gt;.md</c>.</summary>
+/// <summary>How a scenario is told on its stage, from <c>scenarios/&lt;slug&gt;.md</c>.</summary>
 /// <param name="Slug">The scenario's id, which is the file name without the ending.</param>
 /// <param name="Title">What an interviewer would ask.</param>
 /// <param name="Summary">What the first situation is about; gives no result away.</param>
@@ -74,4 +74,21 @@ public sealed record StageNode(string Name, string Role);
 /// <param name="IsKept">Where the promise is decided here: whether it is kept.</param>
 /// <param name="Event">The number of the last event that has happened by then; null before the first.</param>
 public sealed record Moment(
-    string Happens, string Why, ImmutableArray<StageAction> Actions, bool? IsKept, int? Event);
+    string Happens, string Why, ImmutableArray<StageAction> Actions, bool? IsKept, int? Event)
+{
+    private readonly Lazy<int?>? _named;
+
+    /// <summary>The number of the last event that has happened by then; null before the first.</summary>
+    /// <remarks>Where the story names the event, the first call runs the scenario.</remarks>
+    public int? Event
+    {
+        get => _named is null ? field : _named.Value;
+        init => (field, _named) = (value, null);
+    } = Event;
+
+    /// <summary>Finds the event that the story names, so that a bank loads without running its scenarios.</summary>
+    internal Lazy<int?> NamedEvent
+    {
+        init => _named = value;
+    }
+}

@@ -12,14 +12,8 @@ internal static class StoryChecks
     private const int MostInCircle = 16;
 
     /// <summary>Adds what is wrong with the story of a file.</summary>
-    public static void Check(ReadStory read, string slug, FaultList faults)
+    public static void Check(ReadStory read, IScenario scenario, FaultList faults)
     {
-        if (ScenarioCatalog.Find(slug) is not { } scenario)
-        {
-            faults.Add(1, $"There is no scenario \"{slug}\".", "Name the file like the scenario.");
-            return;
-        }
-
         if (read.Invariant is { } name && scenario.Invariants.All(invariant => invariant.Name != name))
         {
             faults.Add(
@@ -38,16 +32,31 @@ internal static class StoryChecks
 
         foreach (var situation in read.Situations.Where(one => !one.Situation.Moments.IsEmpty))
         {
-            Check(situation, slug, faults);
+            Check(situation, scenario.Id, faults);
         }
     }
 
     /// <summary>Runs the situations; a fault for each that the simulator tells otherwise.</summary>
-    public static IEnumerable<Fault> Refuted(ReadStory read) =>
-        from situation in read.Situations
-        where read.Story is not null && ScenarioLink.Problems(situation.Link).IsEmpty
-        from problem in Refuted(situation, read.Invariant)
-        select new Fault(read.File.Path, situation.Line, problem, "Tell what happens in the run.");
+    public static IEnumerable<Fault> Refuted(ReadStory read)
+    {
+        var faults = new FaultList(read.File.Path);
+        foreach (var situation in read.Story is null ? [] : read.Situations)
+        {
+            if (ScenarioLink.RunOf(situation.Link) is not { } run)
+            {
+                continue;
+            }
+
+            foreach (var problem in Refuted(situation, run, read.Invariant))
+            {
+                faults.Add(situation.Line, problem, "Tell what happens in the run.");
+            }
+
+            new PointerChecks(situation, new EventNames(run.Trace), faults).Run();
+        }
+
+        return faults.ToImmutableArray();
+    }
 
     private static bool IsSetting(IScenario scenario, string key)
     {
@@ -99,12 +108,6 @@ internal static class StoryChecks
             yield return (
                 "the promise is not decided once.", "Write `kept` or `broken` at the moment that decides it.");
         }
-
-        var events = situation.Moments.Select(moment => moment.Event).OfType<int>().ToArray();
-        if (!events.SequenceEqual(events.Order()))
-        {
-            yield return ("the numbers of the events go back.", "Let each moment end where the next begins.");
-        }
     }
 
     private static IEnumerable<string> Named(StageAction action) => action switch
@@ -117,10 +120,8 @@ internal static class StoryChecks
         _ => [],
     };
 
-    private static IEnumerable<string> Refuted(ReadSituation read, string? invariant)
+    private static IEnumerable<string> Refuted(ReadSituation read, ScenarioRun run, string? invariant)
     {
-        var (scenario, settings) = ScenarioLink.Read(read.Link);
-        var run = scenario.Run(settings, seed: 1);
         var name = read.Situation.Name;
         if (invariant is not null
             && run.Verdicts.FirstOrDefault(verdict => verdict.Invariant.Name == invariant) is { } verdict
@@ -138,11 +139,6 @@ internal static class StoryChecks
         if (invariant is null && read.Fact is null)
         {
             yield return $"{name}: nothing proves how it ends: name an invariant, or write `fact: name=value`.";
-        }
-
-        if (read.Situation.Moments.Max(moment => moment.Event) is { } last && last >= run.Trace.Events.Length)
-        {
-            yield return $"{name}: the run has no event {last}, the last one is {run.Trace.Events.Length - 1}.";
         }
     }
 }

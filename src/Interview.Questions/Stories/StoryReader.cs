@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Interview.Questions.Reading;
 using Interview.Questions.Rendering;
 using Markdig.Syntax;
@@ -22,27 +21,37 @@ internal sealed class StoryReader
     private readonly string _slug;
     private readonly ImmutableArray<StageRow> _stage;
 
-    private StoryReader(string slug, BankFile file, MarkdownFile markdown)
+    /// <summary>Reads from a file of its own, or from that of the scenario.</summary>
+    public StoryReader(string slug, BankFile file, MarkdownBody body, Fields fields)
     {
-        (_slug, _file, _body) = (slug, file, markdown.Body);
-        _fields = new Fields(
-            markdown.FrontMatter,
-            file.Faults,
-            ["title", "summary", "rank", "promise", "invariant", "question", "choices", "answer", "stage", "words"]);
+        (_slug, _file, _body, _fields) = (slug, file, body, fields);
         _stage = StageActionReader.Stage(_fields.Text("stage"));
     }
 
-    /// <summary>The story; none where the file has a fault.</summary>
+    /// <summary>The keys of the front matter that only a story has.</summary>
+    public static ImmutableArray<string> Keys { get; } =
+        ["rank", "promise", "invariant", "question", "choices", "answer", "stage", "words"];
+
+    /// <summary>The story in a file of its own, below <c>stories/</c>; none where the file has a fault.</summary>
     /// <param name="slug">The file name without the ending.</param>
     /// <param name="file">The file.</param>
-    public static ReadStory Read(string slug, BankFile file) =>
-        MarkdownFile.Read(file, MarkdownBody.WithinPage) is { } markdown
-            ? new StoryReader(slug, file, markdown).Read()
-            : new ReadStory(file, Story: null, Invariant: null, Situations: [], Links: []);
-
-    private ReadStory Read()
+    public static ReadStory ReadFile(string slug, BankFile file)
     {
-        var sections = Sections().ToLookup(section => section.Name is Say or Avoid);
+        if (MarkdownFile.Read(file, MarkdownBody.WithinPage) is not var (keys, body))
+        {
+            return new ReadStory(slug, file, Story: null, Invariant: null, Situations: [], Links: []);
+        }
+
+        var fields = new Fields(keys, file.Faults, ["title", "summary", .. Keys]);
+        var read = new StoryReader(slug, file, body, fields)
+            .Read(fields.Text("title"), fields.Text("summary"), body.Blocks);
+        return read with { Links = [.. body.Links] };
+    }
+
+    /// <summary>The story that some blocks tell; none where the file has a fault.</summary>
+    public ReadStory Read(string title, string summary, IReadOnlyList<Block> blocks)
+    {
+        var sections = Sections(blocks).ToLookup(section => section.Name is Say or Avoid);
         var situations = sections[false].Select(Situation).ToImmutableArray();
         if (situations.IsEmpty)
         {
@@ -51,8 +60,8 @@ internal sealed class StoryReader
 
         var story = new ScenarioStory(
             _slug,
-            _fields.Text("title"),
-            _fields.Text("summary"),
+            title,
+            summary,
             _fields.Has("rank") ? _fields.Whole("rank", 1, MostRanked) : null,
             _fields.Text("promise"),
             _fields.OptionalText("invariant"),
@@ -62,11 +71,7 @@ internal sealed class StoryReader
             Quote(sections[true], Say),
             Quote(sections[true], Avoid));
         return new ReadStory(
-            _file,
-            _file.Faults.IsEmpty ? story : null,
-            _fields.OptionalText("invariant"),
-            situations,
-            [.. _body.Links]);
+            _slug, _file, _file.Faults.IsEmpty ? story : null, story.Invariant, situations, Links: []);
     }
 
     private StoryGuess Guess()
@@ -89,9 +94,8 @@ internal sealed class StoryReader
                 entry => entry.Key, entry => ((YamlText)entry.Value).Value, StringComparer.Ordinal);
 
     /// <summary>The headings, each with the blocks up to the next.</summary>
-    private IEnumerable<Section> Sections()
+    private IEnumerable<Section> Sections(IReadOnlyList<Block> blocks)
     {
-        var blocks = _body.Blocks;
         for (var i = 0; i < blocks.Count; i++)
         {
             if (blocks[i] is HeadingBlock heading)
@@ -124,68 +128,33 @@ internal sealed class StoryReader
                 section.Line,
                 $"The situation \"{section.Name}\" lacks its settings or its moments.",
                 $"Below the heading, write `{_slug}` with the settings, then a numbered list.");
-            return new ReadSituation(new Situation(section.Name, "", [], []), section.Line, Link: _slug, Fact: null);
+            return new ReadSituation(
+                new Situation(section.Name, "", [], []), section.Line, Link: _slug, Fact: null, Pointers: []);
         }
 
         var stage = codes.FirstOrDefault(code => code.StartsWith(StageKey, StringComparison.Ordinal));
+        var moments = new MomentReader(codes[0], _body, _file.Faults);
         var situation = new Situation(
             section.Name,
             codes[0].Contains('?', StringComparison.Ordinal) ? codes[0][(codes[0].IndexOf('?') + 1)..] : "",
             stage is null ? _stage : StageActionReader.Stage(stage[StageKey.Length..]),
-            [.. list.OfType<ListItemBlock>().Select(Moment)]);
+            [.. list.OfType<ListItemBlock>().Select(moments.Read)]);
         var fact = codes.FirstOrDefault(code => code.StartsWith(FactKey, StringComparison.Ordinal));
-        return new ReadSituation(situation, section.Line, codes[0], fact?[FactKey.Length..]);
-    }
-
-    /// <summary>Reads an item: what happens in bold, why it matters, and in backquotes what the stage shows.</summary>
-    private Moment Moment(ListItemBlock item)
-    {
-        var line = _body.LineOf(item);
-        var inlines = item is [ParagraphBlock { Inline: { } text }] ? text.ToArray() : [];
-        if (inlines is not [EmphasisInline { DelimiterCount: 2 } happens, ..])
-        {
-            _file.Faults.Add(line, "This is no moment.", "Write what happens in bold, why it matters, and `A: text`.");
-            return new Moment("", "", [], IsKept: null, Event: null);
-        }
-
-        var codes = inlines.OfType<CodeInline>().Select(code => code.Content).ToArray();
-        var why = string.Concat(inlines.Skip(1).Where(inline => inline is not CodeInline).Select(PlainText.Of));
-        bool? isKept = codes.Contains("kept") ? true : codes.Contains("broken") ? false : null;
-        int? at = null;
-        var actions = ImmutableArray.CreateBuilder<StageAction>();
-        foreach (var code in codes.Where(code => code is not ("kept" or "broken")))
-        {
-            if (code is ['@', .. var number]
-                && int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var index))
-            {
-                at = index;
-            }
-            else if (StageActionReader.Read(code) is { } action)
-            {
-                actions.Add(action);
-            }
-            else
-            {
-                _file.Faults.Add(
-                    line, $"The stage cannot show `{code}`.", "Write it like `A -> B: text`, `A: text` or `A down`.");
-            }
-        }
-
-        return new Moment(
-            PlainText.Of(happens), string.Join(' ', why.Split(' ', StringSplitOptions.RemoveEmptyEntries)),
-            actions.ToImmutable(), isKept, at);
+        return new ReadSituation(situation, section.Line, codes[0], fact?[FactKey.Length..], [.. moments.Pointers]);
     }
 
     private sealed record Section(string Name, int Line, IReadOnlyList<Block> Blocks);
 }
 
-/// <summary>What came of the file of a story.</summary>
+/// <summary>What came of a story.</summary>
+/// <param name="Slug">The name of its file without the ending.</param>
 /// <param name="File">The file with its faults.</param>
 /// <param name="Story">The story, or null where the file has a fault.</param>
 /// <param name="Invariant">The invariant that its promise stands for, or null.</param>
 /// <param name="Situations">The situations, to be held against their runs.</param>
-/// <param name="Links">The links in it.</param>
+/// <param name="Links">The links in it, where the file is its own.</param>
 internal sealed record ReadStory(
+    string Slug,
     BankFile File,
     ScenarioStory? Story,
     string? Invariant,
@@ -197,4 +166,6 @@ internal sealed record ReadStory(
 /// <param name="Line">The line of its heading.</param>
 /// <param name="Link">The scenario with its settings.</param>
 /// <param name="Fact">A fact and its value, where they decide instead of an invariant.</param>
-internal sealed record ReadSituation(Situation Situation, int Line, string Link, string? Fact);
+/// <param name="Pointers">The events that its moments point at, in order.</param>
+internal sealed record ReadSituation(
+    Situation Situation, int Line, string Link, string? Fact, ImmutableArray<EventPointer> Pointers);

@@ -93,18 +93,29 @@ internal sealed class ClusterStory<TState, TMessage>
                 $"{_words.Lane(process)} {text}");
         }
 
-        foreach (var note in effects.NoteSpan)
+        for (var i = 0; i < effects.NoteSpan.Length; i++)
         {
-            Trace.Add(process, TraceEventKind.Local, note);
+            Trace.Add(process, TraceEventKind.Local, effects.NoteSpan[i]);
+            if (effects.NamedNote is var (index, name) && index == i)
+            {
+                Trace.Name(name);
+            }
         }
     }
 
     /// <summary>A message leaves.</summary>
     /// <returns>The index of the event, the cause of its arrival.</returns>
-    public int Send(int process, int to, in TMessage message) => Trace.Add(
-        process,
-        TraceEventKind.Send,
-        Sentence($"{_words.Lane(process)} sends {_words.Node.Describe(message)} to {_words.Lane(to)}"));
+    public int Send(int process, int to, in TMessage message)
+    {
+        var sending = Trace.Add(
+            process,
+            TraceEventKind.Send,
+            Sentence($"{_words.Lane(process)} sends {_words.Node.Describe(message)} to {_words.Lane(to)}"));
+
+        // Nothing else tells the receiver of a message that's still in flight when the run ends.
+        Trace.Name($"sends to {_words.Lane(to)}");
+        return sending;
+    }
 
     /// <summary>What was written, with a full stop, beginning with a capital.</summary>
     private static string Sentence(ref DefaultInterpolatedStringHandler text)

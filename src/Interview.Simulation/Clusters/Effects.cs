@@ -86,6 +86,12 @@ public sealed class Effects<TMessage>
         }
     }
 
+    /// <summary>The index of the note that a story can point at, and its name; a step has at most one.</summary>
+    internal (int Index, string Name)? NamedNote { get; private set; }
+
+    /// <summary>Gives the latest note its <see cref="Traces.TraceEvent.Name"/>.</summary>
+    internal void NameNote(string name) => NamedNote = (_notes.Count - 1, name);
+
     /// <summary>The messages to send, without an enumerator on the heap.</summary>
     internal ReadOnlySpan<(int To, TMessage Message)> SentSpan => CollectionsMarshal.AsSpan(_sent);
 
@@ -111,6 +117,7 @@ public sealed class Effects<TMessage>
         _timers.Clear();
         _client.Clear();
         _notes.Clear();
+        NamedNote = null;
     }
 }
 

@@ -29,6 +29,7 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
         foreach (var happened in _system.Happenings(before, action))
         {
             Tell(happened);
+            _trace.Name(Outcome(happened));
         }
 
         if (_system.IsBroken(after))
@@ -66,6 +67,15 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
         }
     }
 
+    /// <summary>The name of the last event that tells a happening.</summary>
+    private string? Outcome(Happening happened) => happened.Kind switch
+    {
+        HappeningKind.Waits => $"blocks {Name(happened)}",
+        HappeningKind.Restarts => "has to start again",
+        HappeningKind.Runs when Crashes(happened) => null,
+        _ => $"finishes step {happened.Step + 1}",
+    };
+
     private void Work(Happening happened)
     {
         if (_waiting.Remove(happened.Thread))
@@ -81,8 +91,10 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
     private int Ask(Happening happened)
     {
         var step = _system.Program.Threads[happened.Thread].Steps[happened.Step];
-        return _trace.Add(
+        var asked = _trace.Add(
             happened.Thread, TraceEventKind.Send, $"{Name(happened)} asks: {ProgramText.Of(step)}.");
+        _trace.Name($"starts step {happened.Step + 1}");
+        return asked;
     }
 
     private void Reply(Happening happened, int sending)

@@ -34,6 +34,10 @@ internal static class TraceExcerpt
                 : isShown(happened, arrivals[i])
                     ? builder.Add(happened.Lane, happened.Kind, happened.Text, happened.Changes)
                     : null;
+            if (places[i] is not null && happened.Name is not null)
+            {
+                builder.Name(happened.Name);
+            }
         }
 
         if (broken is { } after)

@@ -80,6 +80,9 @@ public sealed class TraceBuilder
     /// <summary>The trace of all events added.</summary>
     public Trace Build() => new(_lanes, _events.ToImmutable());
 
+    /// <summary>Gives the latest event its <see cref="TraceEvent.Name"/>.</summary>
+    internal void Name(string? name) => _events[^1] = _events[^1] with { Name = name };
+
     private TraceEvent SentBy(int sending) =>
         sending >= 0 && sending < _events.Count && _events[sending].Kind == TraceEventKind.Send
             ? _events[sending]

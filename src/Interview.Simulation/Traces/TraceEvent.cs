@@ -19,6 +19,12 @@ public sealed record TraceEvent(int Lane, TraceEventKind Kind, string Text, int?
     /// <summary>When it happened, in microseconds of virtual time; null in a run without time.</summary>
     public long? AtMicroseconds { get; init; }
 
+    /// <summary>
+    /// What the lane does here, in a few words that stay when the sentence changes, such as <c>takes over</c>; mostly
+    /// null. A story points at the event with them. They are no part of a digest.
+    /// </summary>
+    public string? Name { get; init; }
+
     internal void AddTo(Fingerprint digest)
     {
         digest.Add(Lane).Add((int)Kind).Add(Text).Add(Cause ?? -1).Add(AtMicroseconds ?? -1).Add(Stamp.Length);

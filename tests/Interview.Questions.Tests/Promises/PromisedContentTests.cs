@@ -20,6 +20,7 @@ public sealed partial class PromisedContentTests
         ("glossary.yaml, a term", "glossary.yaml", $"one: {{ {Unknown}: 1 }}"),
         ("guide", "guides/replication/quorum.md", Page($"{Unknown}: 1")),
         ("scenario", "scenarios/quorum.md", Page($"{Unknown}: 1")),
+        ("story", "stories/quorum.md", Page($"{Unknown}: 1")),
         ("mock interview", "mocks/one.md", Page($"{Unknown}: 1")),
         ("document", "docs/one.md", Page($"{Unknown}: 1")),
         ("quiz", "quizzes/one.md", Page($"{Unknown}: 1")),
@@ -61,7 +62,7 @@ public sealed partial class PromisedContentTests
         Assert.Equal(
             released.Keys.Count(path => path.EndsWith(".md", StringComparison.Ordinal)),
             bank.Questions.Length + bank.Quizzes.Length + bank.Guides.Length + bank.Plans.Length
-            + bank.Scenarios.Length + bank.Docs.Length);
+            + bank.Scenarios.Length + bank.Stories.Length + bank.Docs.Length);
     }
 
     private static string Page(string keys) => $"---\n{keys}\n---\n\nText.\n";

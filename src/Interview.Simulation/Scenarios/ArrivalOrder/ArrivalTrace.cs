@@ -22,6 +22,7 @@ internal static class ArrivalTrace
                 TraceEventKind.Send,
                 $"The {name} sends event {number}, with the sequence number {number} and the stamp "
                 + $"{model.StampOf(number)}.");
+            trace.Name($"sends event {number}");
         }
 
         var kept = 0;
@@ -54,6 +55,7 @@ internal static class ArrivalTrace
             ? $"its stamp {model.StampOf(number)} is not above {model.StampOf(kept)}"
             : $"its number {number} is not above {kept}";
         trace.Receive(Store, sending, $"Event {number} arrives and is ignored: {why}.");
+        trace.Name($"ignores event {number}");
         return kept;
     }
 }

@@ -24,6 +24,7 @@ internal static class CartMergeTrace
             TraceEventKind.Local,
             model.AddsAgain ? "The laptop adds tea, and eggs once more." : "The laptop adds tea.",
             new StateChange("cart", CartMergeModel.Shown(model.Laptop)));
+        trace.Name("adds tea");
         var fromPhone = trace.Add(Phone, TraceEventKind.Send, "The phone is back and sends its cart.");
         var fromLaptop = trace.Add(Laptop, TraceEventKind.Send, "The laptop sends its cart.");
         var merged = new StateChange("cart", model.Cart);

@@ -75,6 +75,7 @@ internal sealed class CircuitBreakerTrace
         else if (_model.HasBreaker)
         {
             _trace.Add(Breaker, TraceEventKind.Local, $"The breaker counts a {outcome}.");
+            _trace.Name("counts a call");
         }
     }
 

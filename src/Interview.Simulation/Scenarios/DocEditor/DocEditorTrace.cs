@@ -24,6 +24,7 @@ internal sealed class DocEditorTrace
         var run = new DocEditorTrace(model);
         run._trace.Add(A, TraceEventKind.Local, $"A inserts X at {model.InsertAt}.", Text(model.DraftOfA));
         run._trace.Add(B, TraceEventKind.Local, $"B deletes index {model.DeleteAt}.", Text(model.DraftOfB));
+        run._trace.Name("deletes");
         if (model.IsSaved)
         {
             run.Save();

@@ -50,6 +50,7 @@ internal sealed class FailoverLossTrace
             : promoted == "other" ? Far
             : Near;
         run._trace.Add(leads, TraceEventKind.Local, $"R{leads - 1} is the new leader.");
+        run._trace.Name("takes over");
         run.Read(leads, isBehind && last > replicated, replicated, last);
         return run._trace.Build();
     }

@@ -62,6 +62,7 @@ internal sealed class GeoSearchTrace
         _trace.Add(
             Rider, TraceEventKind.Local,
             _found is null ? "No driver gets the ride." : $"Driver {_found.Name} gets the ride.");
+        _trace.Name("stops searching");
         if (!_model.Holds)
         {
             var missed = _model.Drivers[^1];

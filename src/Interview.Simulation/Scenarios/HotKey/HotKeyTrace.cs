@@ -21,9 +21,10 @@ internal static class HotKeyTrace
             new Lane("clients", "clients"), new Lane("front", FrontRole(model)),
             new Lane("hot", "busiest shard"), new Lane("others", OthersRole(model.Shards - 1)),
         ]);
-        for (var request = 0; request < Requests; request++)
+        for (var request = 1; request <= Requests; request++)
         {
             Ask(trace, model, random);
+            trace.Name($"serves request {request}");
         }
 
         trace.Add(

@@ -40,6 +40,7 @@ internal sealed class CommitTrace
             Ask(
                 one - 1, $"T{one} inserts an event.", $"It gets the number {one}, and isn't committed yet.",
                 $"The database confirms event {one}.");
+            _trace.Name("has inserted");
         }
 
         Commit(_transactions);
@@ -67,9 +68,13 @@ internal sealed class CommitTrace
         _trace.Deliver(Outbox, from, answer, from == Relay ? "The relay has its answer." : $"T{from + 1} continues.");
     }
 
-    private void Commit(int transaction) => Ask(
-        transaction - 1, $"T{transaction} commits.", $"Event {transaction} is visible now.",
-        "The database confirms the commit.");
+    private void Commit(int transaction)
+    {
+        Ask(
+            transaction - 1, $"T{transaction} commits.", $"Event {transaction} is visible now.",
+            "The database confirms the commit.");
+        _trace.Name("has committed");
+    }
 
     private void Look(bool isFirst, ImmutableArray<int> found)
     {

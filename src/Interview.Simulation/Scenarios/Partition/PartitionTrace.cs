@@ -78,6 +78,7 @@ internal sealed class PartitionTrace
             ? $"{name} acknowledges the write: {(_model.OnlyMajority ? votes : "every side answers")}."
             : $"{name} refuses the write: {votes}, and {_model.Majority} are needed.";
         _trace.Add(node, TraceEventKind.Return, result);
+        _trace.Name("answers the write");
     }
 
     private void Ask(int node, int other, string name, bool reaches)
@@ -110,6 +111,7 @@ internal sealed class PartitionTrace
         if (!_model.Answers(side))
         {
             _trace.Add(node, TraceEventKind.Return, $"{name} also refuses a fresh read of {KeyOf(node)}.");
+            _trace.Name("refuses the read");
             return;
         }
 
@@ -118,6 +120,7 @@ internal sealed class PartitionTrace
         if (newest == node)
         {
             _trace.Add(node, TraceEventKind.Return, $"{name} answers a fresh read: {KeyOf(node)} = {node + 1}.");
+            _trace.Name("answers the read");
         }
         else
         {

@@ -54,6 +54,7 @@ internal static class PbsTrace
             Writer, TraceEventKind.Local,
             $"The write is acknowledged: {SpokenFigure.Count(written.Length, "replica")} "
             + $"{(written.Length == 1 ? "has" : "have")} it.");
+        trace.Name("is done");
         foreach (var replica in reached)
         {
             trace.Add(

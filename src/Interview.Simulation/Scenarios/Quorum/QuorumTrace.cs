@@ -73,6 +73,7 @@ internal sealed class QuorumTrace
             Writer, TraceEventKind.Local,
             $"The write is acknowledged: W = {System.WriteQuorum} "
             + $"{(System.WriteQuorum == 1 ? "answer is" : "answers are")} in.");
+        _trace.Name("is done");
     }
 
     private void Read()
@@ -82,6 +83,7 @@ internal sealed class QuorumTrace
             foreach (var lane in Replicas(replica => replica.IsDown))
             {
                 _trace.Add(lane, TraceEventKind.Local, $"{_lanes[lane].Id} is back, still without the new value.");
+                _trace.Name("is back");
             }
         }
 

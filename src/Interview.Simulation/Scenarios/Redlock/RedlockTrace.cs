@@ -50,6 +50,7 @@ internal sealed class RedlockTrace
         _trace.Add(0, TraceEventKind.Local, _model.FirstHolds
             ? $"C1 holds the lock: {grants} of {servers} servers, {_model.TimeLeft}."
             : $"C1 does not get the lock ({grants} of {servers} servers, {_model.TimeLeft}) and takes its keys back.");
+        _trace.Name("counts its grants");
     }
 
     private void Faults()
@@ -71,6 +72,7 @@ internal sealed class RedlockTrace
             _trace.Add(2, TraceEventKind.Local, _model.JumpForgets
                 ? $"{jump}, so the key seems to be over and is dropped."
                 : $"{jump}, which is less than what the key has left.");
+            _trace.Name("has a clock jump");
         }
     }
 

@@ -24,6 +24,7 @@ internal static class RingTrace
         var trace = new TraceBuilder(
             [new Lane("router", "router"), .. nodes.Select(node => new Lane($"n{node}", "node"))]);
         trace.Add(0, TraceEventKind.Local, Announcement(placement));
+        trace.Name("learns of the change");
         foreach (var key in keys)
         {
             Move(trace, placement, key, node => 1 + Array.IndexOf(nodes, node));
@@ -58,6 +59,7 @@ internal static class RingTrace
         trace.Receive(laneOf(from), told, $"n{from} looks up key-{key}.");
         var sent = trace.Add(laneOf(from), TraceEventKind.Send, $"n{from} sends key-{key} to n{to}.");
         trace.Receive(laneOf(to), sent, $"n{to} stores key-{key}.");
+        trace.Name($"stores key-{key}");
     }
 
     private static void End(TraceBuilder trace, RingPlacement placement, KeyMovement movement)

@@ -25,7 +25,7 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
 
     public Trace Run()
     {
-        foreach (var step in model.Steps)
+        foreach (var (done, step) in model.Steps.Index())
         {
             if (DeployVersion.Of(step) is { } version)
             {
@@ -35,6 +35,8 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
             {
                 Change(step, IsLast(step));
             }
+
+            _trace.Name($"finishes step {done + 1}");
         }
 
         var trace = _trace.Build();

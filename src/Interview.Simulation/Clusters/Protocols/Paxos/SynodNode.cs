@@ -198,6 +198,7 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
         }
 
         effects.Note($"A majority has promised: {next.Value} is proposed in round {next.Round}.");
+        effects.NameNote("proposes");
         Send(next.Heard, new SynodMessage(SynodMessageKind.Accept, next.Round, 0, next.Value), effects);
         return next with { Heard = 0, IsAccepting = true };
     }
@@ -210,6 +211,7 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
         }
 
         effects.Note($"{state.Value} is chosen: a majority has accepted it in round {state.Round}.");
+        effects.NameNote("decides");
         return state with { Chosen = state.Value };
     }
 }

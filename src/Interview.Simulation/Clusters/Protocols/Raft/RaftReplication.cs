@@ -14,6 +14,7 @@ internal sealed class RaftReplication(RaftOptions options)
     {
         effects.CancelTimer(RaftNode.ElectionTimer);
         effects.Note($"S{self + 1} leads term {server.Term}.");
+        effects.NameNote("becomes leader");
         var leader = server.Elected(self, options.Servers);
         return options.NoOpAtStart
             ? Heartbeat(self, Append(self, leader, RaftCommand.NoOp, effects), at, effects)

@@ -1,0 +1,70 @@
+using System.Collections.Immutable;
+using Interview.Questions.Rendering;
+using Interview.Questions.Stories;
+using Interview.Simulation.Scenarios;
+using Markdig.Syntax;
+
+namespace Interview.Questions.Reading;
+
+/// <summary>Reads the file of a scenario: the text beside it, and below the heading "Story" its story.</summary>
+internal static class ScenarioFileReader
+{
+    private const string Story = "Story";
+    private const string Lead = "lead";
+
+    /// <summary>The text and the story with the links in them; neither where the file has a fault.</summary>
+    /// <param name="slug">The file name without the ending.</param>
+    /// <param name="file">The file.</param>
+    /// <param name="registers">The topics that it may name.</param>
+    public static ReadScenario Read(string slug, BankFile file, Registers registers)
+    {
+        if (MarkdownFile.Read(file, MarkdownBody.WholePage) is not var (keys, body))
+        {
+            return new ReadScenario(slug, file, Text: null, Story: null, Links: []);
+        }
+
+        var fields = new Fields(keys, file.Faults, ["title", "summary", Lead, "topics", .. StoryReader.Keys]);
+
+        // Without the keys of a story, a heading "Story" is one of the text.
+        var hasStory = StoryReader.Keys.Append(Lead).Any(fields.Has);
+        var article = body.Blocks.TakeWhile(block => !hasStory || !BeginsStory(block)).ToArray();
+        var setup = article.TakeWhile(block => block is not HeadingBlock).ToArray();
+        var text = new ScenarioText(
+            slug,
+            fields.OptionalText("title") ?? ScenarioCatalog.Find(slug)?.Title ?? slug,
+            fields.Text("summary"),
+            registers.TopicsOf(fields, file.Faults),
+            DocumentParts.Of(body, setup, file.Faults),
+            DocumentParts.Of(body, article[setup.Length..], file.Faults));
+        var story = hasStory ? StoryOf(text, file, body, fields) : null;
+        return new ReadScenario(slug, file, file.Faults.IsEmpty ? text : null, story, [.. body.Links]);
+    }
+
+    private static ReadStory? StoryOf(ScenarioText text, BankFile file, MarkdownBody body, Fields fields)
+    {
+        var heading = body.Blocks.FindIndex(BeginsStory);
+        if (heading < 0)
+        {
+            file.Faults.Add(
+                fields.LineOf(StoryReader.Keys.Append(Lead).First(fields.Has)),
+                "The file has the keys of a story, but no story.",
+                $"Add # {Story} below the text, and the situations below that.");
+            return null;
+        }
+
+        return new StoryReader(text.Slug, file, body, fields)
+            .Read(text.Title, fields.OptionalText(Lead) ?? text.Summary, body.Blocks[(heading + 1)..]);
+    }
+
+    private static bool BeginsStory(Block block) =>
+        block is HeadingBlock heading && PlainText.Of(heading.Inline) == Story;
+}
+
+/// <summary>What came of the file of a scenario.</summary>
+/// <param name="Slug">Its file name without the ending.</param>
+/// <param name="File">The file with its faults.</param>
+/// <param name="Text">The text beside the scenario, or null where the file has a fault.</param>
+/// <param name="Story">Its story, or null where the file tells none.</param>
+/// <param name="Links">The links in both.</param>
+internal sealed record ReadScenario(
+    string Slug, BankFile File, ScenarioText? Text, ReadStory? Story, ImmutableArray<LinkUse> Links);

@@ -1,0 +1,99 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Interview.Simulation.Traces;
+
+namespace Interview.Questions.Stories;
+
+/// <summary>The names by which a story points at the events of a run, such as <c>S1 crashes</c>.</summary>
+/// <remarks>
+/// A name says who does what. It comes neither from an event's sentence nor from its place in the run, so the words of
+/// a trace can change without its story.
+/// </remarks>
+internal sealed class EventNames
+{
+    private const string After = " after ";
+    private const decimal MicrosecondsInSecond = 1_000_000;
+
+    private readonly Trace _trace;
+    private readonly ImmutableArray<ImmutableArray<string>> _names;
+    private readonly ILookup<string, int> _events;
+
+    public EventNames(Trace trace)
+    {
+        _trace = trace;
+        _names =
+            [.. trace.Events.Select((_, index) => NamesOf(index).Distinct(StringComparer.Ordinal).ToImmutableArray())];
+        _events = _names.SelectMany((names, index) => names.Select(name => (Name: name, Index: index)))
+            .ToLookup(one => one.Name, one => one.Index, StringComparer.Ordinal);
+    }
+
+    /// <summary>How many events the run has.</summary>
+    public int Count => _names.Length;
+
+    /// <summary>The indexes of the events that have a name. <c>X after Y</c> is the first X that follows a Y.</summary>
+    public ImmutableArray<int> Find(string name) =>
+        !_events.Contains(name) && name.Split(After, 2) is [var wanted, var before]
+            ? [.. Find(before).SelectMany(from => _events[wanted].Where(index => index > from).Take(1)).Distinct()]
+            : [.. _events[name]];
+
+    /// <summary>The plainest name that only this event has; null where it has none.</summary>
+    public string? Of(int index) => Own(index) ?? (
+        from name in _names[index]
+        from before in Enumerable.Range(0, index).Reverse().Select(Own).OfType<string>()
+        let both = $"{name}{After}{before}"
+        where Find(both).SequenceEqual([index])
+        select both).FirstOrDefault();
+
+    private string? Own(int index) => _names[index].FirstOrDefault(name => _events[name].Count() == 1);
+
+    /// <summary>All names of an event, the plainest first.</summary>
+    private IEnumerable<string> NamesOf(int index)
+    {
+        var happened = _trace.Events[index];
+        string[] end = index == _trace.Events.Length - 1 ? ["end"] : [];
+        string[] named = [.. Deeds(index).Select(deed => $"{LaneOf(happened)} {deed}")];
+        if (happened.AtMicroseconds is not { } at)
+        {
+            return [.. end, .. named];
+        }
+
+        var time = string.Create(CultureInfo.InvariantCulture, $"{at / MicrosecondsInSecond:0.######} s");
+        string[] latest = _trace.Events.ElementAtOrDefault(index + 1)?.AtMicroseconds == at ? [] : [time];
+        return [.. end, .. named, .. named.Select(name => $"{name} at {time}"), .. latest];
+    }
+
+    private IEnumerable<string> Deeds(int index)
+    {
+        var happened = _trace.Events[index];
+        var arrivals = _trace.Events.Where(other => happened.Kind == TraceEventKind.Send && other.Cause == index);
+        string?[] deeds =
+        [
+            happened.Name,
+            Deed(happened),
+            .. arrivals.Select(arrival => $"sends to {LaneOf(arrival)}"),
+            .. happened.Changes.Except(_trace.StateAfter(index - 1)[happened.Lane])
+                .Select(change => $"has {change.Variable} = {change.Value}"),
+        ];
+        return deeds.OfType<string>();
+    }
+
+    /// <summary>A step within a process has none: each new sentence of a trace would share it.</summary>
+    private string? Deed(TraceEvent happened) => happened switch
+    {
+        { Kind: TraceEventKind.Receive, Cause: { } sending } => $"hears from {LaneOf(_trace.Events[sending])}",
+        { Kind: TraceEventKind.Drop, Cause: { } sending } => $"misses {LaneOf(_trace.Events[sending])}",
+        { Kind: TraceEventKind.Crash } => "crashes",
+        { Kind: TraceEventKind.Restart } => "restarts",
+        { Kind: TraceEventKind.Pause } => "pauses",
+        { Kind: TraceEventKind.Resume } => "resumes",
+        { Kind: TraceEventKind.Partition } => "is cut off",
+        { Kind: TraceEventKind.Heal } => "reconnects",
+        { Kind: TraceEventKind.Timer } => "times out",
+        { Kind: TraceEventKind.Invoke } => "calls",
+        { Kind: TraceEventKind.Return } => "returns",
+        { Kind: TraceEventKind.Violation } => "breaks the promise",
+        _ => null,
+    };
+
+    private string LaneOf(TraceEvent happened) => _trace.Lanes[happened.Lane].Id;
+}

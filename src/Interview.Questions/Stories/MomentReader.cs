@@ -1,0 +1,75 @@
+using System.Collections.Immutable;
+using Interview.Questions.Checking;
+using Interview.Questions.Reading;
+using Interview.Questions.Rendering;
+using Markdig.Syntax;
+using Markdig.Syntax.Inlines;
+
+namespace Interview.Questions.Stories;
+
+/// <summary>Reads the moments of one situation.</summary>
+/// <param name="link">The scenario with the situation's settings.</param>
+/// <param name="body">The text that the moments are in.</param>
+/// <param name="faults">Where to report what is wrong.</param>
+internal sealed class MomentReader(string link, MarkdownBody body, FaultList faults)
+{
+    private readonly Lazy<EventNames?> _names = NamesIn(link);
+
+    /// <summary>The events that the moments read so far point at.</summary>
+    public List<EventPointer> Pointers { get; } = [];
+
+    /// <summary>Reads an item: what happens in bold, why it matters, and in backquotes what the stage shows.</summary>
+    public Moment Read(ListItemBlock item, int index)
+    {
+        var line = body.LineOf(item);
+        var inlines = item is [ParagraphBlock { Inline: { } text }] ? text.ToArray() : [];
+        if (inlines is not [EmphasisInline { DelimiterCount: 2 } happens, ..])
+        {
+            faults.Add(line, "This is no moment.", "Write what happens in bold, why it matters, and `A: text`.");
+            return new Moment("", "", [], IsKept: null, Event: null);
+        }
+
+        var marks = inlines.OfType<CodeInline>().ToLookup(code => code.Content.StartsWith('@'));
+        var codes = marks[false].Select(code => code.Content).ToArray();
+        var why = string.Concat(inlines.Skip(1).Where(inline => inline is not CodeInline).Select(PlainText.Of));
+        var pointers = marks[true]
+            .Select(code => new EventPointer(code.Content[1..], body.LineOf(code), index))
+            .ToArray();
+        Pointers.AddRange(pointers);
+        var moment = new Moment(
+            PlainText.Of(happens),
+            string.Join(' ', why.Split(' ', StringSplitOptions.RemoveEmptyEntries)),
+            Actions(codes.Where(code => code is not ("kept" or "broken")), line),
+            codes.Contains("kept") ? true : codes.Contains("broken") ? false : null,
+            pointers.LastOrDefault()?.Number);
+        return pointers.LastOrDefault() is { Number: null } named
+            ? moment with { NamedEvent = Finding(named, _names) }
+            : moment;
+    }
+
+    // These two are static, so that a moment doesn't keep the parsed file alive.
+    private static Lazy<EventNames?> NamesIn(string link) =>
+        new(() => ScenarioLink.RunOf(link) is { } run ? new EventNames(run.Trace) : null);
+
+    private static Lazy<int?> Finding(EventPointer pointer, Lazy<EventNames?> names) =>
+        new(() => names.Value is { } known ? pointer.EventIn(known) : null);
+
+    private ImmutableArray<StageAction> Actions(IEnumerable<string> codes, int line)
+    {
+        var actions = ImmutableArray.CreateBuilder<StageAction>();
+        foreach (var code in codes)
+        {
+            if (StageActionReader.Read(code) is { } action)
+            {
+                actions.Add(action);
+            }
+            else
+            {
+                faults.Add(
+                    line, $"The stage cannot show `{code}`.", "Write it like `A -> B: text`, `A: text` or `A down`.");
+            }
+        }
+
+        return actions.ToImmutable();
+    }
+}

@@ -1,0 +1,63 @@
+using System.Collections.Immutable;
+using Interview.Questions.Reading;
+
+namespace Interview.Questions.Stories;
+
+/// <summary>Holds the events that the moments of a situation point at against its run.</summary>
+/// <param name="read">The situation.</param>
+/// <param name="names">The names in its run.</param>
+/// <param name="faults">Where to report what is wrong.</param>
+internal sealed class PointerChecks(ReadSituation read, EventNames names, FaultList faults)
+{
+    private readonly ImmutableArray<int?> _events = [.. read.Pointers.Select(pointer => pointer.EventIn(names))];
+
+    /// <summary>Adds what is wrong.</summary>
+    public void Run()
+    {
+        foreach (var (index, pointer) in read.Pointers.Index())
+        {
+            if ((_events[index] is null ? Unclear(index) : OutOfPlace(index)) is var (problem, advice))
+            {
+                faults.Add(pointer.Line, $"{read.Situation.Name}: {problem}", advice);
+            }
+        }
+    }
+
+    private (string Problem, string Advice)? Unclear(int index)
+    {
+        var pointer = read.Pointers[index];
+        if (pointer.FindIn(names) is [_, _, ..] several)
+        {
+            return ($"{several.Length} events are named `@{pointer.Text}`.", Choice(several));
+        }
+
+        // Only the events between those of its neighbors can be meant.
+        var first = _events.Take(index).Max() ?? 0;
+        var last = Math.Max(first, _events.Skip(index + 1).Min() ?? names.Count - 1);
+        return (
+            pointer.Number is { } number
+                ? $"the run has no event {number}, the last one is {names.Count - 1}."
+                : $"no event is named `@{pointer.Text}`.",
+            Choice(Enumerable.Range(first, last - first + 1)));
+    }
+
+    private (string Problem, string Advice)? OutOfPlace(int index)
+    {
+        if (index == 0 || _events[index - 1] is not { } earlier || earlier == _events[index])
+        {
+            return null;
+        }
+
+        var (before, pointer) = (read.Pointers[index - 1], read.Pointers[index]);
+        return before.Moment == pointer.Moment
+            ? ($"`@{before.Text}` and `@{pointer.Text}` are different events.", "Keep one of them in this moment.")
+            : earlier > _events[index]
+                ? ($"`@{pointer.Text}` happens before `@{before.Text}`.", "Let each moment end where the next begins.")
+                : null;
+    }
+
+    private string Choice(IEnumerable<int> events) =>
+        events.Select(names.Of).OfType<string>().Select(name => $"`@{name}`").ToArray() is [_, ..] choices
+            ? $"Write one of {string.Join(", ", choices)}."
+            : "Name the event in the scenario's code, or point at another one.";
+}
