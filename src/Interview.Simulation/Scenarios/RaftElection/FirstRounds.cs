@@ -14,6 +14,13 @@ internal sealed class FirstRounds(RaftElectionModel model)
     private readonly int[] _up = [.. model.Up];
     private readonly List<int> _standing = [];
 
+    /// <summary>For each voter, whose log it accepts; looked up, as 7 servers can stand in 13,699 orders.</summary>
+    private readonly bool[][] _accepts =
+    [
+        .. Enumerable.Range(0, model.Servers).Select(voter =>
+            Enumerable.Range(0, model.Servers).Select(candidate => model.VotesFor(voter, candidate)).ToArray()),
+    ];
+
     /// <summary>The chance, from 0 to 1, that no server gets a majority.</summary>
     public Explained<double> WithoutWinner()
     {
@@ -51,8 +58,13 @@ internal sealed class FirstRounds(RaftElectionModel model)
         }
 
         var (orders, lost) = (0, 0);
-        foreach (var server in _up.Where(server => !_standing.Contains(server)))
+        foreach (var server in _up)
         {
+            if (_standing.Contains(server))
+            {
+                continue;
+            }
+
             _standing.Add(server);
             var (more, moreLost) = Count(size);
             (orders, lost) = (orders + more, lost + moreLost);
@@ -64,18 +76,33 @@ internal sealed class FirstRounds(RaftElectionModel model)
 
     private bool HasWinner()
     {
-        var votes = new int[model.Servers];
+        var majority = model.Majority;
+        Span<int> votes = stackalloc int[_standing.Count];
         foreach (var voter in _up)
         {
-            // One that stands votes for itself; the others vote for the first that they accept, if there is one.
-            var place = _standing.IndexOf(voter);
-            place = place >= 0 ? place : _standing.FindIndex(candidate => model.VotesFor(voter, candidate));
-            if (place >= 0)
+            if (ChoiceOf(voter) is { } place && ++votes[place] >= majority)
             {
-                votes[_standing[place]]++;
+                return true;
             }
         }
 
-        return votes.Max() >= model.Majority;
+        return false;
+    }
+
+    /// <summary>One that stands votes for itself; the others vote for the first that they accept, if any.</summary>
+    private int? ChoiceOf(int voter)
+    {
+        int? accepted = null;
+        for (var place = 0; place < _standing.Count; place++)
+        {
+            if (_standing[place] == voter)
+            {
+                return place;
+            }
+
+            accepted ??= _accepts[voter][_standing[place]] ? place : null;
+        }
+
+        return accepted;
     }
 }

@@ -63,13 +63,15 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
     {
         var (from, to) = (Name(leader), Name(follower));
         var name = $"{from} copies its log to {to}";
+        if ((group.IsUp(follower) ? WhyNotCopy(group, leader, follower) : $"{to} is down.") is { } refusal)
+        {
+            return Cannot(name, group, refusal);
+        }
+
         var servers = Calls.Copy(group.Servers, leader, follower);
-        var refusal = !group.IsUp(follower) ? $"{to} is down."
-            : WhyNotCopy(group, leader, follower)
-            ?? (servers == group.Servers ? "It has the log and knows what is committed." : null);
         var log = servers[follower].Log;
-        return refusal is not null
-            ? Cannot(name, group, refusal)
+        return servers == group.Servers
+            ? Cannot(name, group, "It has the log and knows what is committed.")
             : Can(name, group with { Servers = servers }, telling => telling.Call(leader, follower, (
                 $"{from} sends {to} what it lacks, with commit index {group.Servers[leader].Commit}.",
                 log.Equals(group.Servers[follower].Log) ? $"{to} has all of it." : $"{to} stores it: {log}.",
