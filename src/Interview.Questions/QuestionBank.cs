@@ -4,6 +4,7 @@ using Interview.Questions.Claims;
 using Interview.Questions.Mocks;
 using Interview.Questions.Reading;
 using Interview.Questions.Stories;
+using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions;
 
@@ -118,6 +119,10 @@ public sealed class QuestionBank : IQuestionSource
     /// <summary>The topic with a given slug, or null.</summary>
     /// <param name="slug">A slug such as <c>replication/quorum</c>.</param>
     public Topic? FindTopic(string slug) => _topics.GetValueOrDefault(slug);
+
+    /// <summary>What all pages call the settings of a scenario and their values: the words of its story.</summary>
+    /// <param name="scenario">The scenario.</param>
+    public SettingWords WordsOf(IScenario scenario) => _content.Registers.WordsOf(scenario);
 
     /// <summary>
     /// Reads a question as it was when a session froze it, with the topics and sources of today. A topic or source

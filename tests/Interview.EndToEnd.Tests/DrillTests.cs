@@ -45,7 +45,7 @@ public sealed class DrillTests(Chromium chromium, AppProcess app) : BrowserTest(
     {
         const string Id = "concurrency/break-lease-by-pause";
         await Page.GotoAsync($"/questions/{Id}");
-        var pause = Page.GetByLabel("Pause lasts", new() { Exact = true });
+        var pause = Page.GetByLabel("A's pause lasts");
         await Expect(pause).ToBeEnabledAsync();
         await pause.FillAsync("20");
         await pause.PressAsync("Tab");

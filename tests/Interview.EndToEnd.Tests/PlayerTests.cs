@@ -144,7 +144,7 @@ public sealed class PlayerTests(Chromium chromium, AppProcess app) : BrowserTest
     public async Task Another_setting_offers_the_way_back_to_an_own_run_and_so_does_the_browser()
     {
         var link = await SteerThreeSteps();
-        var more = Page.Locator(".stepper button:last-child:enabled").First;
+        var more = Page.Locator(".settings [data-adds='1']:enabled").First;
 
         await more.ClickAsync();
         await Expect(Page).Not.ToHaveURLAsync(new Regex("run=", RegexOptions.None, TimeSpan.FromSeconds(1)));

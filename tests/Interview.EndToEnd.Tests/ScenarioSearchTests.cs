@@ -48,11 +48,11 @@ public sealed class ScenarioSearchTests(Chromium chromium, AppProcess app) : Bro
         await Page.GetByRole(AriaRole.Button, new() { Name = "Run", Exact = true }).ClickAsync();
 
         await Expect(Page.GetByText("Not quite")).ToBeVisibleAsync();
-        await Expect(Page.GetByText("your answer would be correct")).ToContainTextAsync("2 instead of 1");
+        await Expect(Page.GetByText("your answer would be correct")).ToContainTextAsync("2” instead of “1”");
         await Page.GetByText("Open these settings").ClickAsync();
 
         await Expect(Page.GetByText("You called it", new() { Exact = true })).ToBeVisibleAsync();
-        await Expect(Page.GetByLabel("W, write quorum", new() { Exact = true })).ToHaveValueAsync("2");
+        await Expect(Page.GetByLabel("Replicas that confirm a write (W)")).ToHaveValueAsync("2");
     }
 
     [Fact]

@@ -39,7 +39,7 @@ public sealed class ScenarioTests(Chromium chromium, AppProcess app) : BrowserTe
         var table = Page.Locator(".fact-table");
         await Expect(table).ToBeVisibleAsync();
 
-        await Page.GetByLabel("W, write quorum: one more").ClickAsync();
+        await Page.Locator(".setting:has(#set-w)").GetByLabel("Increment").ClickAsync();
 
         await Expect(table).ToHaveCountAsync(0);
         await Page.GetByText("Skip and run").ClickAsync();

@@ -26,6 +26,12 @@ public sealed partial class OwnBankTests
     }
 
     [Fact]
+    public void A_drill_names_settings_in_the_words_of_their_story() => Assert.StartsWith(
+        "A's pause lasts: ",
+        Variants.Value.Single(question => question.Id == "concurrency/break-lease-by-pause").RightAnswer.Plain,
+        StringComparison.Ordinal);
+
+    [Fact]
     public void Every_known_mistake_stays_wrong_when_it_is_typed() => AreNone(
         from question in Variants.Value.OfType<NumericQuestion>()
         from mistake in question.Mistakes

@@ -26,10 +26,11 @@ internal sealed class BankReader
 
     private BankContent Read()
     {
-        var registers = new Registers(
-            Register(BankFile.Read(_folder, "topics.yaml"), TopicsReader.Read, topic => topic.Slug),
-            Register(BankFile.Read(_folder, "sources.yaml"), SourcesReader.Read, source => source.Key),
-            Register(Optional("misconceptions.yaml"), MisconceptionsReader.Read, misconception => misconception.Name));
+        var basics = ReadRegisters();
+        var scenarios = Each("scenarios", (slug, file) => ScenarioFileReader.Read(slug, file, basics));
+        var stories = Each("stories", StoryReader.ReadFile);
+        var told = Told(scenarios, stories);
+        var registers = basics.With([.. told.Select(story => story.Story).OfType<ScenarioStory>()]);
         var glossary = Register(
             Optional("glossary.yaml"), file => GlossaryReader.Read(file, registers), term => term.Name);
         var claims = Register(Optional(ClaimsReader.FileName), ClaimsReader.Read, claim => claim.Id);
@@ -38,11 +39,9 @@ internal sealed class BankReader
         var questions = read.ToFrozenDictionary(question => question.Id);
         var quizzes = Each("quizzes", (slug, file) => QuizReader.Read(slug, file, questions));
         var docs = Each("docs", DocumentReader.Read);
-        var scenarios = Each("scenarios", (slug, file) => ScenarioFileReader.Read(slug, file, registers));
         var terms = new TermMarks(glossary.Entries);
         var guides = Each("guides", (topic, file) => GuideReader.Read(topic, file, registers, terms));
         var plans = Each("plans", PlanReader.Read);
-        var stories = Each("stories", StoryReader.ReadFile);
         var mocks = Each("mocks", (slug, file) => MockReader.Read(slug, file, registers));
 
         new BankChecks(_folder, read, quizzes, docs, scenarios, guides, plans, stories, mocks, registers).Run(_faults);
@@ -56,7 +55,7 @@ internal sealed class BankReader
             Guides = [.. guides.Select(guide => guide.Guide).OfType<Guide>()],
             Glossary = glossary.Entries,
             Plans = [.. plans.Select(plan => plan.Plan).OfType<StudyPlan>()],
-            Stories = Told(scenarios, stories),
+            Stories = told,
             Mocks = mocks,
             Claims = claims.Entries,
             Sources = registers.Sources,
@@ -65,6 +64,12 @@ internal sealed class BankReader
             Registers = registers,
         };
     }
+
+    private Registers ReadRegisters() => new(
+        Register(BankFile.Read(_folder, "topics.yaml"), TopicsReader.Read, topic => topic.Slug),
+        Register(BankFile.Read(_folder, "sources.yaml"), SourcesReader.Read, source => source.Key),
+        Register(Optional("misconceptions.yaml"), MisconceptionsReader.Read, misconception => misconception.Name),
+        stories: []);
 
     /// <summary>One story for each scenario, by slug: that of its own file, else the one in <c>stories/</c>.</summary>
     private static ImmutableArray<ReadStory> Told(

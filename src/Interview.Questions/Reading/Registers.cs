@@ -1,14 +1,19 @@
 using System.Collections.Immutable;
+using Interview.Questions.Stories;
+using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>The topics, sources and misconceptions that questions refer to.</summary>
+/// <summary>The topics, sources, misconceptions and stories that questions refer to.</summary>
 /// <remarks>
 /// Where a register has faults of its own, a name that it lacks is not held against the question: the fault is
 /// reported once, at its cause, and a name stands in for the rest, so that no question disappears with it.
 /// </remarks>
 internal sealed class Registers(
-    Register<Topic> topics, Register<Source> sources, Register<Misconception> misconceptions)
+    Register<Topic> topics,
+    Register<Source> sources,
+    Register<Misconception> misconceptions,
+    ImmutableArray<ScenarioStory> stories)
 {
     /// <summary>The topics in their order.</summary>
     public ImmutableArray<Topic> Topics => topics.Entries;
@@ -21,7 +26,17 @@ internal sealed class Registers(
 
     /// <summary>These registers, read so that no question fails for something that is gone from them.</summary>
     public Registers Forgiving => new(
-        topics with { IsWhole = false }, sources with { IsWhole = false }, misconceptions with { IsWhole = false });
+        topics with { IsWhole = false },
+        sources with { IsWhole = false },
+        misconceptions with { IsWhole = false },
+        stories);
+
+    /// <summary>These registers, with the stories that have the words for settings.</summary>
+    public Registers With(ImmutableArray<ScenarioStory> told) => new(topics, sources, misconceptions, told);
+
+    /// <summary>What the story of a scenario calls its settings.</summary>
+    public SettingWords WordsOf(IScenario scenario) =>
+        stories.FirstOrDefault(story => story.Slug == scenario.Id) is { } story ? new(story.Words) : SettingWords.None;
 
     /// <summary>The slug of a topic, reported where it is unknown.</summary>
     public string Topic(string slug, int line, FaultList faults)

@@ -25,7 +25,7 @@ public sealed class Settings : IEquatable<Settings>
     /// <param name="scenario">Whose parameters.</param>
     /// <param name="given">Names and values as given; a name given twice counts once, the first time.</param>
     public static SettingsReading Read(IScenario scenario, IEnumerable<KeyValuePair<string, string>> given) =>
-        new SettingsReader(scenario).Read(given);
+        new SettingsReader(scenario, words: null).Read(given);
 
     /// <summary>Reads settings from their address form; a value that cannot be used is replaced, and said.</summary>
     /// <param name="scenario">Whose parameters.</param>
@@ -43,11 +43,7 @@ public sealed class Settings : IEquatable<Settings>
 
     /// <summary>These settings with some values changed; what cannot be used is replaced, and said.</summary>
     /// <param name="changes">Names and values.</param>
-    public SettingsReading With(IReadOnlyCollection<KeyValuePair<string, string>> changes) => Read(
-        _scenario,
-        changes.Concat(_scenario.Parameters
-            .Where(kept => !changes.Any(change => string.Equals(change.Key, kept.Name, StringComparison.Ordinal)))
-            .Select(kept => KeyValuePair.Create(kept.Name, Text(kept.Name)))));
+    public SettingsReading With(IReadOnlyCollection<KeyValuePair<string, string>> changes) => With(changes, words: null);
 
     /// <summary>The value of a <see cref="WholeNumber"/>.</summary>
     /// <param name="name">The parameter's name.</param>
@@ -82,6 +78,11 @@ public sealed class Settings : IEquatable<Settings>
 
     /// <inheritdoc/>
     public override int GetHashCode() => unchecked((int)Fingerprint.Of(Query));
+
+    internal SettingsReading With(IReadOnlyCollection<KeyValuePair<string, string>> changes, SettingWords? words) =>
+        new SettingsReader(_scenario, words).Read(changes.Concat(_scenario.Parameters
+            .Where(kept => !changes.Any(change => string.Equals(change.Key, kept.Name, StringComparison.Ordinal)))
+            .Select(kept => KeyValuePair.Create(kept.Name, Text(kept.Name)))));
 
     private static string Unescaped(string text) => Uri.UnescapeDataString(text.Replace('+', ' '));
 

@@ -4,7 +4,9 @@ using System.Globalization;
 namespace Interview.Simulation.Scenarios;
 
 /// <summary>Turns names and values from an address or a bank file into settings, and says what it changed.</summary>
-internal sealed class SettingsReader(IScenario scenario)
+/// <param name="scenario">Whose parameters.</param>
+/// <param name="words">The words to say it in; null for the names in addresses, which authors write.</param>
+internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
 {
     private const int MostShown = 40;
 
@@ -27,8 +29,8 @@ internal sealed class SettingsReader(IScenario scenario)
             {
                 WholeNumber whole => Whole(whole, text),
                 DecimalNumber number => Decimal(number, text),
-                Switch one => Named(one.Name, [Switch.Of(one.Default), Switch.Of(!one.Default)], text),
-                OneOf one => Named(one.Name, one.Values, text),
+                Switch one => Named(one, [Switch.Of(one.Default), Switch.Of(!one.Default)], text),
+                OneOf one => Named(one, one.Values, text),
                 _ => throw new InvalidOperationException($"{parameter.GetType().Name} is no known kind of parameter."),
             });
         }
@@ -44,7 +46,7 @@ internal sealed class SettingsReader(IScenario scenario)
         }
         else if (!_given.TryAdd(name, value))
         {
-            _notices.Add($"{name} was given more than once; only {Shown(_given[name])} counts.");
+            _notices.Add($"{Called(name)} was given more than once; only {Given(name)} counts.");
         }
     }
 
@@ -60,22 +62,22 @@ internal sealed class SettingsReader(IScenario scenario)
 
     private int Within(WholeNumber parameter, int largest, string? bound, int usual, string text)
     {
+        var name = Called(parameter.Name);
         if (ReadWhole(text) is not { } number)
         {
-            _notices.Add($"{parameter.Name} was {Shown(text)}, which is not a whole number, so {usual} is used.");
+            _notices.Add($"{name} was {Shown(text)}, which is not a whole number, so {usual} is used.");
             return usual;
         }
 
         var value = (int)Math.Clamp(number, parameter.Min, largest);
         if (value < number)
         {
-            var beside = bound is null ? string.Empty : $"with {bound} = {largest} ";
-            _notices.Add($"{parameter.Name} was {Cut(text)}; {beside}it can be at most {largest}, so {value} is used.");
+            var beside = bound is null ? string.Empty : $"with {Called(bound)} = {largest} ";
+            _notices.Add($"{name} was {Cut(text)}; {beside}it can be at most {largest}, so {value} is used.");
         }
         else if (value > number)
         {
-            _notices.Add(
-                $"{parameter.Name} was {Cut(text)}; it must be at least {parameter.Min}, so {value} is used.");
+            _notices.Add($"{name} was {Cut(text)}; it must be at least {parameter.Min}, so {value} is used.");
         }
 
         return value;
@@ -83,19 +85,19 @@ internal sealed class SettingsReader(IScenario scenario)
 
     private string Decimal(DecimalNumber parameter, string? text)
     {
-        var value = parameter.Default;
+        var (name, value) = (Called(parameter.Name), parameter.Default);
         const NumberStyles Styles = NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint;
         if (text is not null && !decimal.TryParse(text, Styles, CultureInfo.InvariantCulture, out value))
         {
             value = parameter.Default;
-            _notices.Add($"{parameter.Name} was {Shown(text)}, which is not a number, so {Plain(value)} is used.");
+            _notices.Add($"{name} was {Shown(text)}, which is not a number, so {Plain(value)} is used.");
         }
 
         var within = Math.Clamp(value, parameter.Min, parameter.Max);
         if (within != value)
         {
             var bound = within < value ? "at most" : "at least";
-            _notices.Add($"{parameter.Name} was {Cut(text!)}; it must be {bound} {Plain(within)}, so that is used.");
+            _notices.Add($"{name} was {Cut(text!)}; it must be {bound} {Plain(within)}, so that is used.");
         }
 
         return Plain(within);
@@ -104,17 +106,25 @@ internal sealed class SettingsReader(IScenario scenario)
     /// <summary>The number without zeros at its end, so that equal values have one form.</summary>
     private static string Plain(decimal number) => number.ToString("0.############", CultureInfo.InvariantCulture);
 
-    private string Named(string name, ImmutableArray<string> values, string? text)
+    private string Named(Parameter parameter, ImmutableArray<string> values, string? text)
     {
         if (text is null || values.Contains(text, StringComparer.Ordinal))
         {
             return text ?? values[0];
         }
 
-        var allowed = $"{string.Join(", ", values[..^1])} or {values[^1]}";
-        _notices.Add($"{name} was {Shown(text)}; it can be {allowed}, so {values[0]} is used.");
+        var said = values.Select(value => words is null ? value : $"“{words.ValueOf(parameter, value)}”").ToArray();
+        var allowed = $"{string.Join(", ", said[..^1])} or {said[^1]}";
+        _notices.Add($"{Called(parameter.Name)} was {Shown(text)}; it can be {allowed}, so {said[0]} is used.");
         return values[0];
     }
+
+    private string Called(string name) => words is null ? name : $"“{words.NameOf(Find(name))}”";
+
+    private string Given(string name) => words is null ? Shown(_given[name]) : "the first value";
+
+    private Parameter Find(string name) =>
+        scenario.Parameters.First(parameter => string.Equals(parameter.Name, name, StringComparison.Ordinal));
 
     /// <summary>The number written, one beyond every range where it is too long to hold, or null.</summary>
     private static long? ReadWhole(string text)

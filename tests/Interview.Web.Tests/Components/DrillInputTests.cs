@@ -118,7 +118,7 @@ public sealed class DrillInputTests : BunitContext
     {
         var input = Show(DrillSamples.Settable);
 
-        Assert.Single(input.FindAll(".parameter"));
+        Assert.Single(input.FindAll(".setting"));
         input.Find("#set-pause").Change(15);
 
         Assert.Equal(DrillSamples.Lease(15), _value);

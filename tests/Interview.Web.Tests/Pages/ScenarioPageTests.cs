@@ -1,3 +1,5 @@
+using AngleSharp.Dom;
+using Interview.Questions;
 using Interview.Simulation.Scenarios;
 using Interview.Web.Features.Scenarios.Search;
 using Interview.Web.Tests.Hosting;
@@ -10,22 +12,60 @@ public sealed class ScenarioPageTests(App app) : IClassFixture<App>
     private readonly HttpClient _browser = app.CreateClient();
 
     [Theory]
-    [InlineData("n=9", "n=7")]
-    [InlineData("n=3&w=5", "w=3")]
-    [InlineData("n=3&down=-1", "down=0")]
-    [InlineData("sloppy=perhaps", "sloppy=off")]
-    public async Task A_setting_outside_its_range_is_the_nearest_one_and_said(string query, string shown)
+    [InlineData("n=9", "n=7", "“Replicas” was 9")]
+    [InlineData("n=3&w=5", "w=3", "“Replicas that confirm a write (W)” was 5; with “Replicas” = 3")]
+    [InlineData("n=3&down=-1", "down=0", "“Replicas that are down” was -1")]
+    [InlineData("sloppy=perhaps", "sloppy=off", "so “no” is used")]
+    public async Task A_setting_outside_its_range_is_the_nearest_one_and_said(string query, string shown, string said)
     {
         var page = await _browser.Page($"/scenarios/quorum?{query}");
 
         var (name, value) = (shown.Split('=')[0], shown.Split('=')[1]);
         var notice = Assert.Single(page.QuerySelectorAll("main > .callout[data-kind=warning]"));
-        Assert.Contains(value, notice.TextContent, StringComparison.Ordinal);
-        Assert.Contains(name, notice.TextContent, StringComparison.Ordinal);
+        Assert.Contains(said, notice.TextContent, StringComparison.Ordinal);
         if (name != "sloppy")
         {
             Assert.Equal(value, page.QuerySelector($"form input[name={name}]")!.GetAttribute("value"));
         }
+    }
+
+    [Fact]
+    public async Task Every_setting_has_the_words_of_its_story_on_the_stage_and_in_the_lab()
+    {
+        foreach (var story in app.Services.GetRequiredService<QuestionBank>().Stories)
+        {
+            var parameters = ScenarioCatalog.Find(story.Slug)!.Parameters;
+            var words = parameters.SelectMany(one => ValuesOf(one).Select(value => $"{one.Name}={value}")
+                .Prepend(one.Name)
+                .Select(key => story.Words[key]));
+            foreach (var query in (string[])["", "?ask="])
+            {
+                var page = await _browser.Page($"/scenarios/{story.Slug}{query}");
+
+                Assert.Equal(words, page.QuerySelectorAll(".setting :is(.label, option)").Select(Text));
+                Assert.All(page.QuerySelectorAll(".setting").Select(Text), text => Assert.DoesNotContain(
+                    parameters.SelectMany(ValuesOf).Where(IsRaw),
+                    value => text.Contains(value, StringComparison.Ordinal)
+                        && !words.Any(word => word.Contains(value, StringComparison.Ordinal))));
+            }
+        }
+
+        static IEnumerable<string> ValuesOf(Parameter parameter) => (parameter as OneOf)?.Values ?? [];
+        static bool IsRaw(string value) => value.Contains('-', StringComparison.Ordinal) || value is ['p', <= '9'];
+        static string Text(IElement element) => element.TextContent.Trim();
+    }
+
+    [Fact]
+    public async Task A_comparison_has_the_words_of_the_story()
+    {
+        var page = await _browser.Page("/scenarios/duplicate-delivery?run=yes&beside=consumer_mark-then-effect");
+
+        var compare = page.QuerySelector(".side-by-side")!;
+        Assert.Equal(
+            ["What a worker does: check, refund, mark as done", "What a worker does: mark as done, then refund"],
+            compare.QuerySelectorAll("figcaption").Select(caption => caption.TextContent));
+        Assert.Equal("What a worker does", compare.QuerySelector("option[value=consumer]")!.TextContent);
+        Assert.DoesNotContain("-effect", page.QuerySelector(".scenario")!.TextContent, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -22,7 +22,7 @@ public sealed class PredictionAnswerTests : BunitContext
 
         answer.WaitForElement("a");
         Assert.Contains(
-            "With “W, write quorum” 2 instead of 1, your answer would be correct.",
+            "With “W, write quorum: 2” instead of “1”, your answer would be correct.",
             Text(answer),
             StringComparison.Ordinal);
         var there = Shown.At("quorum", answer.Find("a").GetAttribute("href")!.Split('?', 2)[1]);

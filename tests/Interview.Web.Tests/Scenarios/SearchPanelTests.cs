@@ -88,10 +88,10 @@ public sealed class SearchPanelTests : BunitContext
     [Fact]
     public void The_scenarios_own_run_is_to_be_taken_over_before_its_moments_can_be_searched_from()
     {
-        var option = Panel("lost-update").FindAll("option")[^1];
+        var begin = Panel("lost-update").FindAll(".select-field")[1];
 
-        Assert.True(option.HasAttribute("disabled"));
-        Assert.EndsWith("take the run over first", option.TextContent.Trim(), StringComparison.Ordinal);
+        Assert.Equal("From the start", Assert.Single(begin.QuerySelectorAll("option")).TextContent);
+        Assert.Contains("take the run over first", begin.TextContent, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -31,7 +31,7 @@ public sealed class SideBySideTests : BunitContext
         var compare = Compare("n=3&w=1&r=1&run=yes&beside=r_3");
 
         Assert.Equal(
-            ["“R, read quorum” 1", "“R, read quorum” 3"],
+            ["R, read quorum: 1", "R, read quorum: 3"],
             compare.FindAll("figcaption").Select(caption => caption.TextContent));
         Assert.Equal("broken holds differs", string.Join(
             ' ', compare.FindAll("tbody tr")[0].QuerySelectorAll("td").Select(cell => cell.TextContent)));

@@ -21,6 +21,9 @@ internal sealed class ClaimKind : IQuestionKind
         var (head, drill) = (file.Head(file), BreakReader.Read(file, Claims));
         return drill is null
             ? null
-            : new ClaimQuestion(head, file.Fields.LineOf(Claims), new ClaimDrill(drill));
+            : new ClaimQuestion(head, file.Fields.LineOf(Claims), new ClaimDrill(drill))
+            {
+                SettingWords = file.Registers.WordsOf(drill.Scenario),
+            };
     }
 }

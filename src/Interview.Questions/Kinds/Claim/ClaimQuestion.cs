@@ -33,7 +33,7 @@ public sealed record ClaimQuestion : DrillQuestion
     /// <inheritdoc/>
     public override RichText RightAnswer => Refutation.Search switch
     {
-        { CanBreak: true, Run: { } run } => RunWords.Of(Refutation, run) is var words
+        { CanBreak: true, Run: { } run } => RunWords.Of(Refutation, run, SettingWords) is var words
             ? new RichText($"<p>The claim is false. This refutes it:</p>{words.Html}", $"It is false: {words.Plain}")
             : words,
         { CanBreak: false } => RichText.Of($"The claim holds. {None}"),
@@ -69,7 +69,7 @@ public sealed record ClaimQuestion : DrillQuestion
     /// <inheritdoc/>
     public override RichText Describe(string response) => response == Holds
         ? RichText.Of("The claim holds")
-        : RunWords.Of(Refutation, RunResponse.Run(response));
+        : RunWords.Of(Refutation, RunResponse.Run(response), SettingWords);
 
     /// <inheritdoc/>
     public bool Equals(ClaimQuestion? other) => base.Equals(other);

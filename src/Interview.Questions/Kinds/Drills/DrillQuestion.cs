@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using Interview.Questions.Reading;
+using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions.Kinds.Drills;
 
@@ -15,6 +16,9 @@ public abstract record DrillQuestion : Question
 
     /// <summary>The sort of drill in a learner's words, such as "Break it".</summary>
     public abstract string Sort { get; }
+
+    /// <summary>What the settings are called, where the answer is a run or settings.</summary>
+    public SettingWords SettingWords { get; internal init; } = SettingWords.None;
 
     /// <summary>The line of the file that says what is asked, from 1.</summary>
     internal int Line { get; }

@@ -13,9 +13,9 @@ internal static class RunWords
     private const int MostShown = 30;
 
     /// <summary>A run of a drill: the settings that were changed, or the steps one by one.</summary>
-    public static RichText Of(BreakDrill drill, RunId run)
+    public static RichText Of(BreakDrill drill, RunId run, SettingWords named)
     {
-        var words = drill.Refuse(run) is null ? Parts(drill, run) : [$"A run of {run.Scenario}"];
+        var words = drill.Refuse(run) is null ? Parts(drill, run, named) : [$"A run of {run.Scenario}"];
         var link = $"/scenarios/{Uri.EscapeDataString(run.Scenario)}?run={RunLink.Write(run)}";
         var items = string.Concat(words.Select(word => $"<li>{WebUtility.HtmlEncode(word)}</li>"));
         return new RichText(
@@ -27,11 +27,11 @@ internal static class RunWords
     public static string Counted(long number, string one, string several) => string.Create(
         CultureInfo.InvariantCulture, $"{number:N0} {(number == 1 ? one : several)}");
 
-    private static IEnumerable<string> Parts(BreakDrill drill, RunId run)
+    private static IEnumerable<string> Parts(BreakDrill drill, RunId run, SettingWords named)
     {
         var parts = drill is RunDrill
             ? Steps((IPlayableScenario)drill.Scenario, drill.Settings, run)
-            : Changes(drill, run);
+            : Changes(drill, run, named);
         var shown = parts.Take(MostShown).ToList();
         var rest = run.Choices.Length - MostShown;
         return rest > 0 ? shown.Append($"and {Counted(rest, "more step", "more steps")}") : shown;
@@ -47,12 +47,12 @@ internal static class RunWords
         }
     }
 
-    private static List<string> Changes(BreakDrill drill, RunId run)
+    private static List<string> Changes(BreakDrill drill, RunId run, SettingWords named)
     {
         var settings = Settings.Read(drill.Scenario, run.Parameters).Settings;
         var changes = drill.Scenario.Parameters
             .Where(one => settings.Text(one.Name) != drill.Settings.Text(one.Name))
-            .Select(one => $"{one.Label}: {settings.Text(one.Name)}")
+            .Select(one => named.Describe(one, settings.Text(one.Name)))
             .ToList();
         return changes.Count > 0 ? changes : ["Nothing changed"];
     }

@@ -18,6 +18,11 @@ internal sealed class ScheduleKind : IQuestionKind
     public Question? Read(QuestionFile file)
     {
         var (head, drill) = (file.Head(file), BreakReader.Read(file, Breaks));
-        return drill is null ? null : new ScheduleQuestion(head, file.Fields.LineOf(Breaks), drill);
+        return drill is null
+            ? null
+            : new ScheduleQuestion(head, file.Fields.LineOf(Breaks), drill)
+            {
+                SettingWords = file.Registers.WordsOf(drill.Scenario),
+            };
     }
 }

@@ -27,7 +27,7 @@ public sealed record ScheduleQuestion : DrillQuestion
 
     /// <inheritdoc/>
     public override RichText RightAnswer => Drill.Search.Run is { } run
-        ? RunWords.Of(Drill, run)
+        ? RunWords.Of(Drill, run, SettingWords)
         : RichText.Of("None is known.");
 
     /// <inheritdoc/>
@@ -40,7 +40,8 @@ public sealed record ScheduleQuestion : DrillQuestion
     public override Grade Mark(string response) => RunMarking.Mark(Drill, RunResponse.Run(response));
 
     /// <inheritdoc/>
-    public override RichText Describe(string response) => RunWords.Of(Drill, RunResponse.Run(response));
+    public override RichText Describe(string response) =>
+        RunWords.Of(Drill, RunResponse.Run(response), SettingWords);
 
     /// <inheritdoc/>
     public bool Equals(ScheduleQuestion? other) => base.Equals(other);

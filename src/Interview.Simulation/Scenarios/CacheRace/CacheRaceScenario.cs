@@ -43,7 +43,7 @@ public sealed class CacheRaceScenario : IScenario
             Stall, "Stall of the reader", "How long after the delete the slow reader stores its price.", "seconds", 1,
             60, 1),
         new WholeNumber(
-            Again, "Second delete", "With delete-twice: when the second delete comes, counted from the first.",
+            Again, "Second delete", "If it's deleted twice: when the second delete comes, counted from the first.",
             "seconds", 1, 60, 5),
         new WholeNumber(Ttl, "TTL", "How long an entry lives; 0: it never expires.", "seconds", 0, 3600, 0),
     ];

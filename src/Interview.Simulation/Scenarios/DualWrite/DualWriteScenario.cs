@@ -30,16 +30,16 @@ public sealed class DualWriteScenario : IPlayableScenario
     [
         new OneOf(
             Order, "Order",
-            "How the service stores the row and publishes the event; cdc is change data capture from the log.",
+            "How the service stores the row and publishes the event. CDC reads the changes from the log.",
             [DatabaseFirst, BrokerFirst, Outbox, Cdc]),
         new OneOf(
             CrashPoint, "Crash of the service",
-            "When the service crashes for good; between is after its first write (with outbox and cdc its only one).",
+            "When the service crashes for good. With an outbox or CDC, its first write is its only one.",
             ["between", "none", "before", "after"]),
         new Switch(
             RelayDuplicates, "The relay repeats itself",
-            "With outbox and cdc the relay crashes after publishing and before it has noted that, and publishes once "
-            + "more.",
+            "With an outbox or CDC, the relay crashes after publishing and before it has noted that, and publishes "
+            + "once more.",
             false),
         new Switch(
             Dedup, "The consumer deduplicates", "It remembers the ids of events and ignores a repetition.", false),

@@ -37,12 +37,12 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
     [
         new OneOf(
             Deliveries, "The two deliveries",
-            "concurrent: in every order of their steps; in-sequence: the second after the first.",
+            "At the same time, their steps can come in any order.",
             [Concurrent, "in-sequence"]),
         new OneOf(
             Consumer, "Consumer",
-            "What a delivery does. insert-first inserts the message's id, which is unique, in the transaction of the "
-            + "effect; external-effect does the same around an effect outside the database.",
+            "The message ID is unique, so only one worker can insert it. With a payment provider, the ID is inserted "
+            + "first, too, but the refund is outside the transaction.",
             ["check-effect-mark", MarkFirst, InsertFirst, External]),
         new OneOf(
             CrashPoint, "Crash of the first delivery",

@@ -31,9 +31,8 @@ public sealed class FailoverLossScenario : IPlayableScenario
             Lag, "Lag", "How far a replica that the leader doesn't wait for is behind.", "s", 0, 10, 0.8m),
         new OneOf(
             Mode, "Replication",
-            "When the leader acknowledges: immediately (async); when one of its two replicas has the write (semi-sync, "
-            + "or synchronous with ANY 1); or when a majority of the three has it, and only they can lead (majority "
-            + "log).",
+            "When the leader acknowledges: immediately; when one of its two replicas has the write; or when a "
+            + "majority of the three has it, and only they can lead.",
             ["async", "semi-sync", "any-1", "majority-log"]),
         new OneOf(
             Promoted, "Promoted replica",

@@ -28,7 +28,7 @@ public sealed class HlcScenario : IScenario
     [
         new OneOf(
             Script, "Script of events",
-            "Who sends what to whom, and behind the @ what the physical clock shows. "
+            "Who sends what to whom, and behind the @ what the physical clock shows, in the order of the list. "
             + $"{string.Join(". ", HlcScripts.Names.Select(Shown))}.",
             HlcScripts.Names),
         new OneOf(Stamp, "Stamp of an event", "The reading of the physical clock, or a hybrid stamp (l,c).",
@@ -109,7 +109,7 @@ public sealed class HlcScenario : IScenario
             .Build(model.Trace());
     }
 
-    private static string Shown(string script) => $"{script} = {HlcScripts.Text(script, 0, 0, 0)}";
+    private static string Shown(string script, int index) => $"({index + 1}) {HlcScripts.Text(script, 0, 0, 0)}";
 
     private static WholeNumber Ahead(string name, string process) => new(
         name, $"{process}'s clock moved forward",

@@ -37,8 +37,8 @@ public sealed class LastItemScenario : IPlayableScenario
         new WholeNumber(Buyers, "Buyers", "How many buyers want one item each.", "buyers", 2, MostBuyers, 2),
         new OneOf(
             Style, "Style",
-            "How a buyer takes an item. In the two lost-reply styles, the reply that buyer A has an item is lost, and "
-            + "it sends the same order once more.",
+            "How a buyer takes an item. If the reply that buyer A has an item is lost, A sends the same order once "
+            + "more.",
             ["check-then-decrement", Guard, ForUpdate, LostReply, LostReplyWithKey]),
     ];
 

@@ -24,7 +24,7 @@ public sealed class LogicalClocksScenario : IPlayableScenario
     [
         new OneOf(
             Script, "Script of events",
-            "What three processes do, with three events each. "
+            "What three processes do, with three events each, in the order of the list. "
             + $"{string.Join(". ", LogicalScripts.Names.Select(Shown))}.",
             LogicalScripts.Names),
         .. LogicalScripts.Messages.Select(message => new Switch(
@@ -106,7 +106,7 @@ public sealed class LogicalClocksScenario : IPlayableScenario
     /// <inheritdoc/>
     public IModel Model(Settings settings) => new ScriptSystem(settings).ToModel();
 
-    private static string Shown(string script) => $"{script} = {LogicalScripts.Text(script)}";
+    private static string Shown(string script, int index) => $"({index + 1}) {LogicalScripts.Text(script)}";
 
     private static FormulaStep Step(string text, string formula) => new(text, formula);
 }

@@ -41,7 +41,7 @@ public sealed class LostUpdateScenario : IPlayableScenario
             ["read-then-write", Atomic, CompareAndSet, RowLock, PostgreSql, MySql]),
         new OneOf(
             View, "View",
-            "one-schedule shows the schedule that goes wrong soonest; all-schedules draws one of all the wrong ones.",
+            "Which of the schedules that go wrong is shown.",
             ["one-schedule", All]),
     ];
 

@@ -33,8 +33,8 @@ public sealed class MultiLeaderScenario : IPlayableScenario
         new WholeNumber(Delay, "d, delay", "How long a write takes to the other region.", "ms", 10, 500, 100),
         new OneOf(
             Policy, "Policy",
-            "What is done about conflicts: the write with the latest timestamp wins (lww), every key has a home "
-            + "region that takes all its writes, or concurrent values are merged.",
+            "What is done about conflicts: the write with the latest timestamp wins, every key has a home region that "
+            + "takes all its writes, or concurrent values are merged.",
             ["lww", "home-region", "merge"]),
     ];
 

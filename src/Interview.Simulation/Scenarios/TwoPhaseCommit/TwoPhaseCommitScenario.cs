@@ -30,9 +30,7 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
             "participants", 2, 5, 2),
         new OneOf(
             Crash, "Crash of the coordinator",
-            "p0: before it asks any participant. p1: after one vote, the rest not asked. p2: after all votes, "
-            + "nothing logged. p3: after the decision is logged. p4: after one is told. p5: after all are told. It "
-            + "is back 5 s later.",
+            "It logs its decision after the last vote, and before it tells any participant. It's back 5 s later.",
             ["p3", "p0", "p1", "p2", "p4", "p5", NoCrash]),
         new Switch(
             Peers, "Peers may talk", "A participant in doubt also asks the other participants.", false),

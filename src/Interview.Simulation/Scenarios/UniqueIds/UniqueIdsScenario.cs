@@ -49,13 +49,13 @@ public sealed class UniqueIdsScenario : IScenario
             Rate, "IDs per millisecond", "With a clock: how many IDs a server creates per millisecond.", "IDs", 1, 4096,
             5),
         new WholeNumber(
-            SetBack, "Clock set back by", "With clock and clock-checked: how far the clock is set back.",
+            SetBack, "Clock set back by", "With one server and its clock: how far the clock is set back.",
             "milliseconds", 0, 1000, 200),
         new WholeNumber(
             Ids, "IDs", "Without a clock: how many IDs are created.", "IDs", 1, 1_000_000, 100_000),
-        new WholeNumber(Bits, "Random bits", "With random: the random bits of an ID.", "bits", 16, 122, 32),
+        new WholeNumber(Bits, "Random bits", "How many bits a random ID has.", "bits", 16, 122, 32),
         new WholeNumber(
-            Servers, "Servers", "With blocks and region-counter: how many servers or regions create IDs.", "servers", 2,
+            Servers, "Servers", "With blocks or regional counters: how many create IDs.", "servers", 2,
             10, 3),
         new WholeNumber(
             Block, "Block size", "With blocks: how many numbers a server takes at a time.", "numbers", 1, 10_000, 1000),

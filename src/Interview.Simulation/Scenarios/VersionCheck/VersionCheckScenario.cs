@@ -34,14 +34,13 @@ public sealed class VersionCheckScenario : IPlayableScenario
         new WholeNumber(Writers, "Writers", "How many writers change the row.", "writers", 2, 100, 2),
         new OneOf(
             Arrival, "Arrival",
-            "schedules: every order of read and write, first attempts only; lockstep: all read, then all write, round "
-            + "by round.",
+            "Round by round, all writers read, and then all of them write.",
             ["schedules", Lockstep]),
         new OneOf(
-            Retries, "Most retries", "How often a writer tries again, in lockstep.",
+            Retries, "Most retries", "How often a writer tries again, round by round.",
             [Unlimited, .. Enumerable.Range(0, 11).Select(i => i.ToString(CultureInfo.InvariantCulture))]),
         new OneOf(
-            Resend, "A retry", "re-read reads the new version and computes anew; blind sends the old version again.",
+            Resend, "A retry", "Whether a retry reads the new version first, or sends the old version again.",
             ["re-read", Blind]),
         new WholeNumber(Think, "Think time", "The time from reading to writing.", "milliseconds", 0, 10_000, 100),
     ];

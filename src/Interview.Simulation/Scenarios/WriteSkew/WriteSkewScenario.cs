@@ -30,11 +30,11 @@ public sealed class WriteSkewScenario : IPlayableScenario
     public ImmutableArray<Parameter> Parameters { get; } =
     [
         new OneOf(
-            Level, "Isolation level", "The level of every transaction; snapshot is PostgreSQL's Repeatable Read.",
+            Level, "Isolation level", "The level of every transaction.",
             ["read-committed", "snapshot", "serializable"]),
         new OneOf(
             Repair, "Repair",
-            "lock-rows reads every row FOR UPDATE; counter-row keeps the number on call in one row that all change.",
+            "A transaction reads every row FOR UPDATE, or all of them change one row with the number on call.",
             ["none", LockRows, CounterRow]),
         new WholeNumber(Doctors, "Doctors", "How many doctors are on call and want to leave.", "doctors", 2, 3, 2),
     ];

@@ -7,7 +7,8 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Web.Features.Scenarios;
 
 /// <summary>Reads the address of a scenario page, which anybody may have written.</summary>
-internal sealed class ScenarioAddress(IScenario scenario, IEnumerable<KeyValuePair<string, string>> query)
+internal sealed class ScenarioAddress(
+    IScenario scenario, IEnumerable<KeyValuePair<string, string>> query, SettingWords words)
 {
     private static readonly HashSet<string> Own = new(StringComparer.Ordinal)
     {
@@ -25,12 +26,12 @@ internal sealed class ScenarioAddress(IScenario scenario, IEnumerable<KeyValuePa
     {
         var link = Link();
         var reading = link is null
-            ? Settings.Read(scenario, _given.Where(group => !Own.Contains(group.Key))
+            ? words.Read(scenario, _given.Where(group => !Own.Contains(group.Key))
                 .SelectMany(group => group.Select(value => KeyValuePair.Create(group.Key, value))))
             : Settings.Read(scenario, link.Parameters);
         _notices = reading.Notices.AddRange(_notices);
         var said = _given[ScenarioState.SaidKey].FirstOrDefault(text => !string.IsNullOrWhiteSpace(text));
-        var state = new ScenarioState(scenario, reading)
+        var state = new ScenarioState(scenario, words, reading)
         {
             Seed = link?.Seed ?? Seed(),
             Prediction = Asked(),

@@ -1,3 +1,4 @@
+using Interview.Questions;
 using Interview.Simulation.Scenarios;
 using Interview.Simulation.Traces;
 using Interview.Web.Features.Scenarios.Pictures;
@@ -15,6 +16,7 @@ public sealed partial class ScenarioPlayer
     [Parameter] public string? Query { get; set; }
 
     [Inject] private IJSRuntime Script { get; set; } = null!;
+    [Inject] private QuestionBank Bank { get; set; } = null!;
     [Inject] private VisitorTurns Turns { get; set; } = null!;
 
     private readonly List<string> _addressesLeft = [];
@@ -34,7 +36,7 @@ public sealed partial class ScenarioPlayer
             .SelectMany(pair => pair.Value.Select(value => KeyValuePair.Create(pair.Key, value ?? "")));
         if (ScenarioCatalog.Find(Slug) is { } scenario)
         {
-            var state = ScenarioState.Read(scenario, query);
+            var state = ScenarioState.Read(scenario, query, Bank.WordsOf(scenario));
             _shown = await new ShownRun(state, Run: null, Both: null).Then(state, Turns);
         }
 

@@ -24,15 +24,19 @@ public sealed record ScenarioState
     private static readonly ImmutableHashSet<string> OfRun =
         ImmutableHashSet.Create(StringComparer.Ordinal, AskKey, SaidKey, RunKey, SteeredKey, AtKey, BesideKey);
 
-    internal ScenarioState(IScenario scenario, SettingsReading reading)
+    internal ScenarioState(IScenario scenario, SettingWords words, SettingsReading reading)
     {
         Scenario = scenario;
+        Words = words;
         Settings = reading.Settings;
         Notices = reading.Notices;
         Prediction = scenario.Predictions[0];
     }
 
     public IScenario Scenario { get; }
+
+    /// <summary>What its settings and their values are called.</summary>
+    public SettingWords Words { get; }
 
     public Settings Settings { get; internal init; }
 
@@ -97,8 +101,9 @@ public sealed record ScenarioState
     public static bool IsOfRun(string key) => OfRun.Contains(key);
 
     /// <summary>Reads an address; values that cannot be used are replaced and said.</summary>
-    public static ScenarioState Read(IScenario scenario, IEnumerable<KeyValuePair<string, string>> query) =>
-        new ScenarioAddress(scenario, query).Read();
+    public static ScenarioState Read(
+        IScenario scenario, IEnumerable<KeyValuePair<string, string>> query, SettingWords? words = null) =>
+        new ScenarioAddress(scenario, query, words ?? SettingWords.None).Read();
 
     /// <summary>The fact of a run that the prediction asks for.</summary>
     public Fact AnswerIn(ScenarioRun run) =>
@@ -128,7 +133,7 @@ public sealed record ScenarioState
     /// <summary>With another value for a parameter; nothing is shown before it is predicted.</summary>
     public ScenarioState With(string parameter, string value)
     {
-        var reading = Settings.With(parameter, value);
+        var reading = Words.Change(Settings, parameter, value);
         return this with
         {
             Settings = reading.Settings,
@@ -151,7 +156,7 @@ public sealed record ScenarioState
     public ScenarioState ComparedWith(string? parameter, string value)
     {
         var changed = Scenario.Parameters.FirstOrDefault(known => known.Name == parameter);
-        var reading = changed is null ? new(Settings, []) : Settings.With(changed.Name, value);
+        var reading = changed is null ? new(Settings, []) : Words.Change(Settings, changed.Name, value);
         return this with
         {
             Notices = reading.Notices,

@@ -1,13 +1,8 @@
-using Interview.Simulation.Scenarios;
-
 namespace Interview.Web.Features.Scenarios.Compare;
 
 /// <summary>The words of a comparison of two runs.</summary>
 internal static class CompareText
 {
-    /// <summary>A setting: “W, write quorum” 2.</summary>
-    public static string Setting(Parameter parameter, string value) => $"“{parameter.Label}” {value}";
-
     /// <summary>Where the runs begin to differ.</summary>
     public static string Difference(RunComparison both) => both.FirstDifference switch
     {

@@ -27,9 +27,11 @@ internal static class NearestText
         }
     }
 
-    /// <summary>The changes: “W, write quorum” 2 instead of 1.</summary>
-    public static string Of(ImmutableArray<SettingChange> changes) => string.Join(
-        " and ", changes.Select(change => $"“{change.Parameter.Label}” {change.To} instead of {change.From}"));
+    /// <summary>The changes: “Replicas: 5” instead of “3”.</summary>
+    public static string Of(ImmutableArray<SettingChange> changes, SettingWords words) => string.Join(
+        " and ",
+        changes.Select(change => $"“{words.Describe(change.Parameter, change.To)}” "
+            + $"instead of “{words.ValueOf(change.Parameter, change.From)}”"));
 
     public static string None(string said, int tried) => string.Create(
         CultureInfo.InvariantCulture, $"No similar setup gives “{said}” ({tried} tried).");

@@ -5,12 +5,27 @@ using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Runs;
 using Interview.Simulation.Kernel.Search;
 using Interview.Simulation.Scenarios;
+using Interview.Web.Components.Kit;
 
 namespace Interview.Web.Features.Scenarios.Search;
 
 /// <summary>Says what a search found; one that did not see everything never says that a promise holds.</summary>
 internal static class SearchText
 {
+    /// <summary>What can be searched for, by its place in the model.</summary>
+    public static IEnumerable<SelectOption> Promises(IPlayableScenario scenario, IModel model) =>
+        model.Properties.Select((property, index) => new SelectOption($"{index}", Of(scenario, property)));
+
+    /// <summary>Where a search can begin: at the moment shown only in a run that's steered.</summary>
+    public static IEnumerable<SelectOption> Beginnings(ScenarioState state)
+    {
+        yield return new(nameof(SearchBegin.Start), "From the start");
+        if (state.ChoicesToMoment is { Length: var step })
+        {
+            yield return new(nameof(SearchBegin.MomentShown), $"From the moment shown (step {step})");
+        }
+    }
+
     /// <summary>A property as a learner reads it: the scenario's own sentence where it has one.</summary>
     public static string Of(IScenario scenario, ModelProperty property)
     {

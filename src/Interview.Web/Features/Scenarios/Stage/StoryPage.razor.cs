@@ -16,6 +16,7 @@ public sealed partial class StoryPage
     /// <summary>The article about the scenario.</summary>
     [Parameter] public ScenarioText? Words { get; set; }
 
+    [Inject] private QuestionBank Bank { get; set; } = null!;
     [Inject] private NamedRuns Runs { get; set; } = null!;
     [CascadingParameter] private HttpContext Context { get; set; } = null!;
 
@@ -34,7 +35,7 @@ public sealed partial class StoryPage
         var query = IsPlain && Story is { Situations: [var first, ..] }
             ? QueryHelpers.ParseQuery(first.Settings)
             : Context.Request.Query.ToDictionary();
-        return ScenarioState.Read(Scenario, query.SelectMany(
-            pair => pair.Value.Select(value => KeyValuePair.Create(pair.Key, value ?? ""))));
+        var given = query.SelectMany(pair => pair.Value.Select(value => KeyValuePair.Create(pair.Key, value ?? "")));
+        return ScenarioState.Read(Scenario, given, Bank.WordsOf(Scenario));
     }
 }
