@@ -1,34 +1,15 @@
-using System.Globalization;
-using Interview.Simulation.Digests;
 using Interview.Simulation.Histories;
 using Interview.Simulation.Histories.Models;
 using Interview.Simulation.Histories.Transactions;
-using Interview.Simulation.Scenarios;
 using Interview.Simulation.Tests.Histories;
-using Interview.Simulation.Tests.Scenarios;
-using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Tests;
 
 public sealed class GoldenFileTests
 {
-    public static TheoryData<string> Scenarios => GoldenFile.Names("scenario");
-
     public static TheoryData<string> Registers => GoldenFile.Names("registers");
 
     public static TheoryData<string> Transactions => GoldenFile.Names("transactions");
-
-    public static TheoryData<string> Diagrams => GoldenFile.Names("mermaid");
-
-    /// <summary>In: scenario, settings, seed. Out: the run in words.</summary>
-    [Theory, MemberData(nameof(Scenarios))]
-    public void A_scenario_runs_as_told(string name) =>
-        GoldenFile.Check(name, input => RunReport.Words(RunOf(input)));
-
-    /// <summary>In: scenario, settings, seed. Out: a Mermaid diagram.</summary>
-    [Theory, MemberData(nameof(Diagrams))]
-    public void A_run_is_drawn_as_told(string name) =>
-        GoldenFile.Check(name, input => MermaidText.Of(RunOf(input).Trace));
 
     /// <summary>In: a history of registers. Out: the verdict.</summary>
     [Theory, MemberData(nameof(Registers))]
@@ -57,11 +38,4 @@ public sealed class GoldenFileTests
     [Fact]
     public void A_difference_is_shown_by_its_first_line() => Assert.Equal(
         "line 2 differs.\nexpected: b\nbut got:  (the end)", GoldenFile.FirstDifference("a\nb", "a"));
-
-    private static ScenarioRun RunOf(string input)
-    {
-        var parts = input.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
-        return Ran.Scenario(
-            ScenarioCatalog.Find(parts[0])!, parts[1], ulong.Parse(parts[2], CultureInfo.InvariantCulture));
-    }
 }

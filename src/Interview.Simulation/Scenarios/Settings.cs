@@ -43,7 +43,8 @@ public sealed class Settings : IEquatable<Settings>
 
     /// <summary>These settings with some values changed; what cannot be used is replaced, and said.</summary>
     /// <param name="changes">Names and values.</param>
-    public SettingsReading With(IReadOnlyCollection<KeyValuePair<string, string>> changes) => With(changes, words: null);
+    public SettingsReading With(IReadOnlyCollection<KeyValuePair<string, string>> changes) =>
+        With(changes, words: null);
 
     /// <summary>The value of a <see cref="WholeNumber"/>.</summary>
     /// <param name="name">The parameter's name.</param>

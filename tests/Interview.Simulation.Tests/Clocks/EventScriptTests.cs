@@ -56,12 +56,12 @@ public sealed class EventScriptTests
 
         Assert.Equal(
             [
-                "a: P1 does something by itself.",
-                "b: P1 sends m.",
-                "c: P2 receives m.",
-                "d: P2 receives a message from outside with the stamp (9,5).",
+                "P1 local {L = 1}",
+                "P1 send {L = 2}",
+                "P2 receive from P1 {L = 3}",
+                "P2 local: 9,5 {L = 4}",
             ],
-            trace.Events.Select(happened => happened.Text));
+            trace.Lines());
         Assert.Equal(TraceEventKind.Receive, trace.Events[2].Kind);
         Assert.Equal(1, trace.Events[2].Cause);
         Assert.Equal([new StateChange("L", "3")], trace.Events[2].Changes);

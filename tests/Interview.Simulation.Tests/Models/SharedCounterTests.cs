@@ -79,13 +79,13 @@ public sealed class SharedCounterTests
 
         Assert.Equal(
             [
-                "T1 reads 0.",
-                "T2 reads 0.",
-                "T1 writes 1.",
-                "T2 writes 1.",
-                "An increment is lost: the counter is 1, and 2 threads have written.",
+                "T1 local: 0 {seen = 0}",
+                "T2 local: 0 {seen = 0}",
+                "T1 local: 1 {counter = 1}",
+                "T2 local: 1 {counter = 1}",
+                "T2 violation: 1 2",
             ],
-            model.Replay(wrong.Choices!.Value).Trace.Events.Select(happened => happened.Text));
+            model.Replay(wrong.Choices!.Value).Trace.Lines());
     }
 
     [Theory]

@@ -79,12 +79,12 @@ public sealed class TwoPhaseCommitTests
 
         Assert.Equal(
             [
-                "RM1 prepares and sends Prepared.",
-                "TM receives Prepared from RM1.",
-                "TM decides to commit and sends Commit to all.",
-                "RM1 receives Commit.",
+                "RM1 send {state = prepared}",
+                "TM receive from RM1",
+                "TM send {state = committed}",
+                "RM1 receive from TM {state = committed}",
             ],
-            run.Trace.Events.Select(happened => happened.Text));
+            run.Trace.Lines());
         Assert.Equal([null, 0, null, 2], run.Trace.Events.Select(happened => happened.Cause));
     }
 

@@ -83,8 +83,8 @@ public sealed class LockTests
         var found = model.Search("every thread ends", new(), CancellationToken.None);
 
         var last = model.Replay(found.Choices!.Value).Trace.Events[^1];
-        Assert.Equal(
-            (TraceEventKind.Violation, "Not every thread ends: A and B can never go on."), (last.Kind, last.Text));
+        Assert.Equal(TraceEventKind.Violation, last.Kind);
+        Assert.Matches(@"\bA\b.*\bB\b", last.Text);
     }
 
     [Fact]

@@ -130,21 +130,21 @@ public sealed class ScheduleSpaceTests
 
         Assert.Equal(
             [
-                "A asks: lock m; read x -> v.",
-                "A locks m and reads x = 0.",
-                "The store answers A.",
-                "A knows v = 0.",
-                "B asks: lock m; update x = x + 1; unlock m.",
-                "B has to wait for A.",
-                "A asks: write x = v + 1; unlock m.",
-                "A sets x = 1 and releases m.",
-                "The store answers A.",
-                "A has its answer.",
-                "B locks m, sets x = 2 and releases m.",
-                "B has its answer.",
-                "The promise that x = 1 is broken: x is 2.",
+                "A send",
+                "store receive from A: 0",
+                "store send",
+                "A receive from store: 0 {v = 0}",
+                "B send: 1",
+                "store receive from B",
+                "A send: 1",
+                "store receive from A: 1 {x = 1}",
+                "store send",
+                "A receive from store",
+                "store send: B 2 {x = 2}",
+                "B receive from store",
+                "store violation: 1 2",
             ],
-            narrator.Build().Events.Select(happened => happened.Text));
+            narrator.Build().Lines());
     }
 
     private static Gen<string[]> Bodies { get; } =

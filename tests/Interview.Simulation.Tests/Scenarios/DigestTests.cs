@@ -1,10 +1,10 @@
 using System.Globalization;
-using Interview.Simulation.Digests;
 using Interview.Simulation.Scenarios;
 
 namespace Interview.Simulation.Tests.Scenarios;
 
-/// <summary>A stored digest for each scenario: nobody changes a run without noticing.</summary>
+/// <summary>Stored digests of runs in <see cref="Outline"/>: nobody changes what happens without noticing.</summary>
+/// <remarks>A line has id, version, settings, seed, and digest. To guard another run, add one and rewrite.</remarks>
 public sealed class DigestTests
 {
     private static readonly string StoredFile = Path.Combine(Rewriting.Folder, "Scenarios", "digests.txt");
@@ -12,20 +12,19 @@ public sealed class DigestTests
     public static TheoryData<string> Ids => [.. ScenarioCatalog.All.Select(scenario => scenario.Id)];
 
     [Theory, MemberData(nameof(Ids))]
-    public void Every_scenario_runs_as_its_stored_digest_says(string id)
+    public void Every_scenario_runs_as_its_stored_digests_say(string id)
     {
-        var scenario = ScenarioCatalog.Find(id)!;
+        if (Rewriting.IsAsked)
+        {
+            return;
+        }
+
         var stored = File.ReadAllLines(StoredFile)
             .Where(line => line.StartsWith($"{id} ", StringComparison.Ordinal))
             .ToArray();
 
-        Assert.True(
-            stored is [_, ..] || Rewriting.IsAsked,
-            $"{id} has no line in digests.txt. The line to store:\n{RunReport.Line(Ran.Scenario(id))}");
-        if (!Rewriting.IsAsked)
-        {
-            Assert.All(stored, line => AssertSame(scenario, line));
-        }
+        Assert.True(stored is [_, ..], $"{id} has no line in digests.txt. {Rewriting.Variable}=1 adds one.");
+        Assert.All(stored, AssertSame);
     }
 
     [Fact]
@@ -33,9 +32,9 @@ public sealed class DigestTests
     {
         if (Rewriting.IsAsked)
         {
-            File.WriteAllLines(
-                StoredFile,
-                ScenarioCatalog.All.Select(scenario => RunReport.Line(Ran.Scenario(scenario))));
+            var runs = File.ReadAllLines(StoredFile).Select(RunOf)
+                .Concat(ScenarioCatalog.All.Select(scenario => Ran.Scenario(scenario)));
+            File.WriteAllLines(StoredFile, [.. runs.Select(LineOf).Distinct().Order(StringComparer.Ordinal)]);
         }
 
         var ids = File.ReadAllLines(StoredFile).Select(line => line.Split(' ')[0]).ToArray();
@@ -43,18 +42,46 @@ public sealed class DigestTests
         Assert.All(ids, id => Assert.NotNull(ScenarioCatalog.Find(id)));
     }
 
-    private static void AssertSame(IScenario scenario, string stored)
+    [Fact]
+    public void A_digest_changes_with_a_figure_but_not_with_a_word()
+    {
+        var run = Ran.Scenario("backlog");
+        ulong Digest(string from, string to) => Outline.Digest(run with
+        {
+            Trace = run.Trace with
+            {
+                Events =
+                [
+                    .. run.Trace.Events.Select(
+                        one => one with { Text = one.Text.Replace(from, to, StringComparison.Ordinal) }),
+                ],
+            },
+        });
+
+        Assert.Equal(Outline.Digest(run), Digest(" ", " really "));
+        Assert.NotEqual(Outline.Digest(run), Digest("1", "2"));
+    }
+
+    private static string LineOf(ScenarioRun run) => string.Create(
+        CultureInfo.InvariantCulture,
+        $"{run.Id.Scenario} {run.Id.Version} {run.Id.Parameters} {run.Id.Seed} {Outline.Digest(run):x16}");
+
+    private static ScenarioRun RunOf(string stored)
     {
         var parts = stored.Split(' ');
         Assert.True(parts.Length == 5, $"\"{stored}\" should be: id, version, settings, seed, digest.");
-        var run = Ran.Scenario(scenario, parts[2], ulong.Parse(parts[3], CultureInfo.InvariantCulture));
-        var line = RunReport.Line(run);
+        return Ran.Scenario(parts[0], parts[2], ulong.Parse(parts[3], CultureInfo.InvariantCulture));
+    }
+
+    private static void AssertSame(string stored)
+    {
+        var run = RunOf(stored);
         Assert.True(
-            line == stored,
-            $"{scenario.Id} runs differently than stored. If only words changed, or no release has it yet, store:\n"
-            + $"{line}\ninstead of:\n{stored}\n"
+            LineOf(run) == stored,
+            $"{run.Id.Scenario} runs differently than stored. If it only tells more, or no release has it yet, store:\n"
+            + $"{LineOf(run)}\ninstead of:\n{stored}\n"
             + "If its rules changed, links to its runs would show something else: where the old result was wrong, "
             + "raise the scenario's version; otherwise keep the old rules, and put the new ones behind a setting that "
-            + "is off by default.");
+            + $"is off by default. It runs like this:\n{string.Join('\n', run.Trace.Lines())}");
     }
 }

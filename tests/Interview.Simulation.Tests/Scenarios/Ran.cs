@@ -45,9 +45,8 @@ internal static class Ran
     public static bool Holds(string id, string query, string invariant) =>
         Scenario(id, query).Verdict(invariant).Holds;
 
-    /// <summary>The events of a run as sentences.</summary>
-    public static IEnumerable<string> Sentences(string id, string query, ulong seed = 1) =>
-        Scenario(id, query, seed).Trace.Events.Select(happened => happened.Text);
+    /// <summary>The events of a run in <see cref="Outline"/>.</summary>
+    public static string[] Lines(string id, string query, ulong seed = 1) => [.. Scenario(id, query, seed).Lines()];
 
     /// <summary>Asserts that a learner who types a text has the fact right.</summary>
     public static void Says(string said, string id, string query, string name)

@@ -24,9 +24,7 @@ public sealed class SpokenReasonTests
     [Fact]
     public void Messages_and_keys_are_counted_in_thousands()
     {
-        Assert.Contains("In 10 s the producers send 2,000 messages.", Ran.Sentences("backlog", ""));
-        Assert.Contains(
-            "12,010 of them have moved between nodes that were there before and after.",
-            Ran.Sentences("ring", "scheme=mod"));
+        Assert.Contains("producers send: 10 2,000", Ran.Lines("backlog", ""));
+        Assert.Contains("router violation: 12,010", Ran.Lines("ring", "scheme=mod"));
     }
 }

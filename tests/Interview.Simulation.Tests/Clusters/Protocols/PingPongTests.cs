@@ -61,18 +61,17 @@ public sealed class PingPongTests
 
         Assert.Equal(
             [
-                "A starts. [count=0]",
-                "A sends Ping(0) to B.",
-                "B starts. [count=0]",
-                "B gets Ping(0) from A. [count=1] <- 1",
-                "B sends Pong(0) to A.",
-                "A gets Pong(0) from B. [count=1] <- 4",
-                "A sends Ping(1) to B.",
-                "Ping(1) from A to B is lost. <- 6",
+                "A local {count = 0}",
+                "A send: 0 B",
+                "B local {count = 0}",
+                "B receive from A: 0 {count = 1}",
+                "B send: 0",
+                "A receive from B: 0 {count = 1}",
+                "A send: 1 B",
+                "B drop from A: 1",
             ],
-            trace.Events.Select(happened => happened.Text
-                + string.Concat(happened.Changes.Select(change => $" [{change.Variable}={change.Value}]"))
-                + (happened.Cause is { } cause ? $" <- {cause}" : "")));
+            trace.Lines());
+        Assert.Equal([null, null, null, 1, null, 4, null, 6], trace.Events.Select(happened => happened.Cause));
     }
 
     [Fact]

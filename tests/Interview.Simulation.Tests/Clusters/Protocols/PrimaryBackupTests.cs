@@ -1,6 +1,7 @@
 using Interview.Simulation.Clusters;
 using Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 using Interview.Simulation.Clusters.Timed;
+using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Search;
 using Interview.Simulation.Traces;
 using Monitor = Interview.Simulation.Clusters.Protocols.PrimaryBackup.Monitor;
@@ -43,7 +44,8 @@ public sealed class PrimaryBackupTests
     public void The_shortest_loss_is_an_acknowledgement_before_any_backup_has_the_write()
     {
         // The client writes, S1 acknowledges, the client hears it; M suspects, both backups answer, S2 is promoted.
-        var path = Search(Safe with { Acknowledgement = Acknowledgement.Asynchronous }).Verdicts[0].Path!;
+        var options = Safe with { Acknowledgement = Acknowledgement.Asynchronous };
+        var path = Search(options, [ReplicationSafety.Properties[0]]).Verdicts[0].Path!;
 
         Assert.Equal(3 + 1 + 2 + 2, path.Actions.Length);
     }
@@ -100,9 +102,8 @@ public sealed class PrimaryBackupTests
     }
 
     [Theory]
-    [InlineData(1, "1 write")]
-    [InlineData(2, "2 writes")]
-    public void A_traced_run_tells_who_is_promoted_with_what(int writes, string log)
+    [InlineData(1), InlineData(2)]
+    public void A_traced_run_tells_who_is_promoted_with_what(int writes)
     {
         var options = Safe with { Writes = writes, HeartbeatMicroseconds = 50_000 };
         var run = new TimedRun<ReplicationProcess, ReplicationMessage>(
@@ -111,9 +112,10 @@ public sealed class PrimaryBackupTests
             seed: 1,
             TimedRecordings.Trace);
         run.RunUntil(Second);
-        var sentences = run.Trace()!.Events.Where(one => one.Kind == TraceEventKind.Local).Select(one => one.Text);
+        var trace = run.Trace()!;
+        var notes = trace.Events.Where(one => one.Kind == TraceEventKind.Local).Select(trace.Line);
 
-        Assert.Equal(["M suspects S1 and begins epoch 1.", $"S2 is promoted with {log}."], sentences.TakeLast(2));
+        Assert.Equal(["M local: S1 1", $"S2 local: {writes}"], notes.TakeLast(2));
     }
 
     private static TimedRun<ReplicationProcess, ReplicationMessage> Troubled(ReplicationOptions options, ulong seed)
@@ -133,7 +135,12 @@ public sealed class PrimaryBackupTests
     }
 
     private static Exploration<ClusterState<ReplicationProcess, ReplicationMessage>, ClusterAction> Search(
-        ReplicationOptions options, int crashes = 0) => Explorer.Search(
+        ReplicationOptions options, int crashes = 0) => Search(options, [.. ReplicationSafety.Properties], crashes);
+
+    private static Exploration<ClusterState<ReplicationProcess, ReplicationMessage>, ClusterAction> Search(
+        ReplicationOptions options,
+        Property<ClusterState<ReplicationProcess, ReplicationMessage>>[] properties,
+        int crashes = 0) => Explorer.Search(
             new ClusterSystem<ReplicationProcess, ReplicationMessage>(
                 new PrimaryBackupNode(options),
                 new ClusterOptions(options.Processes, Network.Unordered)
@@ -141,7 +148,7 @@ public sealed class PrimaryBackupTests
                     Faults = new FaultBudget(Crash: crashes),
                     Faulty = options.Replicas,
                 }),
-            ReplicationSafety.Properties,
+            [.. properties],
             new ExploreOptions { StopWhenDecided = true },
             TestContext.Current.CancellationToken);
 }

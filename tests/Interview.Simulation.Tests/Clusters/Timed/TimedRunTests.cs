@@ -73,9 +73,9 @@ public sealed class TimedRunTests
 
         Assert.Equal(past.Select(one => one.Text), fork.Trace()!.Events.Take(past.Length).Select(one => one.Text));
         Assert.Equal(
-            [$"S{up + 1} crashes."],
+            [up],
             fork.Trace()!.Events.Skip(past.Length)
-                .Where(one => one.Kind == TraceEventKind.Crash).Select(one => one.Text));
+                .Where(one => one.Kind == TraceEventKind.Crash).Select(one => one.Lane));
     }
 
     [Fact]

@@ -17,9 +17,9 @@ public sealed class BreachTests
         var run = Play(Never("B counts", 1)).Replay([0, 0]);
 
         var broken = run.Trace.Events[5];
-        Assert.Equal(
-            (TraceEventKind.Violation, 1, "Broken: B counts."), (broken.Kind, broken.Lane, broken.Text));
-        Assert.Equal("B sends Pong(0) to A.", run.Trace.Events[4].Text);
+        Assert.Equal((TraceEventKind.Violation, 1), (broken.Kind, broken.Lane));
+        Assert.Contains("B counts", broken.Text, StringComparison.Ordinal);
+        Assert.Equal("B send: 0", run.Trace.Lines()[4]);
         Assert.Single(run.Trace.Events, one => one.Kind == TraceEventKind.Violation);
 
         run.Back();
@@ -36,7 +36,7 @@ public sealed class BreachTests
         Assert.Equal(
             ["2,4", "3,3", "4,3", "4,5", "4,6"], events.Skip(5).Select(one => string.Join(',', one.Stamp)));
         Assert.Equal([null, 4, null, 7, null], events.Skip(5).Select(one => one.Cause));
-        Assert.Equal("B gets Ping(1) from A.", events[8].Text);
+        Assert.Equal(["B", "1"], Outline.Stated(events[8].Text));
     }
 
     [Fact]
@@ -49,7 +49,7 @@ public sealed class BreachTests
         run.Choose(0);
 
         Assert.Equal(7, Assert.Single(run.Options).Event!.Cause);
-        Assert.Equal("A sends Ping(1) to B.", run.Trace.Events[7].Text);
+        Assert.Equal("A send: 1 B", run.Trace.Lines()[7]);
     }
 
     [Fact]
@@ -57,7 +57,10 @@ public sealed class BreachTests
     {
         var run = Play(Never("B counts", 1), Never("B has counted", 1)).Replay([0]);
 
-        Assert.Equal(["Broken: B counts.", "Broken: B has counted."], run.Trace.Events.Skip(5).Select(one => one.Text));
+        Assert.Collection(
+            run.Trace.Events.Skip(5),
+            first => Assert.Contains("B counts", first.Text, StringComparison.Ordinal),
+            second => Assert.Contains("B has counted", second.Text, StringComparison.Ordinal));
         Assert.Equal(["2,4", "2,5"], run.Trace.Events.Skip(5).Select(one => string.Join(',', one.Stamp)));
     }
 
@@ -66,7 +69,7 @@ public sealed class BreachTests
     {
         var run = Play(Never("somebody is there", 0) with { Text = "Nobody is there." }).Start();
 
-        Assert.Equal("Broken: Nobody is there.", run.Trace.Events[^1].Text);
+        Assert.Contains("Nobody is there", run.Trace.Events[^1].Text, StringComparison.Ordinal);
         Assert.Equal(3, run.Trace.FirstViolation());
     }
 

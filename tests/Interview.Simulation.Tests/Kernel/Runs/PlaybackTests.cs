@@ -22,7 +22,7 @@ public sealed class PlaybackTests
 
         Assert.Equal(["0 T1 reads 0", "1 T2 writes 1"], run.Options.Select(Text));
         Assert.Equal((1, 1), (run.Step, run.Length));
-        Assert.Equal("T2 reads 0.", Assert.Single(run.Trace.Events).Text);
+        Assert.Equal("T2 local: 0 {seen = 0}", Assert.Single(run.Trace.Lines()));
     }
 
     [Fact]

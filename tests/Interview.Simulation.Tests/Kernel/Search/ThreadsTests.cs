@@ -7,20 +7,28 @@ using Interview.Simulation.Models;
 
 namespace Interview.Simulation.Tests.Kernel.Search;
 
-/// <summary>Two-phase commit with 7 managers has levels of up to 46,000 states: enough for several threads.</summary>
+/// <summary>
+/// Three threads share a level of 6,144 states or more. Two-phase commit with 6 managers has three of these, the 10th
+/// to the 12th, and comes to them after 23,455 states.
+/// </summary>
 public sealed class ThreadsTests
 {
-    private static readonly TwoPhaseCommit Model = new(7);
+    private const int StatesBeforeSharing = 23_455;
+
+    private static readonly TwoPhaseCommit Model = new(6);
+
+    [Fact]
+    public void Three_threads_find_as_many_states_as_published() => Assert.Equal(
+        (296_448, 2_744_706, 23, SearchEnd.Exhausted), Search(new TwoPhaseCommit(7), new() { Threads = 3 }));
 
     [Fact]
     public void The_number_of_threads_changes_no_result()
     {
-        Assert.Equal((296_448, 2_744_706, 23, SearchEnd.Exhausted), Search(new() { Threads = 3 }));
-        AssertSame(new() { MaxStates = 200_001 });
-        AssertSame(new() { MaxBytes = 5_000_000 });
-        AssertSame(new() { MaxDepth = 15 });
-        AssertSame(new() { StopWhenDecided = true }, Model.AllCommit);
-        AssertSame(new() { Pruning = Pruning.Symmetry }, Model.Consistent);
+        Assert.Equal(34_001, SameSearch(new() { MaxStates = 34_001 }));
+        Assert.InRange(SameSearch(new() { MaxBytes = 1_000_000 }), StatesBeforeSharing + 1, 44_010);
+        Assert.InRange(SameSearch(new() { MaxDepth = 12 }), StatesBeforeSharing + 1, 44_010);
+        Assert.InRange(SameSearch(new() { StopWhenDecided = true }, Model.AllCommit), 44_010, 50_816);
+        Assert.Equal(553, SameSearch(new() { Pruning = Pruning.Symmetry }, Model.Consistent));
     }
 
     [Fact]
@@ -29,10 +37,11 @@ public sealed class ThreadsTests
         var paxos = new ClusterSystem<RegisterProcess<PaxosServer>, RegisterMessage<PaxosMessage>>(
             new PaxosNode(3), new ClusterOptions(6, Network.Unordered));
 
+        // Two threads share a level of 4,096 states: the 10th has 5,768, and is done after 21,838.
         SearchExtent Extent(int threads) => Explorer.Search(
             paxos,
             [new("linearizable", PropertyKind.Always, state => RegisterHistory.IsLinearizable(state.History))],
-            new() { Threads = threads, MaxStates = 60_000 },
+            new() { Threads = threads, MaxStates = 30_000 },
             TestContext.Current.CancellationToken).Verdicts[0].Extent;
 
         Assert.Equal(Extent(threads: 1), Extent(threads: 2));
@@ -47,13 +56,19 @@ public sealed class ThreadsTests
         Assert.Equal("15000", fault.Message);
     }
 
-    private static void AssertSame(ExploreOptions options, params Property<TwoPhaseState>[] properties) => Assert.Equal(
-        Search(options with { Threads = 1 }, properties), Search(options with { Threads = 3 }, properties));
+    /// <summary>Asserts that one thread and three find the same, and returns how many states that is.</summary>
+    private static long SameSearch(ExploreOptions options, params Property<TwoPhaseState>[] properties)
+    {
+        var alone = Search(Model, options with { Threads = 1 }, properties);
+
+        Assert.Equal(alone, Search(Model, options with { Threads = 3 }, properties));
+        return alone.Distinct;
+    }
 
     private static (long Distinct, long Generated, int Depth, SearchEnd End) Search(
-        ExploreOptions options, params Property<TwoPhaseState>[] properties)
+        TwoPhaseCommit model, ExploreOptions options, params Property<TwoPhaseState>[] properties)
     {
-        var found = Explorer.Search(Model, properties, options, TestContext.Current.CancellationToken);
+        var found = Explorer.Search(model, properties, options, TestContext.Current.CancellationToken);
         return (found.Distinct, found.Generated, found.Depth, found.End);
     }
 

@@ -55,12 +55,12 @@ public sealed class BacklogScenarioTests
     [Fact]
     public void The_violation_comes_when_the_backlog_is_worth_more_than_the_age_allowed()
     {
-        var sentences = Ran.Sentences(Id, "").ToArray();
+        var lines = Ran.Lines(Id, "");
 
         // 10 s at 100 a second are 1000 messages, and they are there after 10 s of growth by 100 a second.
-        Assert.Contains("After 10 s the queue holds 1,000 messages.", sentences);
-        Assert.Contains("From now on a message waits for more than the 10 s allowed.", sentences);
-        Assert.Equal("The queue is empty.", sentences[^1]);
+        Assert.Contains("queue receive from producers: 10 1,000 {backlog = 1,000}", lines);
+        Assert.Contains("queue violation: 10", lines);
+        Assert.Equal("queue local", lines[^1]);
     }
 
     [Fact]

@@ -24,12 +24,12 @@ public sealed class CircuitBreakerScenarioTests
     [Fact]
     public void The_probes_come_an_open_time_after_each_failure()
     {
-        var sentences = Ran.Sentences(Id, "breaker=consecutive").ToArray();
+        var lines = Ran.Lines(Id, "breaker=consecutive");
 
-        Assert.Contains("The breaker opens at 0.05 s: it refuses every call for 30 s.", sentences);
-        Assert.Contains("At 30.05 s a probe is let through to the dependency.", sentences);
-        Assert.Contains("The breaker opens at 30.05 s: it refuses every call for 30 s.", sentences);
-        Assert.Equal("The breaker closes at 60.05 s: calls flow again.", sentences[^1]);
+        Assert.Contains("breaker local: 0.05 30 {breaker = open}", lines);
+        Assert.Contains("caller send: 30.05", lines);
+        Assert.Contains("breaker local: 30.05 30 {breaker = open}", lines);
+        Assert.Equal("breaker local: 60.05 {breaker = closed}", lines[^1]);
     }
 
     [Theory]

@@ -92,9 +92,8 @@ public sealed class ClusterSizeScenarioTests
                     var run = Run($"n={nodes}&down={down}&last={last}");
                     var events = run.Trace.Events;
 
-                    var result = events.Single(one =>
-                        one.Text.StartsWith("The write is acknowledged", StringComparison.Ordinal)
-                        || one.Text.StartsWith("The cluster does not work", StringComparison.Ordinal));
+                    var result = events.First(
+                        one => one is { Lane: 0, Kind: TraceEventKind.Local or TraceEventKind.Violation });
                     Assert.Equal(run.Verdicts[0].Holds, result.Kind == TraceEventKind.Local);
                     Assert.DoesNotContain(
                         events.TakeWhile(one => one != result), one => one.Kind == TraceEventKind.Violation);
@@ -112,7 +111,7 @@ public sealed class ClusterSizeScenarioTests
     [InlineData("last=non-voter&down=1", true)]
     [InlineData("last=non-voter&down=4", false)]
     public void A_node_without_a_vote_gets_the_write_if_it_is_up(string query, bool stores) => Assert.Equal(
-        stores, Run(query).Trace.Events.Any(one => one.Text == "N4 stores a copy."));
+        stores, Run(query).Lines().Any(line => line.StartsWith("N4 receive", StringComparison.Ordinal)));
 
     private static ScenarioRun Run(string query)
     {

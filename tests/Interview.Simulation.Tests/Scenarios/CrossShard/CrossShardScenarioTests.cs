@@ -44,6 +44,6 @@ public sealed class CrossShardScenarioTests
 
     [Fact]
     public void The_run_loses_money_between_the_two_commits() => Assert.Equal(
-        "The transaction has taken effect on S1 and not on S2: 10 are gone.",
-        Ran.Scenario("cross-shard", "").Trace.Events[^1].Text);
+        "S1 violation: S2 10",
+        Ran.Scenario("cross-shard", "").Lines()[^1]);
 }

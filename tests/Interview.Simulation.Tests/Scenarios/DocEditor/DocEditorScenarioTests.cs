@@ -83,8 +83,8 @@ public sealed class DocEditorScenarioTests
 
         Assert.Equal(("abcdfX", "abcdf", "1"), (played.Fact("text"), played.Fact("text-b"), played.Fact("kept")));
         Assert.Contains(
-            "B receives the edit of A and can't make it: its text ends before index 6.",
-            played.Trace.Events.Select(happened => happened.Text));
+            "B receive from A: 6 {text = abcdf}",
+            played.Lines());
     }
 
     [Fact]

@@ -31,15 +31,14 @@ public sealed class DualWriteScenarioTests
     [Fact]
     public void A_relay_that_crashes_before_it_notes_what_it_did_does_it_again() => Assert.Equal(
         [
-            "The relay reads the change from the log.",
-            "The relay publishes the event.",
-            "The relay crashes before it has stored its place in the log.",
-            "The relay starts again at the place that it stored last.",
-            "The relay reads the change from the log.",
-            "The relay publishes the event.",
-            "The relay stores its place in the log, behind this change.",
+            "relay receive from database",
+            "relay send",
+            "relay crash",
+            "relay restart",
+            "relay receive from database",
+            "relay send",
+            "relay local",
         ],
-        Ran.Scenario(Scenario, "order=cdc&relay-duplicates=on").Trace.Events
-            .Where(happened => happened.Lane == 4)
-            .Select(happened => happened.Text));
+        Ran.Scenario(Scenario, "order=cdc&relay-duplicates=on").Lines()
+            .Where(line => line.StartsWith("relay ", StringComparison.Ordinal)));
 }

@@ -77,15 +77,15 @@ public sealed class ErrorBudgetScenarioTests
     [Fact]
     public void The_budget_is_empty_where_the_incident_has_used_it()
     {
-        var sentences = Ran.Sentences(Id, "incident=60&available=100").ToArray();
+        var lines = Ran.Lines(Id, "incident=60&available=100");
 
         Assert.Equal(
             [
-                "After 30 minutes, 13.2 minutes of budget are left.",
-                "The budget of the whole window is used up.",
-                "After 45 minutes, 0 minutes of budget are left.",
+                "service local: 30 13.2 {budget = 13.2}",
+                "service violation",
+                "service local: 45 0 {budget = 0}",
             ],
-            sentences.SkipWhile(text => !text.StartsWith("After 30", StringComparison.Ordinal)).Take(3));
+            lines.SkipWhile(line => !line.Contains("30 13.2", StringComparison.Ordinal)).Take(3));
     }
 
     [Fact]
@@ -97,11 +97,11 @@ public sealed class ErrorBudgetScenarioTests
         Ran.Scenario(Id, "").Verdicts.Select(verdict => verdict.Reason));
 
     [Theory]
-    [InlineData(1, "The service needs its dependency D1 to answer it.")]
-    [InlineData(5, "The service needs all of its dependencies, D1 to D5, to answer it.")]
-    [InlineData(20, "The service needs all of its 20 dependencies, such as D1 to D6, to answer it.")]
+    [InlineData(1, "service receive from users: D1")]
+    [InlineData(5, "service receive from users: D1 D5")]
+    [InlineData(20, "service receive from users: 20 D1 D6")]
     public void The_run_names_the_dependencies(int dependencies, string text) =>
-        Assert.Equal(text, Ran.Sentences(Id, $"dependencies={dependencies}").ElementAt(1));
+        Assert.Equal(text, Ran.Lines(Id, $"dependencies={dependencies}")[1]);
 
     private static double Left(FactValue left) =>
         left is WholeValue whole ? whole.Number : ((DecimalValue)left).Number;

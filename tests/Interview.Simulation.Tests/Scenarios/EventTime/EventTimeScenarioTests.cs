@@ -56,8 +56,8 @@ public sealed class EventTimeScenarioTests
         var events = Ran.Scenario(Id).Trace.Events;
 
         Assert.Equal(21, events.Length);
-        Assert.Equal("The chart shows 450 plays for 12:00.", events[8].Text);
-        Assert.Equal("The chart shows 750 plays for 12:01.", events[19].Text);
+        Assert.Equal(["450", "12:00"], Outline.Stated(events[8].Text));
+        Assert.Equal(["750", "12:01"], Outline.Stated(events[19].Text));
         Assert.Equal(TraceEventKind.Violation, events[^1].Kind);
     }
 

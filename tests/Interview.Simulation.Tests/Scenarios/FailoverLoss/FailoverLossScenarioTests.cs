@@ -1,3 +1,5 @@
+using Interview.Simulation.Traces;
+
 namespace Interview.Simulation.Tests.Scenarios.FailoverLoss;
 
 public sealed class FailoverLossScenarioTests
@@ -51,8 +53,9 @@ public sealed class FailoverLossScenarioTests
     public void A_replica_that_the_leader_does_not_wait_for_stores_a_write_after_the_lag(
         string query, string replica, long atMicroseconds)
     {
-        var stored = Ran.Scenario("failover-loss", query).Trace.Events
-            .Single(happened => happened.Text == $"{replica} stores write 2000.");
+        var trace = Ran.Scenario("failover-loss", query).Trace;
+        var stored = trace.Events.First(happened => happened.Kind == TraceEventKind.Receive
+            && trace.Lanes[happened.Lane].Id == replica && Outline.Stated(happened.Text).Contains("2000"));
 
         Assert.Equal(atMicroseconds, stored.AtMicroseconds);
     }

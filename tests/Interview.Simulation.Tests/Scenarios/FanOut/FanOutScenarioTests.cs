@@ -52,10 +52,10 @@ public sealed class FanOutScenarioTests
     public void A_slow_call_makes_the_request_slow_and_a_hedge_rescues_it()
     {
         Assert.Equal(
-            ["The request is answered after 1,000 ms.", "The request is slow, and so are more than 1 in 100."],
-            Ran.Sentences(Id, "").TakeLast(2));
-        Assert.Equal("The request is answered after 20 ms.", Ran.Sentences(Id, "hedging=after-p95").Last());
-        Assert.Equal("The request is answered after 10 ms.", Ran.Sentences(Id, "width=1").Last());
+            ["client return: 1,000", "client violation: 1 100"],
+            Ran.Lines(Id, "").TakeLast(2));
+        Assert.Equal("client return: 20", Ran.Lines(Id, "hedging=after-p95")[^1]);
+        Assert.Equal("client return: 10", Ran.Lines(Id, "width=1")[^1]);
     }
 
     [Fact]

@@ -57,8 +57,7 @@ public sealed class FeedFanOutScenarioTests
 
         Assert.Equal(13, events.Length);
         Assert.Equal(TraceEventKind.Violation, events[^1].Kind);
-        Assert.Equal(
-            "Together, that's 300,000 operations a second, and the feed store can do 250,000.", events[^1].Text);
+        Assert.Equal(["300,000", "250,000"], Outline.Stated(events[^1].Text));
     }
 
     private static double Operations(string query, string threshold)

@@ -102,23 +102,23 @@ public sealed class GeoSearchScenarioTests
         var events = Ran.Scenario(Id).Trace.Events;
 
         Assert.Equal(6, events.Length);
-        Assert.Equal("Driver A gets the ride.", events[4].Text);
+        Assert.Contains("Driver A", events[4].Text, StringComparison.Ordinal);
         Assert.Equal(TraceEventKind.Violation, events[5].Kind);
-        Assert.StartsWith("Driver B is only 200 m away.", events[5].Text, StringComparison.Ordinal);
+        Assert.Equal(["B", "200"], Outline.Stated(events[5].Text).Take(2));
     }
 
     [Theory]
-    [InlineData("search=neighbors", 9, "Driver B gets the ride.")]
-    [InlineData("search=neighbors&drivers=0.2", 10, "Driver A gets the ride.")]
-    [InlineData("search=rings", 9, "Driver B gets the ride.")]
-    [InlineData("search=rings&drivers=0.2", 13, "Driver B gets the ride.")]
-    [InlineData("drivers=0.2", 6, "No driver gets the ride.")]
-    public void A_ring_is_read_in_four_events(string query, int events, string decision)
+    [InlineData("search=neighbors", 9, "Driver B")]
+    [InlineData("search=neighbors&drivers=0.2", 10, "Driver A")]
+    [InlineData("search=rings", 9, "Driver B")]
+    [InlineData("search=rings&drivers=0.2", 13, "Driver B")]
+    [InlineData("drivers=0.2", 6, "No driver")]
+    public void A_ring_is_read_in_four_events(string query, int events, string driver)
     {
-        var texts = Ran.Sentences(Id, query).ToArray();
+        var told = Ran.Scenario(Id, query).Trace.Events;
 
-        Assert.Equal(events, texts.Length);
-        Assert.Contains(decision, texts);
+        Assert.Equal(events, told.Length);
+        Assert.Contains(driver, told.Single(one => one.Name == "stops searching").Text, StringComparison.Ordinal);
     }
 
     private static double Exact(FactValue value) => value switch

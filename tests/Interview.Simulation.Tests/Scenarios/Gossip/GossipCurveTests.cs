@@ -20,8 +20,8 @@ public sealed class GossipCurveTests
         var last = curve.Known.Length - 1;
         Assert.Contains(
             scenario.Run(settings, seed).Trace.Events,
-            told => told.Text.StartsWith(
-                $"After round {last}, {curve.Known[^1]} of {curve.Nodes} nodes know;", StringComparison.Ordinal));
+            told => Outline.Stated(told.Text).Take(3)
+                .SequenceEqual([$"{last}", $"{curve.Known[^1]}", $"{curve.Nodes}"]));
         Assert.Equal(curve.Known[^1], curve.LearntIn.Count(round => round is not null));
         Assert.Equal(curve.Known[1], curve.LearntIn.Count(round => round <= 1));
     }

@@ -41,9 +41,9 @@ public sealed class GossipScenarioTests
     {
         var events = Ran.Scenario(Id, "").Trace.Events;
 
-        Assert.Equal("N1 hears the rumor first.", events[0].Text);
+        Assert.Equal(["N1"], Outline.Stated(events[0].Text));
         Assert.Equal(TraceEventKind.Violation, events[^1].Kind);
-        Assert.Equal("Time is up after 8 rounds: 15 of 16 nodes know, and N2 doesn't.", events[^1].Text);
+        Assert.Equal(["8", "15", "16", "N2"], Outline.Stated(events[^1].Text));
     }
 
     [Theory]
@@ -60,7 +60,7 @@ public sealed class GossipScenarioTests
         Assert.Equal(run.Holds(), ignorant == 0);
         Assert.Equal(
             lanes < 16 || query.Length == 0 ? 0 : 1,
-            run.Trace.Events.Count(one => one.Text.Contains("of the 128 nodes are shown", StringComparison.Ordinal)));
+            run.Trace.Events.Count(one => Outline.Stated(one.Text).ToArray() is [.., "16", "128"]));
         Ran.Check(run);
     }
 
@@ -68,10 +68,10 @@ public sealed class GossipScenarioTests
     public void Contacts_that_bring_no_news_are_counted()
     {
         // In round 7, all 13 nodes that know contact one that knows already.
-        var told = Ran.Sentences(Id, "").ToArray();
+        var told = Ran.Lines(Id, "");
 
-        Assert.Equal("After round 1, 2 of 16 nodes know; 0 of 1 contact brought no news.", told[3]);
-        Assert.Equal("After round 7, 13 of 16 nodes know; 13 of 13 contacts brought no news.", told[31]);
+        Assert.Equal("N1 local: 1 2 16 0 1", told[3]);
+        Assert.Equal("N1 local: 7 13 16 13 13", told[31]);
     }
 
     [Fact]

@@ -47,11 +47,11 @@ public sealed class HealthChecksScenarioTests
     [Fact]
     public void Three_failed_checks_remove_the_server()
     {
-        var sentences = Ran.Sentences(Id, "").ToArray();
+        var lines = Ran.Lines(Id, "");
 
-        Assert.Equal(3, sentences.Count(text => text == "By now, S1 has been sent 2,000 more requests."));
-        Assert.Equal("The balancer removes S1: too many checks have failed.", sentences[^2]);
-        Assert.Equal("Clients have seen 6,000 errors, more than the hour may have.", sentences[^1]);
+        Assert.Equal(3, lines.Count(text => text == "clients local: S1 2,000"));
+        Assert.Equal("balancer local: S1 {S1 = removed}", lines[^2]);
+        Assert.Equal("clients violation: 6,000", lines[^1]);
     }
 
     [Theory]

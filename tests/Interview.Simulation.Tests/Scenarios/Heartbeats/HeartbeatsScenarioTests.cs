@@ -1,5 +1,3 @@
-using Interview.Simulation.Traces;
-
 namespace Interview.Simulation.Tests.Scenarios.Heartbeats;
 
 public sealed class HeartbeatsScenarioTests
@@ -72,9 +70,8 @@ public sealed class HeartbeatsScenarioTests
     {
         Assert.False(Ran.Holds(Id, "missed=1", "live-kept"));
         Assert.Equal(
-            "The watcher suspects the live node after 1 s of silence, but its heartbeats were only lost.",
-            Ran.Scenario(Id, "missed=1&pause=0").Trace.Events
-                .First(happened => happened.Kind == TraceEventKind.Violation).Text);
+            "watcher violation: 1 {live = suspected}",
+            Ran.Lines(Id, "missed=1&pause=0").First(line => line.Contains(" violation", StringComparison.Ordinal)));
     }
 
     [Fact]

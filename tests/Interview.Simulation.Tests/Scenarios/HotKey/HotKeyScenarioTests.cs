@@ -1,5 +1,6 @@
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Scenarios;
+using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Tests.Scenarios.HotKey;
 
@@ -57,13 +58,13 @@ public sealed class HotKeyScenarioTests
     public void A_key_is_on_the_same_shard_each_time(string query)
     {
         var served = Enumerable.Range(1, 5)
-            .SelectMany(seed => Ran.Sentences("hot-key", query, (ulong)seed))
-            .Where(text => text.StartsWith("Shard ", StringComparison.Ordinal))
-            .Select(text => text.TrimEnd('.').Split(" serves "))
+            .SelectMany(seed => Ran.Scenario("hot-key", query, (ulong)seed).Trace.Events)
+            .Where(happened => happened.Kind == TraceEventKind.Receive)
+            .Select(happened => Outline.Stated(happened.Text).ToArray())
             .ToArray();
 
         Assert.All(served.GroupBy(one => one[1], one => one[0]), key => Assert.Single(key.Distinct()));
-        Assert.Contains(served, one => one is ["Shard 1", "key-1"]);
+        Assert.Contains(served, one => one is ["1", "key-1"]);
     }
 
     [Theory]

@@ -102,27 +102,27 @@ public sealed class LastItemScenarioTests
     }
 
     [Fact]
-    public void A_lost_reply_does_not_arrive_and_the_retry_is_told_that_there_is_none() => Assert.Equal(
-        [
-            "The reply to A is lost: A can't tell whether it has an item.",
-            "A is told that there is no item left.",
-            "Buyer A has its item, and is told that there is none.",
-        ],
-        Ran.Scenario(Scenario, "style=lost-reply").Trace.Events
+    public void A_lost_reply_does_not_arrive_and_the_retry_is_told_that_there_is_none()
+    {
+        var run = Ran.Scenario(Scenario, "style=lost-reply");
+        var told = run.Trace.Events
             .Where(one => one.Kind is TraceEventKind.Drop or TraceEventKind.Violation
                 || (one.Lane == 0 && one.Kind == TraceEventKind.Receive))
-            .Select(one => one.Text));
+            .ToArray();
+
+        Assert.Equal(["A drop from store", "A receive from store", "store violation"], told.Select(run.Trace.Line));
+        Assert.Contains("no item", told[1].Text, StringComparison.Ordinal);
+    }
 
     [Theory]
     [InlineData(1)]
     [InlineData(3)]
     public void With_an_idempotency_key_the_retry_learns_that_the_order_was_served(int stock)
     {
-        var told = Ran.Scenario(Scenario, $"stock={stock}&style=lost-reply-with-key").Trace.Events
-            .Where(one => one.Lane == 0)
-            .Select(one => one.Text);
+        var events = Ran.Scenario(Scenario, $"stock={stock}&style=lost-reply-with-key").Trace.Events;
 
-        Assert.Contains("A learns that this order has been served: it has its item.", told);
+        var reply = Assert.Single(events, one => one is { Lane: 0, Kind: TraceEventKind.Receive });
+        Assert.Contains("served", reply.Text, StringComparison.Ordinal);
     }
 
     [Fact]

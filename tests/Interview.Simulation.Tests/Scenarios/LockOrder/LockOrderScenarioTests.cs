@@ -27,19 +27,19 @@ public sealed class LockOrderScenarioTests
     [Fact]
     public void In_a_deadlock_both_ask_and_wait() => Assert.Equal(
         [
-            "T1 asks: lock b.", "T1 has to wait for T2.", "T2 asks: lock a.", "T2 has to wait for T1.",
-            "Deadlock: T1 waits for the lock that T2 holds, and T2 for the one that T1 holds.",
+            "T1 send", "store receive from T1: T2", "T2 send", "store receive from T2: T1",
+            "store violation: T1 T2 T2 T1",
         ],
-        Ran.Scenario(Scenario, "").Trace.Events.Skip(8).Select(happened => happened.Text));
+        Ran.Scenario(Scenario, "").Lines().Skip(8));
 
     [Fact]
     public void In_the_same_order_the_second_waits_while_the_first_works()
     {
-        var told = Ran.Scenario(Scenario, "t2=ab").Trace.Events.Select(happened => happened.Text).ToArray();
+        var told = Ran.Scenario(Scenario, "t2=ab").Lines();
 
-        Assert.Equal("T2 has to wait for T1.", told[5]);
-        Assert.Equal("T1 asks: unlock a; unlock b; count committed.", told[10]);
-        Assert.Equal("T2 locks a.", told[14]);
+        Assert.Equal("store receive from T2: T1", told[5]);
+        Assert.Equal("T1 send", told[10]);
+        Assert.Equal("store send: T2", told[14]);
         Assert.Equal(24, told.Length);
     }
 }

@@ -79,25 +79,25 @@ public sealed class LostUpdateScenarioTests
     public void The_run_shown_first_is_the_one_that_goes_wrong_soonest() =>
         Assert.Equal(
             [
-                "A asks: read x -> v.",
-                "A reads x = 0.",
-                "The store answers A.",
-                "A knows v = 0.",
-                "B asks: read x -> v.",
-                "B reads x = 0.",
-                "The store answers B.",
-                "B knows v = 0.",
-                "A asks: write x = v + 1; count acknowledged.",
-                "A sets x = 1 and counts acknowledged.",
-                "The store answers A.",
-                "A has its answer.",
-                "B asks: write x = v + 1; count acknowledged.",
-                "B sets x = 1 and counts acknowledged.",
-                "The store answers B.",
-                "B has its answer.",
-                "2 increments were acknowledged and the counter is 1: 1 lost.",
+                "A send",
+                "store receive from A: 0",
+                "store send",
+                "A receive from store: 0 {v = 0}",
+                "B send",
+                "store receive from B: 0",
+                "store send: B",
+                "B receive from store: 0 {v = 0}",
+                "A send: 1",
+                "store receive from A: 1 {x = 1, acknowledged = 1}",
+                "store send",
+                "A receive from store",
+                "B send: 1",
+                "store receive from B: 1 {acknowledged = 2}",
+                "store send: B",
+                "B receive from store",
+                "store violation: 2 1 1",
             ],
-            Ran.Scenario(Scenario, "").Trace.Events.Select(happened => happened.Text));
+            Ran.Scenario(Scenario, "").Lines());
 
     [Fact]
     public void The_view_of_all_schedules_draws_wrong_ones_by_the_seed()

@@ -48,8 +48,7 @@ public sealed class LsmTreeScenarioTests
 
         Assert.Equal(16, events.Length);
         Assert.Equal(160_000_000L, events[^1].AtMicroseconds);
-        Assert.Equal(
-            "64 GB of merges are waiting. The store slows the writers down to 71.4 MB a second.", events[^1].Text);
+        Assert.Equal(["64", "71.4"], Outline.Stated(events[^1].Text));
         Assert.Equal(15, Ran.Scenario("lsm-tree", "compaction=tiered").Trace.Events.Length);
     }
 

@@ -70,16 +70,16 @@ public sealed class LwwSkewScenarioTests
         Assert.Equal(["A", "B", "owner"], trace.Lanes.Select(lane => lane.Id));
         Assert.Equal(
             [
-                "A sends its write to the owner of the key.",
-                "The owner numbers it: version 1.",
-                "The owner answers A: version 1.",
-                "A stores its write as version 1.",
-                "B sends its write to the owner of the key.",
-                "The owner numbers it: version 2.",
-                "The owner answers B: version 2.",
-                "B stores its write as version 2.",
+                "A send",
+                "owner receive from A: 1 {newest = version 1}",
+                "owner send: 1",
+                "A receive from owner: 1 {value = A, stamp = version 1}",
+                "B send",
+                "owner receive from B: 2 {newest = version 2}",
+                "owner send: B 2",
+                "B receive from owner: 2 {value = B, stamp = version 2}",
             ],
-            trace.Events.Take(8).Select(happened => happened.Text));
+            trace.Lines().Take(8));
         Assert.Equal(12, trace.Events.Length);
     }
 

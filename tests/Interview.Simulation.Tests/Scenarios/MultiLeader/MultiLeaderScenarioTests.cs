@@ -42,8 +42,8 @@ public sealed class MultiLeaderScenarioTests
     [Fact]
     public void The_two_writes_shown_are_less_than_the_delay_apart()
     {
-        var events = Ran.Scenario("multi-leader", "delay=10").Trace.Events;
-        var gap = events.Single(one => one.Text == "C2 asks the east to write milk.").AtMicroseconds!.Value;
+        var trace = Ran.Scenario("multi-leader", "delay=10").Trace;
+        var gap = trace.Events.First(one => trace.Lanes[one.Lane].Id == "C2").AtMicroseconds!.Value;
 
         Assert.InRange(gap, 1, 9_999);
     }

@@ -44,18 +44,18 @@ public sealed class OutboxRelayScenarioTests
     }
 
     [Theory]
-    [InlineData("", "The broker has \"refunded\", \"paid\".", 17)]
-    [InlineData("crash=on", "The broker has \"refunded\", \"paid\", \"paid\".", 21)]
-    [InlineData("relay=by-key", "The broker has \"paid\", \"refunded\".", 14)]
-    [InlineData("relay=by-number", "The broker has event 2.", 27)]
-    [InlineData("relay=horizon", "The broker has event 1, 2.", 28)]
-    [InlineData("relay=log", "The broker has event 2, 1.", 28)]
+    [InlineData("", "broker receive from A: \"refunded\" \"paid\" {events = refunded, paid}", 17)]
+    [InlineData(
+        "crash=on", "broker receive from A: \"refunded\" \"paid\" \"paid\" {events = refunded, paid, paid}", 21)]
+    [InlineData("relay=by-key", "broker receive from A: \"paid\" \"refunded\" {events = paid, refunded}", 14)]
+    [InlineData("relay=by-number", "broker receive from A: 2 {events = 2}", 27)]
+    [InlineData("relay=horizon", "broker receive from A: 1 2 {events = 1, 2}", 28)]
+    [InlineData("relay=log", "broker receive from A: 2 1 {events = 2, 1}", 28)]
     public void The_run_shows_what_arrives(string query, string arrived, int events)
     {
-        var sentences = Ran.Sentences("outbox-relay", query).ToArray();
+        var lines = Ran.Lines("outbox-relay", query);
 
-        Assert.Equal(
-            arrived, sentences.Last(sentence => sentence.StartsWith("The broker has", StringComparison.Ordinal)));
-        Assert.Equal(events, sentences.Length);
+        Assert.Equal(arrived, lines.Last(line => line.StartsWith("broker receive", StringComparison.Ordinal)));
+        Assert.Equal(events, lines.Length);
     }
 }

@@ -53,23 +53,22 @@ public sealed class PartitionScenarioTests
     public void A_write_is_acknowledged_only_when_the_votes_of_its_side_have_come_back()
     {
         var events = Run("n=3&a=2&b=1&policy=majority").Trace.Events;
-        var vote = events.Single(one => one.Text == "S1 has the vote of S2.");
-        var acknowledged = events.Single(one => one.Text.StartsWith("S1 acknowledges", StringComparison.Ordinal));
+        var vote = events.Single(one => one is { Lane: 0, Kind: TraceEventKind.Receive, Cause: { } sending }
+            && events[sending].Lane == 1);
+        var acknowledged = events.Single(one => one is { Lane: 0, Name: "answers the write" });
 
-        Assert.Equal(0, vote.Lane);
         Assert.True(vote.Stamp[1] > 0 && acknowledged.Stamp[1] == vote.Stamp[1]);
     }
 
     [Theory]
-    [InlineData("keys=5", "Client 1 writes k1 = 1 at S1. Client 4 writes k4 = 4 at S4.")]
-    [InlineData("keys=2", "Client 1 writes k1 = 1 at S1. Client 5 writes k1 = 5 at S5.")]
-    [InlineData("keys=7&n=7&a=3&b=2",
-        "Client 1 writes k1 = 1 at S1. Client 4 writes k4 = 4 at S4. Client 6 writes k6 = 6 at S6.")]
+    [InlineData("keys=5", "1 k1 1 S1, 4 k4 4 S4")]
+    [InlineData("keys=2", "1 k1 1 S1, 5 k1 5 S5")]
+    [InlineData("keys=7&n=7&a=3&b=2", "1 k1 1 S1, 4 k4 4 S4, 6 k6 6 S6")]
     public void A_client_of_every_side_writes(string query, string writes)
     {
         var invoked = Run(query).Trace.Events.Where(one => one.Kind == TraceEventKind.Invoke);
 
-        Assert.Equal(writes, string.Join(' ', invoked.Select(one => one.Text)));
+        Assert.Equal(writes, string.Join(", ", invoked.Select(one => string.Join(' ', Outline.Stated(one.Text)))));
     }
 
     [Fact]

@@ -140,7 +140,7 @@ public sealed class PaxosScenarioTests
         var run = Run("adopt=on&duel=on&accepted=0&majority=ade");
 
         Assert.Equal(
-            "One value is chosen, X, and no majority can choose another one.", run.Trace.Events[^1].Text);
+            "P2 local: X", run.Trace.Lines()[^1]);
     }
 
     [Fact]
@@ -153,9 +153,9 @@ public sealed class PaxosScenarioTests
             + "majority too.",
             run.Verdicts[0].Reason);
         Assert.Contains(
-            "P2 gets a promise for round 2, X accepted in round 1 from A.",
-            run.Trace.Events.Select(happened => happened.Text));
-        Assert.Equal("Two values are chosen: X and Y.", run.Trace.Events[^1].Text);
+            "P2 receive from A: 2 X 1",
+            run.Lines());
+        Assert.Equal("P2 violation: X Y", run.Trace.Lines()[^1]);
     }
 
     private static IEnumerable<(int Acceptors, int Accepted)> Everyone() =>

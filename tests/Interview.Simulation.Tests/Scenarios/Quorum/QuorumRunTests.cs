@@ -8,56 +8,49 @@ public sealed class QuorumRunTests
     [Fact]
     public void A_sloppy_write_is_missed_by_a_read_after_the_return()
     {
-        var trace = QuorumScenarioTests.Run("n=3&w=2&r=2&down=2&sloppy=on", 1).Trace;
+        var run = QuorumScenarioTests.Run("n=3&w=2&r=2&down=2&sloppy=on", 1);
 
-        Assert.Equal(["writer", "S1", "S2", "S3", "H1", "reader"], trace.Lanes.Select(lane => lane.Id));
+        Assert.Equal(["writer", "S1", "S2", "S3", "H1", "reader"], run.Trace.Lanes.Select(lane => lane.Id));
         Assert.Equal(
             [
-                "S2 goes down.",
-                "S3 goes down.",
-                "The writer sends the new value to S1.",
-                "S1 stores the new value.",
-                "S1 answers with an acknowledgement.",
-                "The writer gets an acknowledgement from S1.",
-                "The writer sends the new value to H1.",
-                "H1 keeps the new value as a hint for a replica that is down.",
-                "H1 answers with an acknowledgement.",
-                "The writer gets an acknowledgement from H1.",
-                "The write is acknowledged: W = 2 answers are in.",
-                "S2 is back, still without the new value.",
-                "S3 is back, still without the new value.",
-                "The reader sends a read request to S2.",
-                "S2 looks up the value.",
-                "S2 answers with the old value.",
-                "The reader gets the old value from S2.",
-                "The reader sends a read request to S3.",
-                "S3 looks up the value.",
-                "S3 answers with the old value.",
-                "The reader gets the old value from S3.",
-                "The read returns the old value, although the new one was acknowledged before the read began.",
+                "S2 crash",
+                "S3 crash",
+                "writer send: new S1",
+                "S1 receive from writer: new",
+                "S1 send",
+                "writer receive from S1",
+                "writer send: new H1",
+                "H1 receive from writer: new",
+                "H1 send",
+                "writer receive from H1",
+                "writer local: W 2",
+                "S2 local: new",
+                "S3 local: new",
+                "reader send: S2",
+                "S2 receive from reader",
+                "S2 send: old",
+                "reader receive from S2: old",
+                "reader send: S3",
+                "S3 receive from reader",
+                "S3 send: old",
+                "reader receive from S3: old",
+                "reader violation: old",
             ],
-            trace.Events.Select(happened => happened.Text));
-        Assert.Equal(TraceEventKind.Violation, trace.Events[^1].Kind);
+            run.Lines());
     }
 
     [Theory]
-    [InlineData("n=3&w=2&r=2", "The read returns the new value, the newest of its answers.")]
-    [InlineData("n=3&w=2&r=2&down=2", "The write is refused: it needs 2 of the replicas, and 1 can be reached.")]
-    [InlineData("n=3&w=1&r=3&down=1", "The read is refused: it needs 3 of the replicas, and 2 can be reached.")]
-    public void A_run_that_breaks_nothing_ends_with_what_happened(string query, string end)
-    {
-        var last = QuorumScenarioTests.Run(query, 1).Trace.Events[^1];
-
-        Assert.Equal(end, last.Text);
-        Assert.Equal(TraceEventKind.Local, last.Kind);
-    }
+    [InlineData("n=3&w=2&r=2", "reader local: new")]
+    [InlineData("n=3&w=2&r=2&down=2", "writer local: 2 1")]
+    [InlineData("n=3&w=1&r=3&down=1", "reader local: 3 2")]
+    public void A_run_that_breaks_nothing_ends_with_what_happened(string query, string end) =>
+        Assert.Equal(end, QuorumScenarioTests.Run(query, 1).Lines()[^1]);
 
     [Fact]
     public void A_run_ends_with_a_violation_exactly_when_the_promise_does_not_hold()
     {
-        foreach (var query in QuorumScenarioTests.EverySetting())
+        foreach (var run in QuorumScenarioTests.EveryRun)
         {
-            var run = QuorumScenarioTests.Run(query, 5);
             var broken = run.Trace.Events.Count(happened => happened.Kind == TraceEventKind.Violation);
 
             Assert.Equal(run.Verdicts.Single().Holds ? 0 : 1, broken);
@@ -67,9 +60,8 @@ public sealed class QuorumRunTests
     [Fact]
     public void Causes_come_before_effects_and_are_within_their_stamps()
     {
-        foreach (var query in QuorumScenarioTests.EverySetting())
+        foreach (var trace in QuorumScenarioTests.EveryRun.Select(run => run.Trace))
         {
-            var trace = QuorumScenarioTests.Run(query, 3).Trace;
             var own = new int[trace.Lanes.Length];
             for (var i = 0; i < trace.Events.Length; i++)
             {
@@ -113,9 +105,9 @@ public sealed class QuorumRunTests
     [Fact]
     public void Equal_settings_and_seed_give_an_equal_run()
     {
-        foreach (var query in QuorumScenarioTests.EverySetting())
+        foreach (var run in QuorumScenarioTests.EveryRun)
         {
-            var (run, again) = (QuorumScenarioTests.Run(query, 11), QuorumScenarioTests.Run(query, 11));
+            var again = QuorumScenarioTests.Run(run.Id.Parameters, run.Id.Seed);
 
             Assert.Equal(run.Trace.Digest, again.Trace.Digest);
             Assert.Equal(run.Facts.Select(fact => fact.Value), again.Facts.Select(fact => fact.Value));

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Interview.Simulation.Scenarios;
 using Interview.Simulation.Scenarios.Quorum;
 
@@ -64,7 +65,7 @@ public sealed class QuorumScenarioTests
 
     [Fact]
     public void Every_fact_says_how_it_comes_about() =>
-        Assert.All(EverySetting(), query => Assert.DoesNotContain(Run(query, 1).Facts, fact => fact.Steps.IsEmpty));
+        Assert.All(EveryRun, run => Assert.DoesNotContain(run.Facts, fact => fact.Steps.IsEmpty));
 
     [Theory]
     [InlineData("", false, "W + R = 1 + 1 = 2, not more than N = 3: of 3 read sets among the replicas that are "
@@ -89,9 +90,8 @@ public sealed class QuorumScenarioTests
     [Fact]
     public void A_strict_quorum_keeps_its_promise_exactly_when_it_overlaps_or_nothing_is_acknowledged()
     {
-        foreach (var query in EverySetting().Where(query => query.EndsWith("sloppy=off", StringComparison.Ordinal)))
+        foreach (var run in EveryRun.Where(run => run.Id.Parameters.EndsWith("sloppy=off", StringComparison.Ordinal)))
         {
-            var run = Run(query, 1);
             var overlaps = run.Find("overlap")!.Value != new WholeValue(0);
             var works = run.Find("works")!.Value.Text;
 
@@ -102,27 +102,31 @@ public sealed class QuorumScenarioTests
     [Fact]
     public void A_sloppy_quorum_breaks_where_stand_ins_leave_too_few_copies()
     {
-        foreach (var query in EverySetting().Where(query => query.EndsWith("sloppy=on", StringComparison.Ordinal)))
+        foreach (var run in EveryRun.Where(run => run.Id.Parameters.EndsWith("sloppy=on", StringComparison.Ordinal)))
         {
-            var settings = Read(query);
+            var settings = Read(run.Id.Parameters);
             var (n, w, r) = (settings.Whole("n"), settings.Whole("w"), settings.Whole("r"));
             var copies = Math.Min(w, n - settings.Whole("down"));
 
-            Assert.Equal(copies + r > n, Run(query, 1).Verdicts.Single().Holds);
+            Assert.Equal(copies + r > n, run.Verdicts.Single().Holds);
         }
     }
 
     [Fact]
     public void The_numbers_of_read_sets_and_the_chances_agree()
     {
-        foreach (var query in EverySetting())
+        foreach (var run in EveryRun)
         {
-            var placement = QuorumModel.Place(Read(query), 1);
+            var placement = QuorumModel.Place(Read(run.Id.Parameters), run.Id.Seed);
 
-            Assert.Equal(Chance(placement.WhileDown), Fact(query, "miss-now") as FractionValue);
-            Assert.Equal(Chance(placement.AfterReturn), Fact(query, "miss-after-return") as FractionValue);
+            Assert.Equal(Chance(placement.WhileDown), run.Value("miss-now") as FractionValue);
+            Assert.Equal(Chance(placement.AfterReturn), run.Value("miss-after-return") as FractionValue);
         }
     }
+
+    /// <summary>A run of each setting, with a seed of its own; made once, as each draws 20,000 samples.</summary>
+    internal static ImmutableArray<ScenarioRun> EveryRun { get; } =
+        [.. EverySetting().Select((query, index) => Run(query, (ulong)index))];
 
     internal static IEnumerable<string> EverySetting() =>
         from n in Enumerable.Range(1, 5)

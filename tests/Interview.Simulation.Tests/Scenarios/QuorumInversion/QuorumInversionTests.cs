@@ -85,15 +85,15 @@ public sealed class QuorumInversionTests
     [Fact]
     public void With_write_back_the_first_reader_stores_what_it_found_and_the_second_one_meets_it()
     {
-        var told = Run("write-back=on").Trace.Events.Select(happened => happened.Text).ToArray();
+        var told = Run("write-back=on").Lines();
 
         Assert.Equal(
             [
-                "Reader 1 gets the old value from S3.",
-                "S3 gets the new value to store from reader 1.",
-                "Reader 1 gets the new value for its read.",
-                "Reader 2 gets the old value from S2.",
-                "Reader 2 gets the new value from S3.",
+                "reader 1 receive from S3: 1 old",
+                "S3 receive from reader 1: new 1 {value = new}",
+                "reader 1 return: 1 new",
+                "reader 2 receive from S2: 2 old",
+                "reader 2 receive from S3: 2 new",
             ],
             new[] { 18, 24, 27, 35, 38 }.Select(place => told[place]));
         Assert.Equal(42, told.Length);
@@ -106,10 +106,10 @@ public sealed class QuorumInversionTests
     [InlineData("n=5&w=3&r=3&write-back=on")]
     public void A_run_that_keeps_the_promise_shows_it_on_the_new_value(string query)
     {
-        var told = Run(query).Trace.Events.Select(happened => happened.Text).ToArray();
+        var told = Run(query).Lines();
 
-        Assert.Contains("Reader 1 gets the new value for its read.", told);
-        Assert.Equal("Reader 2 also gets the new value: reads don't go back.", told[^1]);
+        Assert.Contains("reader 1 return: 1 new", told);
+        Assert.Equal("reader 2 local: 2 new", told[^1]);
     }
 
     [Theory]
@@ -119,11 +119,11 @@ public sealed class QuorumInversionTests
     [InlineData("n=5&w=4&progress=3", "old")]
     public void A_leader_returns_a_write_once_as_many_replicas_have_it_as_a_write_needs(string query, string value)
     {
-        var told = Run($"readers=leader&{query}").Trace.Events.Select(happened => happened.Text).ToArray();
+        var told = Run($"readers=leader&{query}").Lines();
 
-        Assert.Contains($"Reader 1 gets the {value} value for its read.", told);
-        Assert.Contains($"Reader 2 gets the {value} value for its read.", told);
-        Assert.Equal(value == "new", told.Contains("Writer gets all acknowledgements that it needs for its write."));
+        Assert.Contains($"reader 1 return: 1 {value}", told);
+        Assert.Contains($"reader 2 return: 2 {value}", told);
+        Assert.Equal(value == "new", told.Contains("writer return"));
     }
 
     [Theory]
@@ -155,7 +155,7 @@ public sealed class QuorumInversionTests
             run.Trace.StateAfter(run.Trace.Events.Length - 1).Take(3).Select(lane =>
                 $"{Assert.Single(lane).Variable} = {lane[0].Value}"));
         Assert.Contains(
-            run.Trace.Events, one => one.Text == "Writer gets all acknowledgements that it needs for its write.");
+            "writer return", run.Trace.Lines());
     }
 
     // The write is at S1. Reader 1 hears S1 and S2, reader 2 hears S2 and S3: 4 questions, 4 answers, one word between.
@@ -169,8 +169,8 @@ public sealed class QuorumInversionTests
         Assert.Equal(9, run.Length);
         Assert.Equal(run.Trace.Events.Length - 1, run.Trace.FirstViolation());
         Assert.Equal(
-            "Broken: Once a read has returned the new value, no later read returns the old one.",
-            run.Trace.Events[^1].Text);
+            "reader 2 violation: new",
+            run.Trace.Lines()[^1]);
         Assert.Equal("reader 2", run.Trace.Lanes[run.Trace.Events[^1].Lane].Id);
     }
 
@@ -191,13 +191,13 @@ public sealed class QuorumInversionTests
     {
         Assert.Equal(
             [
-                "S1 starts.",
-                "S2 starts.",
-                "S3 starts.",
-                "Writer begins its write.",
-                "Writer sends the new value to store to S1.",
+                "S1 local {value = old}",
+                "S2 local {value = old}",
+                "S3 local {value = old}",
+                "writer invoke",
+                "writer send: new S1",
             ],
-            Run("").Trace.Events.Take(5).Select(happened => happened.Text));
+            Run("").Lines().Take(5));
     }
 
     private static IEnumerable<string> Everything() =>

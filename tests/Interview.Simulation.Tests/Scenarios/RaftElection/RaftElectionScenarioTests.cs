@@ -72,13 +72,13 @@ public sealed class RaftElectionScenarioTests
     public void Every_candidate_asks_all_servers_that_are_up()
     {
         var trace = Run("").Trace;
-        var asked = trace.Events.Where(one => one.Kind == TraceEventKind.Send).Select(one => one.Text);
+        var asked = trace.Events.Where(one => one.Kind == TraceEventKind.Send).Select(trace.Line);
 
         Assert.Equal(
             [
-                "S4 asks S2 for its vote.", "S4 asks S3 for its vote.", "S4 asks S5 for its vote.",
-                "S5 asks S2 for its vote.", "S5 asks S3 for its vote.", "S5 asks S4 for its vote.",
-                "S2 asks S3 for its vote.", "S2 asks S4 for its vote.", "S2 asks S5 for its vote.",
+                "S4 send: S2", "S4 send: S3", "S4 send: S5",
+                "S5 send: S2", "S5 send: S3", "S5 send: S4",
+                "S2 send: S3", "S2 send: S4", "S2 send: S5",
             ],
             asked);
         Assert.Equal(23, trace.Events.Length);

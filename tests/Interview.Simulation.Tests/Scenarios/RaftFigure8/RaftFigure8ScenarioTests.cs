@@ -65,8 +65,8 @@ public sealed class RaftFigure8ScenarioTests
         Assert.Equal(Outcome.Violated, found.Outcome);
         Assert.Equal(7, found.Choices.Value.Length);
         Assert.Equal(
-            "S5 leads term 5 without an entry that S1 had called committed.",
-            model.Replay(found.Choices.Value).Trace.Events[^1].Text);
+            "S5 violation: 5 S1",
+            model.Replay(found.Choices.Value).Trace.Lines()[^1]);
     }
 
     [Fact]

@@ -77,7 +77,7 @@ public sealed class RaftLeaderCrashScenarioTests
             names[..4]);
         Assert.Equal("C1 sends \"add 1\" to S2", names[6]);
         Assert.Equal(
-            "The command \"add 1\" has run 2 times.", model.Replay(found.Choices.Value).Trace.Events[^1].Text);
+            "S2 violation: \"add 1\" 2", model.Replay(found.Choices.Value).Trace.Lines()[^1]);
     }
 
     [Fact]
@@ -107,14 +107,14 @@ public sealed class RaftLeaderCrashScenarioTests
         Run("").Verdicts.Select(verdict => verdict.Reason));
 
     [Theory]
-    [InlineData("", "C1 sends \"add 1\" to S1.", false)]
-    [InlineData("serial=on", "C1 sends \"add 1\", serial 1 to S1.", true)]
+    [InlineData("", "C1 send: \"add 1\" S1", false)]
+    [InlineData("serial=on", "C1 send: \"add 1\" 1 S1", true)]
     public void Serial_numbers_are_mentioned_only_if_there_are_any(string query, string text, bool hasSerial)
     {
-        var told = Run(query).Trace.Events.Select(happened => happened.Text).ToArray();
+        var run = Run(query);
 
-        Assert.Contains(text, told);
-        Assert.Equal(hasSerial, told.Any(one => one.Contains("serial", StringComparison.Ordinal)));
+        Assert.Contains(text, run.Lines());
+        Assert.Equal(hasSerial, run.Trace.Events.Any(one => one.Text.Contains("serial", StringComparison.Ordinal)));
     }
 
     private static string[] Names(IModel model, IEnumerable<ushort> choices)

@@ -47,22 +47,22 @@ public sealed class RateLimitScenarioTests
         holds, Ran.Holds(Id, $"algorithm=token-bucket&burst={burst}&tolerance=10", "at-most-limit"));
 
     [Theory]
-    [InlineData(5, "The same happens at the other counter.")]
-    [InlineData(6, "The same happens at the other 2 counters.")]
+    [InlineData(5, "clients local")]
+    [InlineData(6, "clients local: 2")]
     public void Counters_that_are_not_shown_are_counted(int nodes, string text) =>
-        Assert.Equal(2, Ran.Sentences(Id, $"algorithm=sliding&nodes={nodes}").Count(one => one == text));
+        Assert.Equal(2, Ran.Lines(Id, $"algorithm=sliding&nodes={nodes}").Count(one => one == text));
 
     [Fact]
     public void The_run_shows_the_burst_around_the_boundary() => Assert.Equal(
         [
-            "At 0:59 clients send 100 requests to L1.",
-            "L1 lets 100 of 100 pass.",
-            "At 1:00 clients send 100 requests to L1.",
-            "L1 lets 1 of 100 pass.",
-            "Within these two seconds, one counter has let 101 requests pass.",
-            "A minute can bring 200 requests, and the limit is 100.",
+            "clients send: 0:59 100 L1",
+            "L1 receive from clients: 100 100 {passed = 100}",
+            "clients send: 1:00 100 L1",
+            "L1 receive from clients: 1 100 {passed = 1}",
+            "clients local: 101",
+            "clients violation: 200 100",
         ],
-        Ran.Sentences(Id, "algorithm=token-bucket"));
+        Ran.Lines(Id, "algorithm=token-bucket"));
 
     [Fact]
     public void The_verdict_gives_its_reason_in_numbers() => Assert.Equal(

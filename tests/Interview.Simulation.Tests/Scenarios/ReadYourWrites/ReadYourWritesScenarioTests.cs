@@ -52,10 +52,10 @@ public sealed class ReadYourWritesScenarioTests
     [Fact]
     public void The_reads_at_seconds_0_and_11_both_miss_the_write() => Assert.Equal(
         [
-            "The client's own write is missing right after it was acknowledged.",
-            "The client's own write is missing 11 s after it was acknowledged.",
+            "client violation",
+            "client violation: 11",
         ],
-        Run("").Trace.Events.Where(one => one.Kind == TraceEventKind.Violation).Select(one => one.Text));
+        Run("").Lines().Where(line => line.Contains(" violation", StringComparison.Ordinal)));
 
     [Fact]
     public void The_trace_of_every_setting_is_short_and_marks_each_read_that_misses_the_write()
@@ -67,7 +67,8 @@ public sealed class ReadYourWritesScenarioTests
             Assert.InRange(run.Trace.Events.Length, 10, 60);
             Assert.Equal(run.Verdicts.Single().Holds, !run.ShowsViolation());
             Assert.Equal(
-                run.Trace.Events.Count(happened => happened.Text == "The client sees the old profile."),
+                run.Trace.Events.Count(happened => happened is { Lane: 0, Kind: TraceEventKind.Receive }
+                    && happened.Text.Contains(" old ", StringComparison.Ordinal)),
                 run.Trace.Events.Count(happened => happened.Kind == TraceEventKind.Violation));
             var times = run.Trace.Events.Select(happened => happened.AtMicroseconds!.Value).ToArray();
             Assert.Equal(times.Order(), times);

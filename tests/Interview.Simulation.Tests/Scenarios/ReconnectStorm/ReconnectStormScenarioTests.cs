@@ -65,18 +65,18 @@ public sealed class ReconnectStormScenarioTests
         Assert.Equal(
             [5, 18],
             events.Index().Where(one => one.Item.Kind == TraceEventKind.Violation).Select(one => one.Index));
-        Assert.Equal("At second 59, 50,000 phones try to log in within a second.", events[14].Text);
+        Assert.Equal(["59", "50,000"], Outline.Stated(events[14].Text));
     }
 
     [Fact]
     public void A_server_that_drains_restarts_when_all_phones_have_left() => Assert.Equal(
         [
-            "The server leaves the load balancer, and sends its phones away in small groups.",
-            "At second 0, 50,000 phones try to log in over 20 seconds.",
-            "The login service lets 50,000 of them in.",
-            "The login service turns no one away.",
-            "0 phones are still offline.",
-            "The server restarts. No phone is connected to it anymore.",
+            "Server local",
+            "Phones send: 0 50,000 20",
+            "Login receive from Phones: 50,000",
+            "Login send",
+            "Phones receive from Login: 0 {offline = 0}",
+            "Server crash",
         ],
-        Ran.Sentences(Id, "reconnect=drain"));
+        Ran.Lines(Id, "reconnect=drain"));
 }

@@ -56,22 +56,22 @@ public sealed class RetryStormScenarioTests
     [Fact]
     public void The_storm_goes_on_after_the_dip() => Assert.Equal(
         [
-            "The dip is over: the server can answer 100 calls a step again.",
-            "Step 20: the clients send 160 calls, 80 of them retries.",
-            "Step 20: the server gets 160 calls, over its capacity of 100.",
-            "Step 20: the server answers 0 requests in time.",
-            "Step 20: 0 of 80 requests succeed.",
+            "server local: 100 {capacity = 100}",
+            "clients send: 20 160 80 {offered = 160}",
+            "server receive from clients: 20 160 100 {overloaded = yes}",
+            "server send: 20 0",
+            "clients receive from server: 20 0 80 {goodput = 0}",
         ],
-        Ran.Sentences(Id, "").SkipWhile(text => !text.StartsWith("The dip is over", StringComparison.Ordinal)).Take(5));
+        Ran.Lines(Id, "").Skip(1).SkipWhile(line => line != "server local: 100 {capacity = 100}").Take(5));
 
     // In the dip, the server answers 20 of 80 requests, so 60 are retried.
     [Theory]
-    [InlineData("shedding=on", "Step 11: the clients send 140 calls, 60 of them retries.")]
-    [InlineData("shedding=on&attempts=3", "Step 11: the clients send 200 calls, 120 of them retries.")]
-    [InlineData("shedding=on&budget=10-percent", "Step 11: the clients send 86 calls, 6 of them retries.")]
-    [InlineData("", "Step 11: the clients send 160 calls, 80 of them retries.")]
+    [InlineData("shedding=on", "clients send: 11 140 60 {offered = 140}")]
+    [InlineData("shedding=on&attempts=3", "clients send: 11 200 120 {offered = 200}")]
+    [InlineData("shedding=on&budget=10-percent", "clients send: 11 86 6 {offered = 86}")]
+    [InlineData("", "clients send: 11 160 80 {offered = 160}")]
     public void Only_failed_requests_are_retried(string query, string text) =>
-        Assert.Contains(text, Ran.Sentences(Id, query));
+        Assert.Contains(text, Ran.Lines(Id, query));
 
     [Theory]
     [InlineData("",

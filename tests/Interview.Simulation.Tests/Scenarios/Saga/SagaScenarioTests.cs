@@ -79,11 +79,13 @@ public sealed class SagaScenarioTests
     [Fact]
     public void The_run_shows_the_failed_attempt_and_the_misled_reader()
     {
-        var sentences = Ran.Sentences("saga", "").ToArray();
+        var run = Ran.Scenario("saga", "");
+        var lines = run.Lines();
 
-        Assert.Contains("O gets that the compensation of step 2 failed from T2.", sentences);
-        Assert.Contains("R gets \"done\" from T1.", sentences);
-        Assert.Equal("The reader acted on what step 1 did, and that is undone.", sentences[^1]);
+        Assert.Contains(run.Trace.Events, one => run.Trace.Line(one) == "O receive from T2: 2"
+            && one.Text.Contains("failed", StringComparison.Ordinal));
+        Assert.Contains("R receive from T1: \"done\" {acted = yes}", lines);
+        Assert.Equal("R violation: 1", lines[^1]);
     }
 
     private static string Fact(string query, string name) => Ran.Fact("saga", query, name);

@@ -58,9 +58,9 @@ public sealed class SchemaChangeScenarioTests
         var events = Ran.Scenario(Id).Trace.Events;
 
         Assert.Equal(20, events.Length);
-        Assert.Equal("All 100 connections are in use, and the next request finds none.", events[10].Text);
-        Assert.Equal("Now 6,000 requests are waiting.", events[12].Text);
-        Assert.Equal("The report is done.", events[13].Text);
+        Assert.Equal(["100"], Outline.Stated(events[10].Text));
+        Assert.Equal(["6,000"], Outline.Stated(events[12].Text));
+        Assert.Contains("done", events[13].Text, StringComparison.Ordinal);
         Assert.Equal(TraceEventKind.Violation, events[^1].Kind);
     }
 

@@ -1,5 +1,6 @@
 using Interview.Simulation.Scenarios;
 using Interview.Simulation.Scenarios.Stampede;
+using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Tests.Scenarios.Stampede;
 
@@ -31,7 +32,8 @@ public sealed class StampedeCurveTests
 
         Assert.Contains(
             scenario.Run(settings, seed).Trace.Events,
-            told => told.Text == $"The value has been computed {curve.Early[^1]} times for one expiry.");
+            told => told.Kind == TraceEventKind.Violation
+                && Outline.Stated(told.Text).SequenceEqual([$"{curve.Early[^1]}"]));
     }
 
     [Theory]

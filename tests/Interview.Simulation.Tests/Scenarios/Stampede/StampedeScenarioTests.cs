@@ -91,14 +91,14 @@ public sealed class StampedeScenarioTests
     [Fact]
     public void The_other_requests_wait_for_the_single_flight() => Assert.Equal(
         [
-            "The value of the key expires.",
-            "Request 1 finds no value and asks the store.",
-            "The store begins to compute the value: 200 ms.",
-            "Meanwhile, 199 more requests must wait for it.",
-            "The store answers the first request with the value.",
-            "The cache holds the value again.",
+            "cache timer {value = expired}",
+            "clients send: 1",
+            "store receive from clients: 200",
+            "clients local: 199",
+            "store send",
+            "cache receive from store {value = fresh}",
         ],
-        Ran.Sentences(Id, "policy=single-flight"));
+        Ran.Lines(Id, "policy=single-flight"));
 
     [Fact]
     public void The_verdicts_give_their_reasons_in_numbers() => Assert.Equal(

@@ -118,20 +118,25 @@ public sealed class TwoPhaseCommitScenarioTests
     [Fact]
     public void The_run_shows_the_question_that_nobody_answers()
     {
-        var sentences = Ran.Sentences("two-phase-commit", "").ToArray();
+        var lines = Ran.Lines("two-phase-commit", "");
 
-        Assert.Contains("The question what was decided from P1 to C is lost.", sentences);
+        Assert.Contains("C drop from P1", lines);
         Assert.Contains(
-            "Until the coordinator is back, P1, P2 can neither commit nor abort, and the locks stay.", sentences);
-        Assert.Equal("P2 gets \"commit\" from C.", sentences[^1]);
+            "P1 violation: P2", lines);
+        Assert.Equal("P2 receive from C: \"commit\" {phase = committed, locks = free}", lines[^1]);
     }
 
     [Theory]
-    [InlineData("peers=on", "P2 sends word that it is also in doubt to P1.")]
-    [InlineData("peers=on&crash=p4", "P1 sends \"commit\" to P2.")]
-    [InlineData("peers=on&crash=p1", "P2 sends \"abort\" to P1.")]
-    public void A_participant_answers_the_question_of_another(string query, string answer) =>
-        Assert.Contains(answer, Ran.Sentences("two-phase-commit", query));
+    [InlineData("peers=on", "P2", "in doubt", "P1")]
+    [InlineData("peers=on&crash=p4", "P1", "commit", "P2")]
+    [InlineData("peers=on&crash=p1", "P2", "abort", "P1")]
+    public void A_participant_answers_the_question_of_another(string query, string from, string says, string to)
+    {
+        var trace = Ran.Scenario("two-phase-commit", query).Trace;
+
+        Assert.Contains(trace.Events, one => one.Name == $"sends to {to}" && trace.Lanes[one.Lane].Id == from
+            && one.Text.Contains(says, StringComparison.Ordinal));
+    }
 
     private static string Fact(string query, string name) => Ran.Fact("two-phase-commit", query, name);
 }

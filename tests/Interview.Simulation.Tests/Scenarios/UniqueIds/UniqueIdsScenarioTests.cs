@@ -60,13 +60,13 @@ public sealed class UniqueIdsScenarioTests
     [Fact]
     public void The_run_shows_the_same_ID_before_and_after_the_clock_is_set_back()
     {
-        var sentences = Ran.Sentences("unique-ids", "").ToArray();
+        var lines = Ran.Lines("unique-ids", "");
 
-        Assert.Equal(10, sentences.Length);
-        Assert.Equal("The server saves an order with the ID 800-1-0.", sentences[0]);
-        Assert.Equal("The clock is set back by 200 milliseconds.", sentences[4]);
-        Assert.Equal(sentences[0], sentences[5]);
-        Assert.Equal("Another order already has this ID.", sentences[6]);
+        Assert.Equal(10, lines.Length);
+        Assert.Equal("server send: 800-1-0 {clock = 800 ms}", lines[0]);
+        Assert.Equal("server local: 200 {clock = 800 ms}", lines[4]);
+        Assert.Equal(lines[0], lines[5]);
+        Assert.Equal("database receive from server {created twice = 1}", lines[6]);
     }
 
     private static (int Created, int Twice, int OutOfOrder) Counted(string query)

@@ -61,26 +61,27 @@ public sealed class VersionCheckScenarioTests
     public void A_version_that_is_sent_again_never_matches(string query)
     {
         var run = Ran.Scenario(Scenario, $"arrival=lockstep&resend=blind&{query}");
-        var matches = run.Trace.Events.Where(one => one.Text.Contains(" matches: ", StringComparison.Ordinal));
+        var matches = run.Trace.Events
+            .Where(one => run.Trace.Lanes[one.Lane].Id == "store" && !one.Changes.IsEmpty);
 
-        Assert.Equal("Version 0 matches: W1's value is stored.", Assert.Single(matches).Text);
+        Assert.Equal(["0", "W1"], Outline.Stated(Assert.Single(matches).Text));
         Ran.Check(run);
     }
 
     [Theory]
-    [InlineData("writers=10", 1000, "After 10 rounds all 10 changes are stored.")]
-    [InlineData("writers=4", 400, "After 4 rounds all 4 changes are stored.")]
-    [InlineData("writers=10&retries=5", 600, "4 of 10 writers have given up without storing a change.")]
+    [InlineData("writers=10", 1000, "store local: 10 10")]
+    [InlineData("writers=4", 400, "store local: 4 4")]
+    [InlineData("writers=10&retries=5", 600, "store violation: 4 10")]
     public void The_last_round_is_over_when_the_figures_say(string query, int milliseconds, string text)
     {
         var run = Ran.Scenario(Scenario, $"arrival=lockstep&{query}");
         var last = run.Trace.Events[^1];
 
-        Assert.Equal((milliseconds * 1000L, text), (last.AtMicroseconds!.Value, last.Text));
+        Assert.Equal((milliseconds * 1000L, text), (last.AtMicroseconds!.Value, run.Lines()[^1]));
         Assert.Equal($"{milliseconds}", run.Find("time")!.Value.Text);
         Assert.Equal(
             query != "writers=4",
-            run.Trace.Events[0].Text == "4 of 10 writers are shown; the others try in the same rounds.");
+            run.Trace.Lines()[0] == "store local: 4 10");
     }
 
     private static string Lockstep(string query, string fact) =>
