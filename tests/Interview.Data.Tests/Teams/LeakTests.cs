@@ -1,6 +1,5 @@
 using System.Reflection;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Members;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
 using Interview.Data.Tests.Sessions;
@@ -99,8 +98,8 @@ public abstract class LeakTests(Database database)
 
     private static readonly List<MethodInfo> Methods =
     [
-        .. typeof(Organizations).Assembly.GetExportedTypes()
-            .Where(type => type.Namespace!.StartsWith(typeof(Organizations).Namespace!, StringComparison.Ordinal))
+        .. typeof(TeamRole).Assembly.GetExportedTypes()
+            .Where(type => type.Namespace!.StartsWith(typeof(TeamRole).Namespace!, StringComparison.Ordinal))
             .SelectMany(type => type.GetMethods(
                 BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly))
             .Where(method => method.GetParameters() is [{ Name: "user" }, { Name: "organization" }, ..])
