@@ -45,6 +45,7 @@ public sealed class ProgressTests(Chromium chromium, AppProcess app) : BrowserTe
         await Page.GotoAsync("/progress");
         await Expect(Heading).ToHaveTextAsync("Too early to tell");
 
+        await Page.Locator(".known summary").PressAsync("Enter");
         await Link("Topics").FocusAsync();
         await Page.Keyboard.PressAsync("Enter");
         await Page.WaitForURLAsync("**/progress?show=topics");
@@ -56,6 +57,7 @@ public sealed class ProgressTests(Chromium chromium, AppProcess app) : BrowserTe
             .ToHaveAttributeAsync("aria-sort", "ascending");
         await Expect(Link("Topic")).ToBeFocusedAsync();
         await Expect(Link("Topic")).ToBeInViewportAsync();
+        await Expect(Page.Locator(".known details[open]")).ToHaveCountAsync(1);
     }
 
     private ILocator Link(string name) => Page.GetByRole(AriaRole.Link, new() { Name = name, Exact = true });
