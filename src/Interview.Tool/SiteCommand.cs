@@ -23,7 +23,7 @@ internal static class SiteCommand
     public static Command Serve()
     {
         var command = Create(
-            "serve", "Runs the site. Takes its settings too, such as --urls http://localhost:5090.", Serve);
+            "serve", "Runs the site. Takes its settings too, such as --urls http://localhost:5090.", RunSite);
         command.Add(Content);
         return command;
     }
@@ -44,7 +44,7 @@ internal static class SiteCommand
         return command;
     }
 
-    private static Task<int> Serve(ParseResult arguments)
+    private static Task<int> RunSite(ParseResult arguments)
     {
         string[] chosen = arguments.GetValue(Content) is { } folder ? [$"--Content:Path={folder}"] : [];
         return Launch.Run([.. arguments.UnmatchedTokens, .. chosen], settings =>

@@ -22,7 +22,7 @@ public sealed class LearnerData
 
     /// <summary>Every table with something of a learner, by title: its rows, read when they are asked for.</summary>
     public IReadOnlyDictionary<string, IAsyncEnumerable<object>> Of(Guid learner) =>
-        LearnerTables.All.ToDictionary(table => table.Title, table => Read(table, learner), StringComparer.Ordinal);
+        LearnerTables.All.ToDictionary(table => table.Title, table => RowsOf(table, learner), StringComparer.Ordinal);
 
     /// <summary>Deletes a learner, with or without an account, and all that is theirs.</summary>
     public Task Delete(Guid learner, CancellationToken cancel = default) => _transactions.Run(async db =>
@@ -37,7 +37,7 @@ public sealed class LearnerData
             .Select(session => (Guid?)session.Id)
             .ToListAsync(cancel);
 
-    private async IAsyncEnumerable<object> Read(
+    private async IAsyncEnumerable<object> RowsOf(
         LearnerTable table, Guid learner, [EnumeratorCancellation] CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);

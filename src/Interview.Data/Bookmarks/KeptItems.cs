@@ -70,12 +70,13 @@ public sealed class KeptItems
         Change(user, [item], row => row.SetProperty(kept => kept.IsBookmarked, isBookmarked), cancel);
 
     /// <summary>Marks items as read, or as not read.</summary>
-    public Task Read(Guid user, IReadOnlyCollection<string> items, bool isRead, CancellationToken cancel = default) =>
+    public Task MarkRead(
+        Guid user, IReadOnlyCollection<string> items, bool isRead, CancellationToken cancel = default) =>
         Change(user, items, row => row.SetProperty(kept => kept.IsRead, isRead), cancel);
 
     /// <summary>Keeps a note in the place of an earlier one; without words there is none.</summary>
     /// <returns>False where the note is too long: then the earlier one stays.</returns>
-    public async Task<bool> Write(Guid user, string item, string note, CancellationToken cancel = default)
+    public async Task<bool> SaveNote(Guid user, string item, string note, CancellationToken cancel = default)
     {
         if (note.Length > NoteMost)
         {

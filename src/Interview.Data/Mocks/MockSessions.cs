@@ -121,7 +121,7 @@ public sealed class MockSessions
         }
 
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        return await Read(db, person, id, cancel);
+        return await SessionOf(db, person, id, cancel);
     }
 
     /// <summary>The interview whose report was shared under a key, if its candidate may read it.</summary>
@@ -130,7 +130,7 @@ public sealed class MockSessions
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await db.MockSessions.SingleOrDefaultAsync(row => row.ShareKey == shareKey, cancel)
             is { CandidateId: { } candidate } row
-            && await Read(db, candidate, row.Id, cancel) is { ShowsReport: true } session
+            && await SessionOf(db, candidate, row.Id, cancel) is { ShowsReport: true } session
             ? session
             : null;
     }
@@ -191,7 +191,7 @@ public sealed class MockSessions
         var now = _time.Now();
         return await _transactions.Run(async db =>
         {
-            if (!await Lock(db, user, id) || await Read(db, user, id, CancellationToken.None) is not { } session)
+            if (!await Lock(db, user, id) || await SessionOf(db, user, id, CancellationToken.None) is not { } session)
             {
                 return false;
             }
@@ -296,7 +296,7 @@ public sealed class MockSessions
         return await _transactions.Run<Guid?>(async db =>
         {
             if (!await Lock(db, user, id)
-                || await Read(db, user, id, CancellationToken.None) is not { HasPartner: true } session)
+                || await SessionOf(db, user, id, CancellationToken.None) is not { HasPartner: true } session)
             {
                 return null;
             }
@@ -367,7 +367,7 @@ public sealed class MockSessions
             .SingleOrDefaultAsync(cancel);
     }
 
-    private static async Task<MockSession?> Read(InterviewDb db, Guid user, Guid id, CancellationToken cancel)
+    private static async Task<MockSession?> SessionOf(InterviewDb db, Guid user, Guid id, CancellationToken cancel)
     {
         if (await MockSeats.Of(db, user).SingleOrDefaultAsync(row => row.Id == id, cancel) is not { } row)
         {

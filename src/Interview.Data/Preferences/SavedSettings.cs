@@ -35,7 +35,7 @@ public sealed class SavedSettings
     /// <param name="settings">All of them.</param>
     /// <param name="cancel">Stops waiting.</param>
     public Task Save(Guid user, LearnerSettings settings, CancellationToken cancel = default) =>
-        _transactions.Run(db => Save(db, new SettingsRow { UserId = user, Settings = settings }), cancel);
+        _transactions.Run(db => SaveRow(db, new SettingsRow { UserId = user, Settings = settings }), cancel);
 
     /// <summary>On which day something happened to a learner.</summary>
     /// <param name="user">The learner.</param>
@@ -55,9 +55,9 @@ public sealed class SavedSettings
     /// <param name="now">The time.</param>
     /// <param name="cancel">Stops waiting.</param>
     public Task NoteZone(Guid user, string zone, DateTimeOffset now, CancellationToken cancel = default) =>
-        _transactions.Run(db => NoteZone(db, user, zone, now), cancel);
+        _transactions.Run(db => SaveZone(db, user, zone, now), cancel);
 
-    private static async Task<int> NoteZone(InterviewDb db, Guid user, string zone, DateTimeOffset now)
+    private static async Task<int> SaveZone(InterviewDb db, Guid user, string zone, DateTimeOffset now)
     {
         await db.LockUser(user);
         var row = await db.Settings.SingleOrDefaultAsync(known => known.UserId == user);
@@ -78,7 +78,7 @@ public sealed class SavedSettings
         return await db.SaveChangesAsync();
     }
 
-    private static async Task<int> Save(InterviewDb db, SettingsRow row)
+    private static async Task<int> SaveRow(InterviewDb db, SettingsRow row)
     {
         var isKnown = await db.Settings.AnyAsync(known => known.UserId == row.UserId);
         db.Entry(row).State = isKnown ? EntityState.Modified : EntityState.Added;

@@ -67,7 +67,7 @@ public sealed partial class OwnPictures
             .Select(row => row.Source)
             .Where(text => text.Contains(Folder))
             .ToListAsync();
-        var shown = texts.Concat(added).SelectMany(text => Shown().Matches(text))
+        var shown = texts.Concat(added).SelectMany(text => ShownPicture().Matches(text))
             .Select(picture => picture.Groups["name"].Value)
             .ToHashSet(StringComparer.Ordinal);
         var known = await OwnedBy(db, learner).Select(row => new { row.Id, row.Name, row.Bytes.Length }).ToListAsync();
@@ -96,5 +96,5 @@ public sealed partial class OwnPictures
 
     [GeneratedRegex(
         Folder + "(?<name>[A-Za-z0-9_.-]+)", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Shown();
+    private static partial Regex ShownPicture();
 }

@@ -36,7 +36,7 @@ internal sealed class FrozenQuestions(IQuestionSource bank)
     }
 
     /// <summary>The frozen questions of a session's items, by content hash.</summary>
-    public async Task<IReadOnlyDictionary<string, Question>> Find(
+    public async Task<IReadOnlyDictionary<string, Question>> FindAll(
         InterviewDb db, IReadOnlyCollection<SessionItemRow> items, CancellationToken cancel)
     {
         var found = new Dictionary<string, Question>(StringComparer.Ordinal);

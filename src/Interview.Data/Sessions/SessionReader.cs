@@ -27,7 +27,7 @@ internal sealed class SessionReader(
             .Where(attempt => attempt.SessionId == session && attempt.Response != AttemptRow.GaveUp)
             .ToDictionaryAsync(attempt => attempt.Place!.Value, cancel);
         var earlier = row.Mode == QuizMode.Adaptive ? await EarlierTries(db, session, cancel) : null;
-        var asked = await questions.Find(db, items, cancel);
+        var asked = await questions.FindAll(db, items, cancel);
         return new Session(
             row.Id,
             row.Quiz,

@@ -47,7 +47,7 @@ internal static class BankItem
                 Before = Constraints(order),
             },
             MatchQuestion match => Rows(item, match),
-            ClozeQuestion cloze => item with { Prompt = Gaps.Written(cloze), Words = cloze.Words },
+            ClozeQuestion cloze => item with { Prompt = Gaps.PromptOf(cloze), Words = cloze.Words },
             _ => item,
         };
     }

@@ -13,7 +13,7 @@ internal static partial class Gaps
     public const string Impossible = "\uE101";
 
     /// <summary>The prompt of a question of the bank, with its gaps.</summary>
-    public static string Written(ClozeQuestion question)
+    public static string PromptOf(ClozeQuestion question)
     {
         var texts = question.Prompt.Html.Split(ClozeQuestion.GapHtml);
 
@@ -33,21 +33,21 @@ internal static partial class Gaps
     }
 
     /// <summary>A text without what fills its gaps; one at its end is gone.</summary>
-    public static string Hide(string text) => Written().Replace(text, "…").TrimEnd('…', ' ', '\n');
+    public static string Hide(string text) => WrittenGap().Replace(text, "…").TrimEnd('…', ' ', '\n');
 
     /// <summary>How many gaps a text has.</summary>
-    public static int Count(string text) => Written().Count(text);
+    public static int Count(string text) => WrittenGap().Count(text);
 
     /// <summary>Writes the gaps of a text another way.</summary>
     /// <param name="html">The text as HTML.</param>
     /// <param name="write">Gives what stands in the place of a gap, as HTML, from its answers in plain words.</param>
     public static string Replace(string html, Func<ImmutableArray<string>, string> write) =>
-        Written().Replace(html, gap => write([.. WebUtility.HtmlDecode(gap.Groups["answers"].Value).Split('|')]));
+        WrittenGap().Replace(html, gap => write([.. WebUtility.HtmlDecode(gap.Groups["answers"].Value).Split('|')]));
 
     /// <summary>The text around the first gap, and the answers of it in plain words.</summary>
     public static (string Before, ImmutableArray<string> Answers, string After) Cut(string text)
     {
-        var gap = Written().Match(text);
+        var gap = WrittenGap().Match(text);
         return (
             text[..gap.Index],
             [.. Escaping.Undo(gap.Groups["answers"].Value).Split('|')],
@@ -55,5 +55,5 @@ internal static partial class Gaps
     }
 
     [GeneratedRegex(@"\{\{(?<answers>[^{}]*)\}\}", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Written();
+    private static partial Regex WrittenGap();
 }

@@ -37,7 +37,7 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
     /// <summary>The text with its gaps as the bank writes them, and the words to choose from.</summary>
     public (string Html, IEnumerable<string> Words) Read(string html, IEnumerable<XElement> responses, string type)
     {
-        var blanks = responses.Select(response => Read(response, type)).ToList();
+        var blanks = responses.Select(response => BlankOf(response, type)).ToList();
         var byName = blanks.ToLookup(blank => blank.Name, StringComparer.Ordinal);
         var missing = blanks.Select(blank => blank.Name).ToHashSet(StringComparer.Ordinal);
         var text = Fill(html, name =>
@@ -61,7 +61,7 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
     }
 
     // Where learners write, each word of the list is right, though the rules name only the first.
-    private Blank Read(XElement response, string type)
+    private Blank BlankOf(XElement response, string type)
     {
         var labels = response.Descendants("response_label").ToList();
         var comparisons = labels.Attributes("scoring_algorithm").Select(way => way.Value).ToList();

@@ -17,7 +17,7 @@ internal static partial class QtiHtml
     public static XElement Block(string markdown) => Of(Markdown.ToHtml(markdown));
 
     /// <summary>The same from safe HTML.</summary>
-    public static XElement Of(string html)
+    public static XElement ElementOf(string html)
     {
         var block = XElement.Parse($"<div xmlns=\"{QtiNames.Item}\">{html}</div>", LoadOptions.PreserveWhitespace);
 
@@ -32,7 +32,7 @@ internal static partial class QtiHtml
     /// <param name="keep">Takes the picture of an address, as in <see cref="ForeignHtml"/>.</param>
     /// <param name="replace">Gives what stands for an interaction, as words; null leaves it out.</param>
     /// <exception cref="UnreadableException">Parts of the text are drawn anew for each learner.</exception>
-    public static string Read(
+    public static string MarkdownOf(
         XElement? element, Action<string> lose, Func<string, string?> keep, Func<XElement, string>? replace = null)
     {
         if (element is null)
@@ -66,11 +66,11 @@ internal static partial class QtiHtml
             }
         }
 
-        return Markdown.OfHtml(Written(copy), lose, keep);
+        return Markdown.OfHtml(HtmlOf(copy), lose, keep);
     }
 
     // HTML has no prefixes.
-    private static string Written(XElement copy)
+    private static string HtmlOf(XElement copy)
     {
         foreach (var part in copy.Descendants())
         {

@@ -70,7 +70,7 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
     private string Prompt(XElement body) => string.Join(
         "\n\n", new[] { Text(body), Text(Find(body, "prompt")) }.Where(text => text.Length > 0));
 
-    private string Text(XElement? element) => QtiHtml.Read(element, Lose, keep);
+    private string Text(XElement? element) => QtiHtml.MarkdownOf(element, Lose, keep);
 
     // Each item of a package begins at its own first line, so the title says which it is.
     private void Lose(string what) => intake.Note(_line, $"\"{_title}\": {what}");
@@ -171,7 +171,7 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
         }
 
         // Within a sentence, the place of the number stays visible.
-        var shown = QtiHtml.Read(Find(root, "item-body"), Lose, keep, _ => "…");
+        var shown = QtiHtml.MarkdownOf(Find(root, "item-body"), Lose, keep, _ => "…");
         return item with
         {
             Kind = ItemKind.Numeric,
@@ -184,7 +184,7 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
     private Item Gapped(Item item)
     {
         var words = new SortedSet<string>(StringComparer.OrdinalIgnoreCase);
-        var prompt = QtiHtml.Read(Find(root, "item-body"), Lose, keep, gap =>
+        var prompt = QtiHtml.MarkdownOf(Find(root, "item-body"), Lose, keep, gap =>
         {
             if (_answers.IsNumber(gap) && _answers.Tolerance(gap, _answers.Needed(gap)[0]) is not (_, 0, 0))
             {

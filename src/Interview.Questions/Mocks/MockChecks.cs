@@ -13,10 +13,10 @@ internal static class MockChecks
             && link.Address.StartsWith(ScenarioLink.Folder, StringComparison.Ordinal)
         let run = link.Address[ScenarioLink.Folder.Length..]
         where ScenarioLink.Problems(run).IsEmpty
-        from problem in Refuted(run, link.Proof!)
+        from problem in ProblemsOf(run, link.Proof!)
         select new Fault(read.File.Path, link.Line, problem, "Give the figure of the run, in the text as well.");
 
-    private static IEnumerable<string> Refuted(string link, string proof)
+    private static IEnumerable<string> ProblemsOf(string link, string proof)
     {
         var (scenario, settings) = ScenarioLink.Read(link);
         var run = scenario.Run(settings, seed: 1);

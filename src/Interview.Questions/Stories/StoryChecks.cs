@@ -47,7 +47,7 @@ internal static class StoryChecks
                 continue;
             }
 
-            foreach (var problem in Refuted(situation, run, read.Invariant))
+            foreach (var problem in ProblemsOf(situation, run, read.Invariant))
             {
                 faults.Add(situation.Line, problem, "Tell what happens in the run.");
             }
@@ -120,7 +120,7 @@ internal static class StoryChecks
         _ => [],
     };
 
-    private static IEnumerable<string> Refuted(ReadSituation read, ScenarioRun run, string? invariant)
+    private static IEnumerable<string> ProblemsOf(ReadSituation read, ScenarioRun run, string? invariant)
     {
         var name = read.Situation.Name;
         if (invariant is not null

@@ -31,7 +31,7 @@ internal sealed class StatementRun(ConcurrentProgram program, Counting counting,
         _ => new(state, "does nothing"),
     };
 
-    private static ProgramState Stop(ProgramState state, int thread, ThreadEnd end)
+    private static ProgramState StoppedState(ProgramState state, int thread, ThreadEnd end)
     {
         var rolledBack = Rows.RollBack(state, thread);
         return rolledBack.With(thread, rolledBack.Threads[thread] with { End = end, Held = 0 });
@@ -190,7 +190,7 @@ internal sealed class StatementRun(ConcurrentProgram program, Counting counting,
         state, thread, ThreadEnd.Refused, "is refused with error 40001 and rolled back");
 
     private static StatementResult Stop(ProgramState state, int thread, ThreadEnd end, string text) =>
-        new(Stop(state, thread, end), text);
+        new(StoppedState(state, thread, end), text);
 
     private ProgramState Set(ProgramState state, int thread, string local, long value)
     {

@@ -78,7 +78,7 @@ public abstract class LearnerDataTests(Database database)
         var owner = await Learner.Practising(database);
         await owner.Answers(0, "1");
         await database.Settings.Save(owner.User, LearnerSettings.Default, Learner.Cancel);
-        await database.Kept.Write(owner.User, "question/a/b", "A note", Learner.Cancel);
+        await database.Kept.SaveNote(owner.User, "question/a/b", "A note", Learner.Cancel);
         await database.Drafts.Write(owner.User, "note", new("Half a note", 0), Learner.Cancel);
         var own = database.Own.NewIds().First();
         await database.Own.Add(

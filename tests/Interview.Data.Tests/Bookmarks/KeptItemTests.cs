@@ -18,8 +18,8 @@ public abstract class KeptItemTests(Database database)
         var (user, other) = (await Visitor(), await Visitor());
 
         await Kept.Bookmark(user, Lag, true, Learner.Cancel);
-        await Kept.Read(user, [Lag], true, Learner.Cancel);
-        await Kept.Write(user, Lag, "Ask about log positions.", Learner.Cancel);
+        await Kept.MarkRead(user, [Lag], true, Learner.Cancel);
+        await Kept.SaveNote(user, Lag, "Ask about log positions.", Learner.Cancel);
 
         Assert.Equal([new KeptItem(Lag, true, true, true)], await Kept.Of(user, Learner.Cancel));
         Assert.Equal("Ask about log positions.", (await Kept.Notes(user, [Lag, Quorum], Learner.Cancel))[Lag]);
@@ -36,7 +36,7 @@ public abstract class KeptItemTests(Database database)
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         await Kept.Bookmark(user, Lag, true, Learner.Cancel);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
-        await Kept.Write(user, Quorum, "W + R > N", Learner.Cancel);
+        await Kept.SaveNote(user, Quorum, "W + R > N", Learner.Cancel);
 
         Assert.Equal([Quorum, Lag], (await Kept.Of(user, Learner.Cancel)).Select(kept => kept.Item));
     }
@@ -46,13 +46,13 @@ public abstract class KeptItemTests(Database database)
     {
         var user = await Visitor();
         await Kept.Bookmark(user, Quorum, true, Learner.Cancel);
-        await Kept.Write(user, Quorum, "A note", Learner.Cancel);
-        await Kept.Read(user, [Lag], true, Learner.Cancel);
+        await Kept.SaveNote(user, Quorum, "A note", Learner.Cancel);
+        await Kept.MarkRead(user, [Lag], true, Learner.Cancel);
 
         await Kept.Bookmark(user, Quorum, false, Learner.Cancel);
         Assert.Equal([false, true], (await Kept.Of(user, Learner.Cancel)).Select(kept => kept.HasNote).Order());
-        await Kept.Write(user, Quorum, "  \n", Learner.Cancel);
-        await Kept.Read(user, [Lag, Quorum], false, Learner.Cancel);
+        await Kept.SaveNote(user, Quorum, "  \n", Learner.Cancel);
+        await Kept.MarkRead(user, [Lag, Quorum], false, Learner.Cancel);
 
         Assert.Empty(await Kept.Of(user, Learner.Cancel));
     }
@@ -62,9 +62,9 @@ public abstract class KeptItemTests(Database database)
     {
         var user = await Visitor();
         var longest = new string('x', KeptItems.NoteMost);
-        Assert.True(await Kept.Write(user, Quorum, longest, Learner.Cancel));
+        Assert.True(await Kept.SaveNote(user, Quorum, longest, Learner.Cancel));
 
-        Assert.False(await Kept.Write(user, Quorum, longest + "x", Learner.Cancel));
+        Assert.False(await Kept.SaveNote(user, Quorum, longest + "x", Learner.Cancel));
 
         Assert.Equal(longest, (await Kept.Notes(user, [Quorum], Learner.Cancel))[Quorum]);
     }
@@ -76,8 +76,8 @@ public abstract class KeptItemTests(Database database)
 
         await Task.WhenAll(
             Kept.Bookmark(user, Quorum, true, Learner.Cancel),
-            Kept.Read(user, [Quorum], true, Learner.Cancel),
-            Kept.Write(user, Quorum, "A note", Learner.Cancel));
+            Kept.MarkRead(user, [Quorum], true, Learner.Cancel),
+            Kept.SaveNote(user, Quorum, "A note", Learner.Cancel));
 
         Assert.Equal([new KeptItem(Quorum, true, true, true)], await Kept.Of(user, Learner.Cancel));
     }
@@ -87,10 +87,10 @@ public abstract class KeptItemTests(Database database)
     {
         var (owner, visitor) = (await Visitor(), await Visitor());
         await database.Register(owner);
-        await Kept.Write(owner, Quorum, "From my laptop", Learner.Cancel);
+        await Kept.SaveNote(owner, Quorum, "From my laptop", Learner.Cancel);
         await Kept.Bookmark(visitor, Quorum, true, Learner.Cancel);
-        await Kept.Write(visitor, Quorum, "From my phone", Learner.Cancel);
-        await Kept.Read(visitor, [Lag], true, Learner.Cancel);
+        await Kept.SaveNote(visitor, Quorum, "From my phone", Learner.Cancel);
+        await Kept.MarkRead(visitor, [Lag], true, Learner.Cancel);
 
         await database.SignIn(owner, visitor);
 

@@ -103,8 +103,8 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
     private static async Task Keep(SqliteDatabase database, Guid user)
     {
         await database.Kept.Bookmark(user, "question/a/b", true, Learner.Cancel);
-        await database.Kept.Read(user, ["guide/a/b"], true, Learner.Cancel);
-        await database.Kept.Write(user, "question/a/b", "A note", Learner.Cancel);
+        await database.Kept.MarkRead(user, ["guide/a/b"], true, Learner.Cancel);
+        await database.Kept.SaveNote(user, "question/a/b", "A note", Learner.Cancel);
         await database.Kept.Of(user, Learner.Cancel);
         await database.Kept.Notes(user, ["question/a/b"], Learner.Cancel);
         await database.Reports.Send("question/a/b", ProblemKind.Typo, "A typo", Learner.Cancel);
@@ -120,7 +120,7 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
         await database.Change(user, (accounts, account) => accounts.GetLoginsAsync(account));
         await database.Change(user, (accounts, account) => accounts.GetPasskeysAsync(account));
         var visitor = await database.Visitors.Create(Learner.Cancel);
-        await database.Kept.Write(visitor, "question/a/b", "Another note", Learner.Cancel);
+        await database.Kept.SaveNote(visitor, "question/a/b", "Another note", Learner.Cancel);
         var signIn = await database.SignIn(user, visitor);
         await database.SignIns.Holds(user, signIn, Learner.Cancel);
         await database.SignIns.Holds(user, null, Learner.Cancel);

@@ -36,7 +36,7 @@ public sealed class SearchTextTests
         ImmutableArray<ushort>? choices = steps is { } length ? [.. new ushort[length]] : null;
         var finding = new Finding(outcome, choices, loopStart, new SearchExtent(1_157, 2_000, 9, end));
 
-        var answer = SearchText.Of(kind, finding, from: 0, new() { Steps = 9 }, isCancelled: false);
+        var answer = SearchText.AnswerOf(kind, finding, from: 0, new() { Steps = 9 }, isCancelled: false);
 
         Assert.Equal(said, $"{answer.Verdict}. {answer.Text}");
         Assert.Equal(outcome is Outcome.Unknown, answer.Kind == "warning");
@@ -63,7 +63,7 @@ public sealed class SearchTextTests
         ImmutableArray<ushort>? choices = steps is { } length ? [.. new ushort[length]] : null;
         var finding = new Finding(outcome, choices, LoopStart: null, new SearchExtent(1_157, 2_000, 9, end));
 
-        var answer = SearchText.Of(kind, finding, from: 12, new() { Steps = 9 }, isCancelled: false);
+        var answer = SearchText.AnswerOf(kind, finding, from: 12, new() { Steps = 9 }, isCancelled: false);
 
         Assert.Equal(said, $"{answer.Verdict}. {answer.Text}");
     }
@@ -75,7 +75,7 @@ public sealed class SearchTextTests
         var finding = new Finding(
             Outcome.Holds, Choices: null, LoopStart: null, new SearchExtent(1_000, 2_000, 9, SearchEnd.Exhausted));
 
-        var text = SearchText.Of(PropertyKind.Always, finding, from: 0, new(), isCancelled: false).Text;
+        var text = SearchText.AnswerOf(PropertyKind.Always, finding, from: 0, new(), isCancelled: false).Text;
 
         Assert.StartsWith("In all 1,000 states: proved for these settings.", text, StringComparison.Ordinal);
         Assert.EndsWith("the chance that two had the same one is at most 1 in 10¹².", text, StringComparison.Ordinal);
@@ -86,7 +86,7 @@ public sealed class SearchTextTests
         new SearchAnswer(
             "warning", "No number",
             "Some run comes back to a state that it had and can go round forever; 7 states visited."),
-        SearchText.Of(new RunCount(Totals: null, CountEnd.Endless, 7), isCancelled: false));
+        SearchText.AnswerOf(new RunCount(Totals: null, CountEnd.Endless, 7), isCancelled: false));
 
     [Theory]
     [InlineData(CountEnd.Endless, false,
@@ -96,7 +96,7 @@ public sealed class SearchTextTests
     [InlineData(CountEnd.Cancelled, false, "Unknown. Stopped when its 10 seconds were over, after 12 states.")]
     public void A_count_that_has_no_result_says_why(CountEnd end, bool isCancelled, string said)
     {
-        var answer = SearchText.Of(new RunCount(Totals: null, end, 12), isCancelled);
+        var answer = SearchText.AnswerOf(new RunCount(Totals: null, end, 12), isCancelled);
 
         Assert.Equal(("warning", said), (answer.Kind, $"{answer.Verdict}. {answer.Text}"));
     }

@@ -48,7 +48,7 @@ public sealed class Assessments
     /// <summary>The assessments of an organization, the newest first.</summary>
     public Task<IReadOnlyList<Assessment>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
         _door.Read<IReadOnlyList<Assessment>>(user, organization, TeamRight.Read, async work =>
-            await Show(work.Db, work.Db.Assessments
+            await AssessmentsOf(work.Db, work.Db.Assessments
                 .Where(row => row.OrganizationId == organization).OrderByDescending(row => row.Id))
                 .ToListAsync(cancel), cancel);
 
@@ -61,7 +61,7 @@ public sealed class Assessments
     public Task<IReadOnlyList<Assessment>?> Page(
         Guid user, Guid organization, Guid after, int size, CancellationToken cancel = default) =>
         _door.Read<IReadOnlyList<Assessment>>(user, organization, TeamRight.Read, async work =>
-            await Show(work.Db, work.Db.Assessments
+            await AssessmentsOf(work.Db, work.Db.Assessments
                 .Where(row => row.OrganizationId == organization && row.Id > after).OrderBy(row => row.Id).Take(size))
                 .ToListAsync(cancel), cancel);
 
@@ -72,7 +72,7 @@ public sealed class Assessments
             user,
             organization,
             TeamRight.Read,
-            work => Show(work.Db, work.Assessment(assessment)).SingleOrDefaultAsync(cancel),
+            work => AssessmentsOf(work.Db, work.Assessment(assessment)).SingleOrDefaultAsync(cancel),
             cancel);
 
     /// <summary>Changes the terms. Once somebody has started, the time and what is recorded stay.</summary>
@@ -119,7 +119,7 @@ public sealed class Assessments
             .SetProperty(row => row.OpenMost, most)) == 1
         && await work.Done(TeamAct.ChangedPublicLink, assessment, $"{most}");
 
-    private static IQueryable<Assessment> Show(InterviewDb db, IQueryable<AssessmentRow> rows) =>
+    private static IQueryable<Assessment> AssessmentsOf(InterviewDb db, IQueryable<AssessmentRow> rows) =>
         rows.Select(row => new Assessment(
             row.Id,
             row.SetId,

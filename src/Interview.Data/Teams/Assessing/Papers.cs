@@ -54,7 +54,7 @@ internal sealed class Papers(FrozenQuestions questions)
             .ToListAsync(cancel);
         var answers = tries.ToLookup(attempt => (attempt.SessionId!.Value, attempt.Place!.Value));
         var set = await TeamQueries.SetOf(db, assessment, cancel);
-        var texts = await questions.Find(db, items, cancel);
+        var texts = await questions.FindAll(db, items, cancel);
         var corrections = await Corrections(db, assessment.Id, cancel);
         var reviews = await Reviews(db, assessment.Id, over, cancel);
         return

@@ -27,7 +27,7 @@ public sealed class TeamItems
         _door.Read<IReadOnlyList<TeamItem>>(user, organization, TeamRight.Read, async work =>
         {
             var rows = await Rows(work).OrderBy(row => row.Id).ToListAsync(cancel);
-            return [.. rows.Select(Show).OfType<TeamItem>()];
+            return [.. rows.Select(ItemOf).OfType<TeamItem>()];
         }, cancel);
 
     /// <summary>A question of an organization, with what happened to it.</summary>
@@ -36,7 +36,7 @@ public sealed class TeamItems
         {
             var key = OwnQuestions.KeyOf(id);
             if (await Rows(work).SingleOrDefaultAsync(row => row.Id == key, cancel) is not { } row
-                || Show(row) is not { } item)
+                || ItemOf(row) is not { } item)
             {
                 return null;
             }
@@ -201,7 +201,7 @@ public sealed class TeamItems
         };
     }
 
-    private TeamItem? Show(OwnQuestionRow row) =>
+    private TeamItem? ItemOf(OwnQuestionRow row) =>
         _own.Restore(row) is { } question && row.State is { } state
             ? new TeamItem(question, state, row.ChangedAt)
             : null;

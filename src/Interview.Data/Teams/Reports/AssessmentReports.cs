@@ -39,7 +39,7 @@ public sealed class AssessmentReports
 
             var assessment = await work.Assessment(row.AssessmentId).SingleAsync(cancel);
             return await _papers.Read(work.Db, assessment, session, work.Now, cancel) is [var paper]
-                ? await Show(work, row, paper, cancel)
+                ? await ReportOf(work, row, paper, cancel)
                 : null;
         }, cancel);
 
@@ -56,7 +56,7 @@ public sealed class AssessmentReports
             var unmarked = Papers.Over(work.Db, assessment, work.Now)
                 .Where(session => !work.Db.Candidates.Any(one => one.SessionId == session
                     && work.Db.Reviews.Any(review => review.CandidateId == one.Id && review.ReviewerId == work.User)));
-            return (await Show(work, row, unmarked, cancel))
+            return (await CandidatesOf(work, row, unmarked, cancel))
                 .Where(one => one is { NeedsReview: true, Decision: Decision.Open })
                 .MinBy(one => one.Number)?.Id;
         }, cancel);
@@ -89,7 +89,7 @@ public sealed class AssessmentReports
     internal async Task<IReadOnlyList<RankedCandidate>> Rank(
         TeamWork work, AssessmentRow assessment, CancellationToken cancel) =>
         [
-            .. (await Show(work, assessment, Papers.Over(work.Db, assessment.Id, work.Now), cancel))
+            .. (await CandidatesOf(work, assessment, Papers.Over(work.Db, assessment.Id, work.Now), cancel))
                 .OrderByDescending(one => one.Highest > 0 ? one.Points / one.Highest : 0)
                 .ThenBy(one => one.Number),
         ];
@@ -99,7 +99,7 @@ public sealed class AssessmentReports
     /// <param name="assessment">The assessment.</param>
     /// <param name="over">The sessions of the candidates, which are over.</param>
     /// <param name="cancel">Stops it.</param>
-    internal async Task<IEnumerable<RankedCandidate>> Show(
+    internal async Task<IEnumerable<RankedCandidate>> CandidatesOf(
         TeamWork work, AssessmentRow assessment, IQueryable<Guid> over, CancellationToken cancel)
     {
         var papers = await _papers.Read(work.Db, assessment, over, cancel);
@@ -117,14 +117,14 @@ public sealed class AssessmentReports
             {
                 var candidate = candidates[paper.Session];
                 var by = reviews[candidate.Id].ToList();
-                return Show(work, candidate, paper, by.Count, by.Contains(work.User));
+                return CandidateOf(work, candidate, paper, by.Count, by.Contains(work.User));
             });
     }
 
     private static bool CanMark(TeamWork work, bool hasReviewed) =>
         !hasReviewed && work.Role.Allows(TeamRight.Review);
 
-    private static RankedCandidate Show(
+    private static RankedCandidate CandidateOf(
         TeamWork work, CandidateRow row, Paper paper, int reviews, bool hasReviewed)
     {
         var canMark = CanMark(work, hasReviewed);
@@ -132,7 +132,7 @@ public sealed class AssessmentReports
         return Ranking.Of(row, canMark ? paper.Unreviewed : paper, reviews, isNamed);
     }
 
-    private static async Task<CandidateReport> Show(
+    private static async Task<CandidateReport> ReportOf(
         TeamWork work, CandidateRow row, Paper paper, CancellationToken cancel)
     {
         var reviews = await work.Db.Reviews
@@ -156,7 +156,7 @@ public sealed class AssessmentReports
         var canMark = CanMark(work, hasReviewed);
         var seen = canMark ? paper.Unreviewed : paper;
         return new CandidateReport(
-            Show(work, row, paper, reviews.Count, hasReviewed),
+            CandidateOf(work, row, paper, reviews.Count, hasReviewed),
             seen.Items,
             Ranking.ByTopic(seen, topic => topic),
             Ranking.ByLevel(seen),

@@ -114,7 +114,7 @@ public sealed class CandidateInterviews
         _door.Read<IReadOnlyList<CandidateInterview>?>(user, organization, TeamRight.Read, async work =>
         {
             var own = work.Candidate(candidate);
-            return await own.AnyAsync(cancel) ? await Show(work, own, cancel) : null;
+            return await own.AnyAsync(cancel) ? await InterviewsOf(work, own, cancel) : null;
         }, cancel);
 
     /// <summary>The interviews of all candidates of an assessment, by the same rule.</summary>
@@ -122,11 +122,11 @@ public sealed class CandidateInterviews
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _door.Read<IReadOnlyList<CandidateInterview>?>(user, organization, TeamRight.Read, async work =>
             await work.Assessment(assessment).AnyAsync(cancel)
-                ? await Show(work, work.Db.Candidates.Where(row => row.AssessmentId == assessment), cancel)
+                ? await InterviewsOf(work, work.Db.Candidates.Where(row => row.AssessmentId == assessment), cancel)
                 : null, cancel);
 
     /// <summary>The interviews of some candidates, the oldest first, as a reader may see them.</summary>
-    internal static async Task<IReadOnlyList<CandidateInterview>> Show(
+    internal static async Task<IReadOnlyList<CandidateInterview>> InterviewsOf(
         TeamWork work, IQueryable<CandidateRow> candidates, CancellationToken cancel)
     {
         var (db, user, seesAll) = (work.Db, work.User, !work.Role.Allows(TeamRight.Review));
@@ -143,7 +143,7 @@ public sealed class CandidateInterviews
                 .Where(account => account.Id == row.InterviewerId)
                 .Select(account => account.Email)
                 .SingleOrDefaultAsync(cancel);
-            var session = await Show(db, row.SessionId, cancel);
+            var session = await SessionOf(db, row.SessionId, cancel);
             interviews.Add(new CandidateInterview(
                 row.CandidateId, session, by, row.InterviewerId == user, row.Notes));
         }
@@ -184,7 +184,7 @@ public sealed class CandidateInterviews
     /// <summary>
     /// An interview with the interviewer's marks: what candidates find in their own answers doesn't count.
     /// </summary>
-    private static async Task<MockSession> Show(InterviewDb db, Guid id, CancellationToken cancel)
+    private static async Task<MockSession> SessionOf(InterviewDb db, Guid id, CancellationToken cancel)
     {
         var row = await db.MockSessions.SingleAsync(one => one.Id == id, cancel);
 

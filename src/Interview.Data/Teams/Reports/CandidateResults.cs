@@ -46,7 +46,7 @@ public sealed class CandidateResults
             var over = work.Db.Sessions.Where(session => ids.Contains(session.Id)).Select(session => session.Id);
             return
             [
-                .. (await _reports.Show(work, row, over, cancel))
+                .. (await _reports.CandidatesOf(work, row, over, cancel))
                     .OrderBy(one => one.Number)
                     .Select(one => new CandidateResult(one, times[one.Id])),
             ];

@@ -100,7 +100,7 @@ public sealed class ReportLinks
             assessment.Terms.Title,
             link.ExpiresAt,
             [.. await _reports.Rank(work, assessment, cancel)],
-            [.. await CandidateInterviews.Show(work, candidates, cancel)]);
+            [.. await CandidateInterviews.InterviewsOf(work, candidates, cancel)]);
     }
 
     internal static async Task<bool> Withdraw(TeamWork work, Guid link) =>

@@ -25,7 +25,7 @@ public sealed class QuestionSets
     /// <summary>The sets of an organization, the newest first.</summary>
     public Task<IReadOnlyList<SetSummary>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
         _door.Read<IReadOnlyList<SetSummary>>(user, organization, TeamRight.Read, async work =>
-            await Show(work.Db, work.Db.QuestionSets
+            await SummariesOf(work.Db, work.Db.QuestionSets
                 .Where(row => row.OrganizationId == organization).OrderByDescending(row => row.Id))
                 .ToListAsync(cancel), cancel);
 
@@ -38,7 +38,7 @@ public sealed class QuestionSets
     public Task<IReadOnlyList<SetSummary>?> Page(
         Guid user, Guid organization, Guid after, int size, CancellationToken cancel = default) =>
         _door.Read<IReadOnlyList<SetSummary>>(user, organization, TeamRight.Read, async work =>
-            await Show(work.Db, work.Db.QuestionSets
+            await SummariesOf(work.Db, work.Db.QuestionSets
                 .Where(row => row.OrganizationId == organization && row.Id > after).OrderBy(row => row.Id).Take(size))
                 .ToListAsync(cancel), cancel);
 
@@ -240,7 +240,7 @@ public sealed class QuestionSets
     internal static IQueryable<QuestionSetRow> Row(TeamWork work, Guid set) =>
         work.Db.QuestionSets.Where(row => row.OrganizationId == work.Organization && row.Id == set);
 
-    private static IQueryable<SetSummary> Show(InterviewDb db, IQueryable<QuestionSetRow> rows) =>
+    private static IQueryable<SetSummary> SummariesOf(InterviewDb db, IQueryable<QuestionSetRow> rows) =>
         rows.Select(row => new SetSummary(
             row.Id,
             row.Title,

@@ -35,7 +35,7 @@ internal sealed partial record AskedUnit(string Name, string Asking)
     {
         try
         {
-            return [.. number.Values.SelectMany(value => Meanings(value, number)).Distinct()];
+            return [.. number.Values.SelectMany(value => MeaningsOfValue(value, number)).Distinct()];
         }
         catch (OverflowException)
         {
@@ -43,7 +43,7 @@ internal sealed partial record AskedUnit(string Name, string Asking)
         }
     }
 
-    private decimal[] Meanings(decimal value, WrittenNumber number)
+    private decimal[] MeaningsOfValue(decimal value, WrittenNumber number)
     {
         var rest = number.Rest;
         if (rest.Length > 0 && Units.AreSame(rest, Name))

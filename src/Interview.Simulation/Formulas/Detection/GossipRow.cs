@@ -17,10 +17,10 @@ internal sealed class GossipRow
     }
 
     /// <summary>A row for each number of nodes that know, from 0, which has none, to n - 1.</summary>
-    public double[][] All() => [[], .. Enumerable.Range(1, _group.Nodes - 1).Select(Of)];
+    public double[][] All() => [[], .. Enumerable.Range(1, _group.Nodes - 1).Select(RowOf)];
 
     /// <summary>The chances that 0, 1, 2, ... nodes learn in a round that begins with some knowing.</summary>
-    private double[] Of(int knowing)
+    private double[] RowOf(int knowing)
     {
         var ignorant = _group.Nodes - knowing;
         var row = new double[ignorant + 1];

@@ -15,7 +15,7 @@ internal sealed class SessionDemands(Operation<Request, string>[] operations, in
     /// <summary>The fewest demands that contradict each other, as sentences; empty where none do.</summary>
     public ImmutableArray<string> Circle(SessionGuarantee guarantee)
     {
-        Demand[] demands = [.. Of(guarantee)];
+        Demand[] demands = [.. DemandsOf(guarantee)];
         var leaving = demands.ToLookup(demand => demand.Before);
         var shortest = ImmutableArray<Demand>.Empty;
         foreach (var demand in demands)
@@ -27,7 +27,7 @@ internal sealed class SessionDemands(Operation<Request, string>[] operations, in
         return [.. shortest.Select(Sentence)];
     }
 
-    private IEnumerable<Demand> Of(SessionGuarantee guarantee)
+    private IEnumerable<Demand> DemandsOf(SessionGuarantee guarantee)
     {
         var earlierIsWrite = guarantee is SessionGuarantee.ReadYourWrites or SessionGuarantee.MonotonicWrites;
         var laterIsWrite = guarantee is SessionGuarantee.MonotonicWrites or SessionGuarantee.WritesFollowReads;
@@ -73,8 +73,8 @@ internal sealed class SessionDemands(Operation<Request, string>[] operations, in
         var (earlier, later) = (operations[demand.Earlier], operations[demand.Later]);
         return demand.After == First
             ? $"{Did(earlier)} and later read {later.Input.Key} as it was before any write."
-            : $"{Did(earlier)} and later {DidLater(later)}, so {Write(demand.Before)} comes before "
-                + $"{Write(demand.After)}.";
+            : $"{Did(earlier)} and later {DidLater(later)}, so {Quoted(demand.Before)} comes before "
+                + $"{Quoted(demand.After)}.";
     }
 
     private static string Did(Operation<Request, string> one) => $"{one.Client} {DidLater(one)}";
@@ -83,7 +83,7 @@ internal sealed class SessionDemands(Operation<Request, string>[] operations, in
         ? $"wrote {one.Input.Value} to {one.Input.Key}"
         : $"read {one.Result} from {one.Input.Key}";
 
-    private string Write(int write) => $"\"{operations[write].Input}\"";
+    private string Quoted(int write) => $"\"{operations[write].Input}\"";
 
     /// <summary>That a write comes before another, and the two operations of a session that ask for it.</summary>
     [StructLayout(LayoutKind.Auto)]

@@ -11,8 +11,13 @@ public static class SessionGuarantees
 {
     /// <summary>Judges all four guarantees, in the order of <see cref="SessionGuarantee"/>.</summary>
     /// <param name="operations">The operations; those of one client in the order of its session.</param>
-    public static ImmutableArray<SessionVerdict> Check(IReadOnlyList<SessionOperation> operations) =>
+    public static ImmutableArray<SessionVerdict> CheckAll(IReadOnlyList<SessionOperation> operations) =>
         [.. Enum.GetValues<SessionGuarantee>().Select(guarantee => Check(guarantee, operations))];
+
+    /// <summary>The earlier name of <see cref="CheckAll"/>.</summary>
+    /// <param name="operations">The operations; those of one client in the order of its session.</param>
+    public static ImmutableArray<SessionVerdict> Check(IReadOnlyList<SessionOperation> operations) =>
+        CheckAll(operations);
 
     /// <summary>Judges one guarantee.</summary>
     /// <param name="guarantee">Which one.</param>

@@ -6,14 +6,14 @@ namespace Interview.Web.Features.Api;
 /// <summary>Reads the reference out of the OpenAPI document, so that both always agree.</summary>
 internal static class ApiReference
 {
-    public static ImmutableArray<ApiOperation> Read(OpenApiDocument document) =>
+    public static ImmutableArray<ApiOperation> OperationsOf(OpenApiDocument document) =>
     [
         .. from path in document.Paths
            from operation in path.Value.Operations?.AsEnumerable() ?? []
-           select Read(path.Key, operation.Key.Method, operation.Value),
+           select OperationOf(path.Key, operation.Key.Method, operation.Value),
     ];
 
-    private static ApiOperation Read(string path, string method, OpenApiOperation operation) => new(
+    private static ApiOperation OperationOf(string path, string method, OpenApiOperation operation) => new(
         method,
         path,
         operation.Summary,

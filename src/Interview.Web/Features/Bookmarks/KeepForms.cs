@@ -36,7 +36,7 @@ internal static class KeepForms
 
         if (form["read"].ToString() is { Length: > 0 } read)
         {
-            await kept.Read(user, items, read == "on");
+            await kept.MarkRead(user, items, read == "on");
         }
 
         return TypedResults.LocalRedirect(LocalAddress.Or(form["returnUrl"], "/bookmarks"));

@@ -25,7 +25,7 @@ public sealed class SessionGuaranteesTests
     public void Each_guarantee_is_broken_alone_and_the_pair_is_told(
         string history, SessionGuarantee broken, string sentence)
     {
-        var verdicts = SessionGuarantees.Check(SessionOperation.Of(HistoryText.Read(history), Order));
+        var verdicts = SessionGuarantees.CheckAll(SessionOperation.Of(HistoryText.Read(history), Order));
 
         var verdict = Assert.Single(verdicts, verdict => !verdict.Holds);
         Assert.Equal(broken, verdict.Guarantee);

@@ -77,11 +77,11 @@ public sealed class PaxosNode(int servers) : RegisterNode<PaxosServer, PaxosMess
     }
 
     /// <inheritdoc/>
-    protected override string DescribeInternal(in PaxosMessage message) => PaxosWords.Describe(message);
+    protected override string DescribeInternal(in PaxosMessage message) => PaxosWords.DescribeMessage(message);
 
     /// <inheritdoc/>
     protected override void DescribeServer(PaxosServer server, ICollection<StateChange> into) =>
-        PaxosWords.Describe(server, into);
+        PaxosWords.DescribeState(server, into);
 
     /// <inheritdoc/>
     protected override string WhyIgnored(PaxosServer server, in RegisterMessage<PaxosMessage> message) =>

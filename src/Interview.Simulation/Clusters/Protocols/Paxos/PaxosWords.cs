@@ -19,7 +19,7 @@ internal static class PaxosWords
         AddTo(accepted?.Proposal, digest);
     }
 
-    public static string Describe(in PaxosMessage message)
+    public static string DescribeMessage(in PaxosMessage message)
     {
         var ballot = Text(message.Ballot);
         return message.Kind switch
@@ -31,7 +31,7 @@ internal static class PaxosWords
         };
     }
 
-    public static void Describe(PaxosServer server, ICollection<StateChange> into)
+    public static void DescribeState(PaxosServer server, ICollection<StateChange> into)
     {
         into.Add(new StateChange("ballot", Text(server.Ballot)));
         into.Add(new StateChange("accepted", Text(server.Accepted)));

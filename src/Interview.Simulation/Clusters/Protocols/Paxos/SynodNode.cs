@@ -89,11 +89,11 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
         : new(self == FirstProposer ? "P1" : "P2", "proposer");
 
     /// <inheritdoc/>
-    public string Describe(in SynodMessage message) => SynodWords.Describe(message);
+    public string Describe(in SynodMessage message) => SynodWords.DescribeMessage(message);
 
     /// <inheritdoc/>
     public void Describe(int self, in SynodProcess state, ICollection<StateChange> into) =>
-        SynodWords.Describe(self < _options.Acceptors, state, into);
+        SynodWords.DescribeState(self < _options.Acceptors, state, into);
 
     /// <inheritdoc/>
     public string DescribeTimer(int timer) => "the back-off timer";

@@ -11,7 +11,7 @@ internal static class SynodWords
         .Add(state.Round).Add(state.AcceptedRound).Add(state.Value)
         .Add(unchecked((long)state.Heard)).Add(state.IsAccepting ? 1 : 0).Add(state.Chosen);
 
-    public static string Describe(in SynodMessage message)
+    public static string DescribeMessage(in SynodMessage message)
     {
         var (round, before) = (Number(message.Round), Number(message.AcceptedRound));
         return message.Kind switch
@@ -26,7 +26,7 @@ internal static class SynodWords
         };
     }
 
-    public static void Describe(bool isAcceptor, in SynodProcess state, ICollection<StateChange> into)
+    public static void DescribeState(bool isAcceptor, in SynodProcess state, ICollection<StateChange> into)
     {
         if (isAcceptor)
         {

@@ -59,9 +59,9 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
         {
             (Replica one, InputKind.Deliver) => _replication.Get(self, one, input.From, input.Message, effects),
             (Replica one, _) => _replication.Beat(one, effects),
-            (Monitor one, InputKind.Deliver) => Get(one, input.From, input.Message, effects),
+            (Monitor one, InputKind.Deliver) => MonitorAfter(one, input.From, input.Message, effects),
             (Monitor one, _) => Seal(one, effects),
-            (ReplicationClient one, InputKind.Deliver) => Get(one, input.Message),
+            (ReplicationClient one, InputKind.Deliver) => ClientAfter(one, input.Message),
             _ => Write((ReplicationClient)state, effects),
         };
 
@@ -104,11 +104,11 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
         : self == Options.Monitor ? new("M", "monitor") : new("C", "client");
 
     /// <inheritdoc/>
-    public string Describe(in ReplicationMessage message) => ReplicationWords.Describe(message);
+    public string Describe(in ReplicationMessage message) => ReplicationWords.DescribeMessage(message);
 
     /// <inheritdoc/>
     public void Describe(int self, in ReplicationProcess state, ICollection<StateChange> into) =>
-        ReplicationWords.Describe(state, into);
+        ReplicationWords.DescribeState(state, into);
 
     /// <inheritdoc/>
     public string DescribeTimer(int timer) => timer switch
@@ -133,7 +133,7 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
         return new Monitor(epoch, state.Primary);
     }
 
-    private Monitor Get(
+    private Monitor MonitorAfter(
         Monitor state, int from, in ReplicationMessage message, Effects<ReplicationMessage> effects)
     {
         if (message.Kind == ReplicationMessageKind.Heartbeat)
@@ -178,7 +178,8 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
         return state with { Sent = number };
     }
 
-    private static ReplicationClient Get(ReplicationClient state, in ReplicationMessage message) => message.Kind switch
+    private static ReplicationClient ClientAfter(
+        ReplicationClient state, in ReplicationMessage message) => message.Kind switch
     {
         ReplicationMessageKind.Moved => state with { Target = message.Number },
         _ when state.Acknowledged.Contains(message.Number) => state,

@@ -7,7 +7,7 @@ namespace Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 /// <summary>Words for a replicated log.</summary>
 internal static class ReplicationWords
 {
-    public static string Describe(in ReplicationMessage message) => message.Kind switch
+    public static string DescribeMessage(in ReplicationMessage message) => message.Kind switch
     {
         ReplicationMessageKind.Write => Text($"write {message.Number}"),
         ReplicationMessageKind.Written => Text($"the acknowledgement of write {message.Number}"),
@@ -21,7 +21,7 @@ internal static class ReplicationWords
         _ => Text($"that S{message.Number + 1} is the primary"),
     };
 
-    public static void Describe(ReplicationProcess state, ICollection<StateChange> into)
+    public static void DescribeState(ReplicationProcess state, ICollection<StateChange> into)
     {
         switch (state)
         {

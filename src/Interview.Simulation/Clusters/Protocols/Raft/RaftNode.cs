@@ -136,10 +136,10 @@ public sealed class RaftNode : INode<RaftProcess, RaftMessage>, INarratedNode<Ra
     public Lane Lane(int self) => _words.Lane(self);
 
     /// <inheritdoc/>
-    public string Describe(in RaftMessage message) => _words.Describe(message);
+    public string Describe(in RaftMessage message) => _words.DescribeMessage(message);
 
     /// <inheritdoc/>
-    public void Describe(int self, in RaftProcess state, ICollection<StateChange> into) => _words.Describe(state, into);
+    public void Describe(int self, in RaftProcess state, ICollection<StateChange> into) => _words.DescribeState(state, into);
 
     /// <inheritdoc/>
     public string DescribeTimer(int timer) => RaftWords.DescribeTimer(timer);

@@ -14,7 +14,7 @@ internal sealed class RaftWords(RaftOptions options)
         ? Text($"S{process + 1}")
         : Text($"C{process - options.Servers + 1}");
 
-    public string Describe(RaftMessage message) => message switch
+    public string DescribeMessage(RaftMessage message) => message switch
     {
         VoteRequest { IsTrial: true } one => Text($"a question whether it would vote for it in term {one.Term}"),
         VoteRequest one => Text($"a request for its vote in term {one.Term}, with a log that ends {End(one)}"),
@@ -25,13 +25,13 @@ internal sealed class RaftWords(RaftOptions options)
         AppendReply { IsAccepted: true } one => Text($"that its log agrees up to index {one.Index}"),
         AppendReply one => Text($"a refusal in term {one.Term}"),
         ClientRequest { Command: var asked } =>
-            $"\"{Describe(asked.Kind, asked.Value)}\"{Serial(", serial", asked.Serial)}",
+            $"\"{DescribeCommand(asked.Kind, asked.Value)}\"{Serial(", serial", asked.Serial)}",
         ClientReply one => Text($"the result {one.Value}{Serial(" for serial", one.Serial)}"),
         ClientRefusal { Leader: >= 0 } one => $"a hint that {Name(one.Leader)} leads",
         _ => "a note that it does not lead",
     };
 
-    public void Describe(RaftProcess state, ICollection<StateChange> into)
+    public void DescribeState(RaftProcess state, ICollection<StateChange> into)
     {
         if (state is RaftServer server)
         {
@@ -50,7 +50,7 @@ internal sealed class RaftWords(RaftOptions options)
     }
 
     public static string DescribeOperation(long operation) =>
-        Describe((RaftCommandKind)(operation & 3), operation >> 2);
+        DescribeCommand((RaftCommandKind)(operation & 3), operation >> 2);
 
     public static string? WhyIgnored(RaftProcess state, in Input<RaftMessage> input) => (state, input.Message) switch
     {
@@ -80,7 +80,7 @@ internal sealed class RaftWords(RaftOptions options)
         _ => $"… {log.LastTerms(MostShown)}",
     };
 
-    private static string Describe(RaftCommandKind kind, long value) => kind switch
+    private static string DescribeCommand(RaftCommandKind kind, long value) => kind switch
     {
         RaftCommandKind.Write => Text($"write {value}"),
         RaftCommandKind.Add => Text($"add {value}"),

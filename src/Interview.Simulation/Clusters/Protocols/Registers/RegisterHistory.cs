@@ -16,14 +16,14 @@ public static class RegisterHistory
     /// <summary>The reads and writes of one register.</summary>
     /// <param name="operations">What was recorded: a write is its letter, a read is 0 and returns a letter.</param>
     public static ImmutableArray<Operation<Request, string>> Of(IEnumerable<RecordedOperation> operations) =>
-        [.. operations.Select(Of)];
+        [.. operations.Select(OperationOf)];
 
     /// <summary>Whether one register can have answered the clients of a cluster as they recorded it.</summary>
     /// <param name="history">What they recorded, such as <see cref="ClusterState{TState, TMessage}.History"/>.</param>
     public static bool IsLinearizable(ClientHistory history) =>
         Consistency.Linearizable(Model, Of(history.OnOneLine())).Outcome == Outcome.Legal;
 
-    private static Operation<Request, string> Of(RecordedOperation operation)
+    private static Operation<Request, string> OperationOf(RecordedOperation operation)
     {
         var client = string.Create(CultureInfo.InvariantCulture, $"{operation.Client}");
         var input = operation.Operation == 0

@@ -100,11 +100,11 @@ public sealed class SagaNode(SagaOptions options)
             : new("R", "reader");
 
     /// <inheritdoc/>
-    public string Describe(in SagaMessage message) => SagaWords.Describe(message);
+    public string Describe(in SagaMessage message) => SagaWords.DescribeMessage(message);
 
     /// <inheritdoc/>
     public void Describe(int self, in SagaProcess state, ICollection<StateChange> into) =>
-        SagaWords.Describe(state, into);
+        SagaWords.DescribeState(state, into);
 
     /// <inheritdoc/>
     public string DescribeTimer(int timer) => timer switch

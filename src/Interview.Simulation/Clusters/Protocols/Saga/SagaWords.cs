@@ -6,7 +6,7 @@ namespace Interview.Simulation.Clusters.Protocols.Saga;
 /// <summary>Words for a saga.</summary>
 internal static class SagaWords
 {
-    public static string Describe(in SagaMessage message) => message.Kind switch
+    public static string DescribeMessage(in SagaMessage message) => message.Kind switch
     {
         SagaMessageKind.Do => Text($"\"do step {message.Step}\""),
         SagaMessageKind.Done => Text($"that step {message.Step} is done"),
@@ -20,7 +20,7 @@ internal static class SagaWords
         _ => Text($"\"{Word(message.Effect)}\""),
     };
 
-    public static void Describe(SagaProcess state, ICollection<StateChange> into)
+    public static void DescribeState(SagaProcess state, ICollection<StateChange> into)
     {
         switch (state)
         {

@@ -72,11 +72,11 @@ public sealed class CommitNode(CommitOptions options)
     public Lane Lane(int self) => CommitWords.Lane(self, Options);
 
     /// <inheritdoc/>
-    public string Describe(in CommitMessage message) => CommitWords.Describe(message);
+    public string Describe(in CommitMessage message) => CommitWords.DescribeMessage(message);
 
     /// <inheritdoc/>
     public void Describe(int self, in CommitProcess state, ICollection<StateChange> into) =>
-        CommitWords.Describe(state, Options, into);
+        CommitWords.DescribeState(state, Options, into);
 
     /// <inheritdoc/>
     public string DescribeTimer(int timer) => timer switch

@@ -11,7 +11,7 @@ internal static class CommitWords
         ? new(options.Coordinators == 1 ? "C" : Text($"C{self + 1}"), "coordinator")
         : new(Text($"P{self - options.Coordinators + 1}"), "participant");
 
-    public static string Describe(in CommitMessage message) => message.Kind switch
+    public static string DescribeMessage(in CommitMessage message) => message.Kind switch
     {
         CommitMessageKind.Prepare => "the question whether it can commit",
         CommitMessageKind.Yes => "yes",
@@ -26,7 +26,7 @@ internal static class CommitWords
         _ => Text($"that it is logged in ballot {message.Ballot}"),
     };
 
-    public static void Describe(CommitProcess state, CommitOptions options, ICollection<StateChange> into)
+    public static void DescribeState(CommitProcess state, CommitOptions options, ICollection<StateChange> into)
     {
         if (state is Participant participant)
         {

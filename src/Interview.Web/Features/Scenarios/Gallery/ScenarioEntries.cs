@@ -9,12 +9,12 @@ namespace Interview.Web.Features.Scenarios.Gallery;
 internal sealed class ScenarioEntries(QuestionBank bank)
 {
     /// <summary>All of them, in the order in which their topics are taught.</summary>
-    public ImmutableArray<ScenarioEntry> All { get; } = Read(bank);
+    public ImmutableArray<ScenarioEntry> All { get; } = EntriesOf(bank);
 
     /// <summary>What it says of one of them.</summary>
     public ScenarioEntry Of(IScenario scenario) => All.First(entry => entry.Scenario == scenario);
 
-    private static ImmutableArray<ScenarioEntry> Read(QuestionBank bank)
+    private static ImmutableArray<ScenarioEntry> EntriesOf(QuestionBank bank)
     {
         var texts = bank.Scenarios.ToDictionary(text => text.Slug, StringComparer.Ordinal);
         var stories = bank.Stories.ToDictionary(story => story.Slug, StringComparer.Ordinal);

@@ -31,7 +31,7 @@ public sealed class ModelSearch(SearchQueue queue, Action changed) : IDisposable
     /// <param name="property">One of its properties.</param>
     /// <param name="begin">The choices with which every run begins; none for all runs.</param>
     public Task Search(IModel model, ModelProperty property, ImmutableArray<ushort> begin) =>
-        Run((attempt, cancel) => SearchText.Of(
+        Run((attempt, cancel) => SearchText.AnswerOf(
             property.Kind,
             model.SearchFrom(begin, property.Name, attempt.Bounds.Options(attempt.Tell), cancel),
             begin.Length,
@@ -39,7 +39,7 @@ public sealed class ModelSearch(SearchQueue queue, Action changed) : IDisposable
             attempt.IsCancelled));
 
     /// <summary>Counts all runs, and those that break a property.</summary>
-    public Task Count(IModel model, ModelProperty property) => Run((attempt, cancel) => SearchText.Of(
+    public Task Count(IModel model, ModelProperty property) => Run((attempt, cancel) => SearchText.AnswerOf(
         model.Count(property.Name, attempt.Bounds.States, cancel), attempt.IsCancelled));
 
     /// <summary>Ends the search that runs or waits.</summary>

@@ -27,7 +27,7 @@ internal static class SearchText
     }
 
     /// <summary>A property as a learner reads it: the scenario's own sentence where it has one.</summary>
-    public static string Of(IScenario scenario, ModelProperty property)
+    public static string TitleOf(IScenario scenario, ModelProperty property)
     {
         var text = scenario.Invariants.FirstOrDefault(invariant => invariant.Name == property.Name)?.Text
             ?? $"{char.ToUpperInvariant(property.Name[0])}{property.Name[1..]}.";
@@ -40,7 +40,7 @@ internal static class SearchText
     /// <param name="from">The step from which it was searched; 0 for the start.</param>
     /// <param name="bounds">How far it was to go.</param>
     /// <param name="isCancelled">Whether somebody cancelled it, and not the time.</param>
-    public static SearchAnswer Of(
+    public static SearchAnswer AnswerOf(
         PropertyKind kind, Finding found, int from, SearchBounds bounds, bool isCancelled)
     {
         var states = $"{Count(found.States)} searched.";
@@ -72,7 +72,7 @@ internal static class SearchText
     }
 
     /// <summary>What a count of runs gave.</summary>
-    public static SearchAnswer Of(RunCount count, bool isCancelled) => count.End switch
+    public static SearchAnswer AnswerOf(RunCount count, bool isCancelled) => count.End switch
     {
         CountEnd.Complete => new("remark", "All runs counted", $"{Count(count.States)} visited.")
         {

@@ -26,15 +26,15 @@ internal static class HistoryChecks
 
         return file.Kind switch
         {
-            ObjectKind.Counter => Check(new CounterModel(), file, "0", cancel),
-            ObjectKind.List => Check(new ListModel(), file, "[]", cancel),
-            ObjectKind.Queue => Check(new QueueModel(), file, QueueModel.Nothing, cancel),
-            ObjectKind.Text => Check(new TextModel(), file, string.Empty, cancel),
-            _ => Check(new RegisterModel(file.Initial), file, file.Initial, cancel),
+            ObjectKind.Counter => ReportOf(new CounterModel(), file, "0", cancel),
+            ObjectKind.List => ReportOf(new ListModel(), file, "[]", cancel),
+            ObjectKind.Queue => ReportOf(new QueueModel(), file, QueueModel.Nothing, cancel),
+            ObjectKind.Text => ReportOf(new TextModel(), file, string.Empty, cancel),
+            _ => ReportOf(new RegisterModel(file.Initial), file, file.Initial, cancel),
         };
     }
 
-    private static HistoryReport Check<TState>(
+    private static HistoryReport ReportOf<TState>(
         ISequentialModel<TState, Request, string> model,
         HistoryFile file,
         string initial,
@@ -46,7 +46,7 @@ internal static class HistoryChecks
             model, history, input => input.Key, TryLimits.StatesMax, cancel));
         var objects = history.Index()
             .GroupBy(one => one.Item.Input.Key, StringComparer.Ordinal)
-            .Select(same => Check(model, same.Key, [.. same], cancel));
+            .Select(same => VerdictOf(model, same.Key, [.. same], cancel));
         return new HistoryReport(
             file,
             linearizable,
@@ -56,7 +56,7 @@ internal static class HistoryChecks
             SessionOrders.Judge(history, initial));
     }
 
-    private static ObjectVerdict Check<TState>(
+    private static ObjectVerdict VerdictOf<TState>(
         ISequentialModel<TState, Request, string> model,
         string key,
         ImmutableArray<(int Index, Operation<Request, string> Item)> part,

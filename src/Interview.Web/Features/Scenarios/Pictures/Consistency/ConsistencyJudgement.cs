@@ -28,7 +28,7 @@ public sealed class ConsistencyJudgement
         }
 
         var register = new RegisterModel(initial);
-        var sessions = SessionGuarantees.Check(SessionOperation.Of(history, writes.Select(write => write.Input)))
+        var sessions = SessionGuarantees.CheckAll(SessionOperation.Of(history, writes.Select(write => write.Input)))
             .ToDictionary(verdict => verdict.Guarantee);
         Breaches = [.. sessions.Values.SelectMany(verdict => verdict.Breaches.Take(1)).Select(one => one.Sentence)];
         _kept[ConsistencyModels.Linearizable] = Legal(Judge.Linearizable(register, history));

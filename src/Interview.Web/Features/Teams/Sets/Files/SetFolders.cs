@@ -82,7 +82,7 @@ internal sealed class SetFolders(
         {
             return await scanner.Refusal(zip, ended.Token) is { } refusal
                 ? (null, [refusal])
-                : await queue.Run(user, stop => Read(zip, known, stop), TimeMost, ended.Token);
+                : await queue.Run(user, stop => SetOf(zip, known, stop), TimeMost, ended.Token);
         }
         catch (OperationCanceledException)
         {
@@ -90,7 +90,7 @@ internal sealed class SetFolders(
         }
     }
 
-    private (ImportedSet? Set, ImmutableArray<string> Problems) Read(
+    private (ImportedSet? Set, ImmutableArray<string> Problems) SetOf(
         byte[] zip, ImmutableHashSet<string> known, CancellationToken cancel)
     {
         var (files, unreadable) = MarkdownFolder.Read(new MemoryStream(zip), SetText.FileName);
