@@ -1,3 +1,4 @@
+using System.Reflection;
 using Interview.Data.Accounts;
 using Interview.Data.Bookmarks;
 using Interview.Data.Drafts;
@@ -48,30 +49,11 @@ public static class DataServices
     {
         AddDatabase(services, options);
         services.TryAddSingleton<IQuestionSource>(provider => provider.GetRequiredService<QuestionBank>());
-        AddPractice(services);
-        AddDrafts(services);
-        services.AddSingleton(provider => new QuizSessions(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<IQuestionSource>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new PracticeCards(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new BestScores(
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new MetQuestions(
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>()));
-        services.AddSingleton(provider => new OperatingData(
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
+        AddSessions(services);
         AddLearners(services);
         AddTeams(services);
         AddAssessments(services);
-        AddReports(services);
         AddIntegrations(services);
-        AddMocks(services);
         AddAccounts(services);
 
         services.AddDataProtection().SetApplicationName("Interview").PersistKeysToDbContext<InterviewDb>();
@@ -88,19 +70,81 @@ public static class DataServices
     public static Task PrepareInterviewDatabase(this IServiceProvider services, CancellationToken cancel = default) =>
         services.GetRequiredService<Preparation>().Run(services.GetRequiredService<FrozenQuestions>, cancel);
 
+    private static void AddSessions(IServiceCollection services) => services
+        .AddService<FrozenQuestions>()
+        .AddService<QuizSessions>()
+        .AddService<PracticeSessions>()
+        .AddService<PracticeCards>()
+        .AddService<TypedAnswers>()
+        .AddService<BestScores>()
+        .AddService<MetQuestions>()
+        .AddService<MockSessions>()
+        .AddService<OperatingData>();
+
+    private static void AddLearners(IServiceCollection services) => services
+        .AddService<VisitorAccounts>()
+        .AddService<IdleVisitors>()
+        .AddService<Learners>()
+        .AddService<AnswerLog>()
+        .AddService<FirstRuns>()
+        .AddService<KnownSkills>()
+        .AddService<QuestionRatings>()
+        .AddService<SavedSettings>()
+        .AddService<FormDrafts>()
+        .AddService<KeptItems>()
+        .AddService<OwnQuestions>()
+        .AddService<OwnPictures>()
+        .AddService<ProblemReports>()
+        .AddService<FollowedPlans>()
+        .AddService<PlanCalendars>()
+        .AddService<ReviewReminders>()
+        .AddHostedService<RatingRounds>();
+
+    private static void AddTeams(IServiceCollection services) => services
+        .AddService<TeamDoor>()
+        .AddService<Organizations>()
+        .AddService<JoinRules>()
+        .AddService<Leftovers>()
+        .AddService<AuditLog>()
+        .AddService<TeamItems>()
+        .AddService<QuestionSets>()
+        .AddService<SetImports>()
+        .AddService<SetReviews>();
+
+    private static void AddAssessments(IServiceCollection services) => services
+        .AddService<Assessments>()
+        .AddService<Candidates>()
+        .AddService<AssessmentLinks>()
+        .AddService<AssessmentSeats>()
+        .AddService<SeatQuestions>()
+        .AddService<Papers>()
+        .AddService<AssessmentResults>()
+        .AddService<AssessmentReports>()
+        .AddService<AttemptTimes>()
+        .AddService<CandidateResults>()
+        .AddService<CandidateReviews>()
+        .AddService<CandidateDecisions>()
+        .AddService<CandidateInterviews>()
+        .AddService<Corrections>()
+        .AddService<ReportLinks>()
+        .AddService<CandidateData>()
+        .AddService<DeletionRequests>()
+        .AddHostedService<DeletionRounds>();
+
+    private static void AddIntegrations(IServiceCollection services) => services
+        .AddService<ApiKeys>()
+        .AddService<EmailQueue>()
+        .AddService<RepeatableInvitations>()
+        .AddService<WebhookEndpoints>()
+        .AddService<DeliveryQueue>()
+        .AddService<TimedEvents>()
+        .AddHostedService<TimedEventRounds>();
+
     private static void AddAccounts(IServiceCollection services)
     {
-        services.AddSingleton(provider => new SignIns(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new UsedCodes(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new LearnerData(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
+        services.AddService<SignIns>();
+        services.AddService<UsedCodes>();
+        services.AddService<LearnerData>();
 
         // Identity reads, changes and saves within a request, so its context remembers what it has read.
         services.AddScoped(provider =>
@@ -112,207 +156,17 @@ public static class DataServices
         services.AddIdentityCore<Account>().AddUserStore<AccountStore>();
     }
 
-    private static void AddLearners(IServiceCollection services)
-    {
-        services.AddSingleton(provider => new VisitorAccounts(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new IdleVisitors(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new SavedSettings(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>()));
-        services.AddSingleton(provider => new KeptItems(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new OwnQuestions(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<IQuestionSource>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new OwnPictures(
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>()));
-        services.AddSingleton(provider => new ProblemReports(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new FollowedPlans(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new PlanCalendars(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>()));
-        services.AddSingleton(provider => new ReviewReminders(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
-    }
-
-    private static void AddTeams(IServiceCollection services)
-    {
-        services.AddSingleton(provider => new TeamDoor(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new Organizations(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>(),
-            provider.GetRequiredService<TeamDoor>()));
-        services.AddSingleton(provider => new JoinRules(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<TimeProvider>(),
-            provider.GetRequiredService<TeamDoor>()));
-        services.AddSingleton(provider => new Leftovers(provider.GetRequiredService<TeamDoor>()));
-        services.AddSingleton(provider => new AuditLog(provider.GetRequiredService<TeamDoor>()));
-        services.AddSingleton(provider => new TeamItems(
-            provider.GetRequiredService<TeamDoor>(),
-            provider.GetRequiredService<OwnQuestions>()));
-        services.AddSingleton(provider => new QuestionSets(
-            provider.GetRequiredService<TeamDoor>(),
-            provider.GetRequiredService<TeamItems>(),
-            provider.GetRequiredService<IQuestionSource>()));
-        services.AddSingleton(provider => new SetImports(provider.GetRequiredService<TeamDoor>()));
-        services.AddSingleton(provider => new SetReviews(
-            provider.GetRequiredService<TeamDoor>(),
-            provider.GetRequiredService<QuestionSets>()));
-    }
-
-    private static void AddAssessments(IServiceCollection services)
-    {
-        services.AddSingleton(provider => new FrozenQuestions(provider.GetRequiredService<IQuestionSource>()));
-        services.AddSingleton(provider => new Papers(provider.GetRequiredService<FrozenQuestions>()));
-        services.AddSingleton(provider => new Assessments(provider.GetRequiredService<TeamDoor>()));
-        services.AddSingleton(provider => new Candidates(provider.GetRequiredService<TeamDoor>()));
-        services.AddSingleton(provider => new InvitationEmails(provider.GetRequiredService<TeamDoor>()));
-        services.AddSingleton(provider => new AssessmentLinks(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new AssessmentSeats(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>(),
-            new SeatQuestions(provider.GetRequiredService<FrozenQuestions>())));
-        services.AddSingleton(provider => new AssessmentResults(
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>(),
-            provider.GetRequiredService<Papers>()));
-        services.AddSingleton(provider => new AssessmentReports(
-            provider.GetRequiredService<TeamDoor>(),
-            provider.GetRequiredService<Papers>()));
-        services.AddSingleton(provider => new CandidateReviews(
-            provider.GetRequiredService<TeamDoor>(),
-            provider.GetRequiredService<Papers>()));
-        services.AddSingleton(provider => new Corrections(
-            provider.GetRequiredService<TeamDoor>(),
-            provider.GetRequiredService<TeamItems>(),
-            provider.GetRequiredService<IQuestionSource>(),
-            provider.GetRequiredService<FrozenQuestions>()));
-        services.AddSingleton(provider => new CandidateData(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>(),
-            provider.GetRequiredService<TeamDoor>(),
-            provider.GetRequiredService<Papers>()));
-        services.AddHostedService<DeletionRounds>();
-    }
-
-    private static void AddReports(IServiceCollection services)
-    {
-        services.AddSingleton(provider => new AttemptTimes(provider.GetRequiredService<TeamDoor>()));
-        services.AddSingleton(provider => new CandidateDecisions(provider.GetRequiredService<TeamDoor>()));
-        services.AddSingleton(provider => new CandidateInterviews(provider.GetRequiredService<TeamDoor>()));
-        services.AddSingleton(provider => new DeletionRequests(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<TimeProvider>(),
-            provider.GetRequiredService<TeamDoor>()));
-        services.AddSingleton(provider => new ReportLinks(
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>(),
-            provider.GetRequiredService<TeamDoor>(),
-            provider.GetRequiredService<AssessmentReports>()));
-        services.AddSingleton(provider => new CandidateResults(
-            provider.GetRequiredService<TeamDoor>(),
-            provider.GetRequiredService<AssessmentReports>()));
-    }
-
-    private static void AddIntegrations(IServiceCollection services)
-    {
-        services.AddSingleton(provider => new ApiKeys(
-            provider.GetRequiredService<TeamDoor>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>()));
-        services.AddSingleton(provider => new EmailQueue(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>(),
-            provider.GetRequiredService<IDataProtectionProvider>()));
-        services.AddSingleton(provider => new RepeatableInvitations(
-            provider.GetRequiredService<TeamDoor>(),
-            provider.GetRequiredService<EmailQueue>()));
-        services.AddSingleton(provider => new WebhookEndpoints(provider.GetRequiredService<TeamDoor>()));
-        services.AddSingleton(provider => new DeliveryQueue(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new TimedEvents(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddHostedService<TimedEventRounds>();
-    }
-
-    private static void AddMocks(IServiceCollection services) => services
-        .AddSingleton<LiveChanges>()
-        .AddSingleton(provider => new MockSessions(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<LiveChanges>(),
-            provider.GetRequiredService<TimeProvider>()));
-
-    private static void AddDrafts(IServiceCollection services)
-    {
-        services.AddSingleton(provider => new FormDrafts(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new TypedAnswers(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IQuestionSource>(),
-            provider.GetRequiredService<TimeProvider>()));
-    }
-
-    private static void AddPractice(IServiceCollection services)
-    {
-        services.AddSingleton(provider => new PracticeSessions(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new AnswerLog(
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new FirstRuns(
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new QuestionRatings(
-            provider.GetRequiredService<ITransactions>(),
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<IQuestionSource>(),
-            provider.GetRequiredService<AnswerLog>()));
-        services.AddHostedService<RatingRounds>();
-        services.AddSingleton(provider => new Learners(
-            provider.GetRequiredService<AnswerLog>(),
-            provider.GetRequiredService<QuestionRatings>(),
-            provider.GetRequiredService<SavedSettings>()));
-        services.AddSingleton(provider => new KnownSkills(
-            provider.GetRequiredService<IDbContextFactory<InterviewDb>>(),
-            provider.GetRequiredService<Learners>()));
-    }
+    /// <summary>Adds a singleton that's made by its only constructor.</summary>
+    /// <remarks>The container calls only public ones, and those of public services are internal.</remarks>
+    private static IServiceCollection AddService<T>(this IServiceCollection services)
+        where T : class => services.AddSingleton(provider =>
+        {
+            var constructor = typeof(T)
+                .GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+                .Single();
+            var needs = constructor.GetParameters().Select(need => provider.GetRequiredService(need.ParameterType));
+            return (T)constructor.Invoke(BindingFlags.DoNotWrapExceptions, binder: null, [.. needs], culture: null);
+        });
 
     private static AnnouncedTransactions Observed(ITransactions transactions, IServiceProvider provider) => new(
         new CountedTransactions(transactions, provider.GetRequiredService<PendingWrites>()),
@@ -320,7 +174,7 @@ public static class DataServices
 
     private static void AddDatabase(IServiceCollection services, DatabaseOptions options)
     {
-        services.AddSingleton<PendingWrites>();
+        services.AddService<PendingWrites>().AddService<LiveChanges>();
         if (options.Provider == DatabaseProvider.Sqlite)
         {
             var file = SqliteFile.Of(options);

@@ -105,8 +105,7 @@ public abstract class EmailQueueTests(Database database)
     public async Task Over_the_limit_people_are_invited_without_an_email_and_the_team_learns_of_it()
     {
         var (team, assessment) = await Assessment();
-        var limit = database.Services.GetRequiredService<InvitationEmails>();
-        Assert.True(await limit.Claim(team.Curator, team.Id, InvitationEmails.PerDay, Cancel));
+        Assert.True(await team.Emails(InvitationEmails.PerDay));
 
         var answer = await Invite(team, assessment);
 

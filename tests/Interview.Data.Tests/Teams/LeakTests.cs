@@ -49,7 +49,6 @@ public abstract class LeakTests(Database database)
         Corrections.PreviewUndo: Curator
         Corrections.Undo: Curator
         DeletionRequests.Of: Curator
-        InvitationEmails.Claim: Curator
         JoinRules.Of: Owner
         JoinRules.Offers: Owner
         JoinRules.Remove: Owner

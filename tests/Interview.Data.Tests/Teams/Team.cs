@@ -7,6 +7,7 @@ using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
 using Interview.Questions;
 using Microsoft.AspNetCore.Identity;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams;
 
@@ -120,6 +121,11 @@ internal sealed class Team
         var person = new NewCandidate("Some Name", "name@example.org", extraMinutes);
         return (await Database.Candidates.Invite(Curator, Id, assessment, [person], Learner.Cancel))!.Single();
     }
+
+    /// <summary>Counts emails as an invitation does; false where they are too many.</summary>
+    public Task<bool> Emails(int count, IServiceProvider? server = null) =>
+        (server ?? Database.Services).GetRequiredService<TeamDoor>()
+            .Write(Curator, Id, TeamRight.Curate, work => InvitationEmails.Count(work, count), Learner.Cancel);
 
     /// <summary>Half an hour, within the next week.</summary>
     public static AssessmentTerms Terms(Database database) => new()

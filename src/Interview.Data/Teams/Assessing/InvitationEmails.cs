@@ -8,27 +8,12 @@ namespace Interview.Data.Teams.Assessing;
 /// How many invitations the organizations of an owner can email together: the mail server is there for all of the site.
 /// </summary>
 /// <remarks>The audit log counts them, so no restart and no second server starts again from zero.</remarks>
-public sealed class InvitationEmails
+public static class InvitationEmails
 {
     /// <summary>How many within 24 hours: as many as can be invited at the same time.</summary>
     public const int PerDay = Candidates.InvitedMost;
 
-    private readonly TeamDoor _door;
-
-    internal InvitationEmails(TeamDoor door)
-    {
-        _door = door;
-    }
-
     /// <summary>Counts emails before they are sent; false, and none is counted, where they are too many.</summary>
-    /// <param name="user">Who sends them.</param>
-    /// <param name="organization">The organization.</param>
-    /// <param name="count">How many, from 1.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
-    public Task<bool> Claim(Guid user, Guid organization, int count, CancellationToken cancel = default) =>
-        _door.Write(user, organization, TeamRight.Curate, work => Count(work, count), cancel);
-
-    /// <summary>Does the same in the transaction that invites.</summary>
     internal static async Task<bool> Count(TeamWork work, int count)
     {
         var owners = await Owners(work.Db).Where(row => row.OrganizationId == work.Organization)

@@ -1,7 +1,5 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams.Assessing;
 
@@ -15,15 +13,15 @@ public abstract class InvitationEmailTests(Database database)
         var (team, other) = (await Team.Create(database), await Team.Create(database));
         await using var second = await database.Start();
 
-        Assert.False(await Claim(team, PerDay + 1));
-        Assert.True(await Claim(team, PerDay - 1));
-        Assert.False(await Claim(team, 2, second));
-        Assert.True(await Claim(team, 1, second));
-        Assert.False(await Claim(team, 1));
-        Assert.True(await Claim(other, PerDay));
+        Assert.False(await team.Emails(PerDay + 1));
+        Assert.True(await team.Emails(PerDay - 1));
+        Assert.False(await team.Emails(2, second));
+        Assert.True(await team.Emails(1, second));
+        Assert.False(await team.Emails(1));
+        Assert.True(await other.Emails(PerDay));
 
         database.Clock.Advance(TimeSpan.FromDays(1));
-        Assert.True(await Claim(team, PerDay));
+        Assert.True(await team.Emails(PerDay));
     }
 
     [Fact]
@@ -32,7 +30,7 @@ public abstract class InvitationEmailTests(Database database)
         var team = await Team.Create(database);
         Team[] teams = [team, await team.Again(), await team.Again()];
 
-        var claimed = await Task.WhenAll(teams.Select(one => Claim(one, PerDay / 2)));
+        var claimed = await Task.WhenAll(teams.Select(one => one.Emails(PerDay / 2)));
 
         Assert.Equal(2, claimed.Count(isClaimed => isClaimed));
     }
@@ -42,14 +40,10 @@ public abstract class InvitationEmailTests(Database database)
     {
         var team = await Team.Create(database);
 
-        var claimed = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Claim(team, PerDay / 4)));
+        var claimed = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => team.Emails(PerDay / 4)));
 
         Assert.Equal(4, claimed.Count(isClaimed => isClaimed));
     }
-
-    private Task<bool> Claim(Team team, int count, ServiceProvider? server = null) =>
-        (server ?? database.Services).GetRequiredService<InvitationEmails>()
-            .Claim(team.Curator, team.Id, count, Learner.Cancel);
 }
 
 public sealed class InvitationEmailsOnSqlite(SqliteDatabase database)
