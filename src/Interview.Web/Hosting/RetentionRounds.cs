@@ -1,3 +1,4 @@
+using Interview.Data;
 using Interview.Data.Accounts;
 using Interview.Data.Drafts;
 using Interview.Data.Visitors;
@@ -15,30 +16,13 @@ internal sealed partial class RetentionRounds(
     FormDrafts drafts,
     TimeProvider time,
     ILogger<RetentionRounds> log)
-    : BackgroundService
+    : Rounds(TimeSpan.FromDays(1), time)
 {
-    private static readonly TimeSpan Between = TimeSpan.FromDays(1);
-
     /// <summary>Soon enough for an app that is started every day, and not while it starts.</summary>
-    private static readonly TimeSpan First = TimeSpan.FromMinutes(30);
+    protected override TimeSpan First => TimeSpan.FromMinutes(30);
 
     /// <inheritdoc/>
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(First, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            timer.Period = Between;
-            try
-            {
-                await Delete(stoppingToken);
-            }
-            catch (Exception reason) when (reason is not OperationCanceledException)
-            {
-                LogFailure(reason);
-            }
-        }
-    }
+    protected override Task Round(CancellationToken cancel) => Delete(cancel);
 
     /// <summary>Deletes what is due now.</summary>
     public async Task Delete(CancellationToken cancel)
@@ -52,5 +36,5 @@ internal sealed partial class RetentionRounds(
     private partial void LogDeleted(int deleted, int expired);
 
     [LoggerMessage(LogLevel.Warning, "What has expired could not be deleted; it is tried again tomorrow.")]
-    private partial void LogFailure(Exception reason);
+    protected override partial void LogFailure(Exception reason);
 }

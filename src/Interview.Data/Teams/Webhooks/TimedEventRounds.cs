@@ -1,31 +1,14 @@
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Teams.Webhooks;
 
 /// <summary>Looks every few seconds what the clock has ended.</summary>
 internal sealed partial class TimedEventRounds(TimedEvents events, TimeProvider time, ILogger<TimedEventRounds> log)
-    : BackgroundService
+    : Rounds(TimeSpan.FromSeconds(10), time)
 {
-    private static readonly TimeSpan Between = TimeSpan.FromSeconds(10);
-
     /// <inheritdoc/>
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(Between, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            try
-            {
-                await events.Tell(stoppingToken);
-            }
-            catch (Exception reason) when (reason is not OperationCanceledException)
-            {
-                LogFailure(reason);
-            }
-        }
-    }
+    protected override Task Round(CancellationToken cancel) => events.Tell(cancel);
 
     [LoggerMessage(LogLevel.Warning, "Events of hiring teams are late; it is tried again in a few seconds.")]
-    private partial void LogFailure(Exception reason);
+    protected override partial void LogFailure(Exception reason);
 }

@@ -1,3 +1,4 @@
+using Interview.Data;
 using Interview.Data.Emails;
 using Interview.Data.Learning;
 using Interview.Data.Preferences;
@@ -17,19 +18,18 @@ internal sealed partial class ReviewEmails(
     SiteAddress site,
     EmailsOff off,
     TimeProvider time,
-    ILogger<ReviewEmails> log) : BackgroundService
+    ILogger<ReviewEmails> log)
+    : Rounds(TimeSpan.FromHours(1), time)
 {
     private const int FirstHour = 8;
     private const int LastHour = 20;
-
-    private static readonly TimeSpan Between = TimeSpan.FromHours(1);
 
     /// <summary>Writes to everyone for whom it is time.</summary>
     public async Task SendDue(CancellationToken cancel)
     {
         foreach (var reminder in await reminders.Wanted(cancel))
         {
-            var now = time.GetUtcNow();
+            var now = Time.GetUtcNow();
             var here = TimeZoneInfo.ConvertTime(now, TimeZones.Find(reminder.TimeZone) ?? TimeZoneInfo.Utc);
             if (here.Hour is < FirstHour or > LastHour)
             {
@@ -47,26 +47,11 @@ internal sealed partial class ReviewEmails(
     }
 
     /// <inheritdoc/>
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        if (!outbox.IsOpen || site.Address is null)
-        {
-            return;
-        }
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        outbox.IsOpen && site.Address is not null ? base.ExecuteAsync(stoppingToken) : Task.CompletedTask;
 
-        using var timer = new PeriodicTimer(Between, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            try
-            {
-                await SendDue(stoppingToken);
-            }
-            catch (Exception reason) when (reason is not OperationCanceledException)
-            {
-                LogFailure(reason);
-            }
-        }
-    }
+    /// <inheritdoc/>
+    protected override Task Round(CancellationToken cancel) => SendDue(cancel);
 
     private Email Write(Reminder reminder, int due)
     {
@@ -89,5 +74,5 @@ internal sealed partial class ReviewEmails(
     }
 
     [LoggerMessage(LogLevel.Warning, "Emails about reviews could not be sent; it is tried again in an hour.")]
-    private partial void LogFailure(Exception reason);
+    protected override partial void LogFailure(Exception reason);
 }

@@ -1,10 +1,11 @@
+using Interview.Data;
+
 namespace Interview.Web.Features.Accounts.Emails;
 
 /// <summary>Sends mails as they come, and looks for those that are due again or that another node left.</summary>
-internal sealed partial class MailRounds(Outbox outbox, TimeProvider time, ILogger<MailRounds> log) : BackgroundService
+internal sealed partial class MailRounds(Outbox outbox, TimeProvider time, ILogger<MailRounds> log)
+    : Rounds(TimeSpan.FromSeconds(10), time)
 {
-    private static readonly TimeSpan Between = TimeSpan.FromSeconds(10);
-
     /// <summary>Servers count their limits by the minute.</summary>
     private static readonly TimeSpan Rest = TimeSpan.FromMinutes(1);
 
@@ -21,27 +22,22 @@ internal sealed partial class MailRounds(Outbox outbox, TimeProvider time, ILogg
     }
 
     /// <inheritdoc/>
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task Wait(TimeSpan pause, CancellationToken cancel)
     {
-        while (!stoppingToken.IsCancellationRequested)
+        using var due = new CancellationTokenSource(pause, Time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(due.Token, cancel);
+        await outbox.Woken(either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <inheritdoc/>
+    protected override async Task Round(CancellationToken cancel)
+    {
+        if (!await outbox.SendDue(cancel))
         {
-            using var due = new CancellationTokenSource(Between, time);
-            using var either = CancellationTokenSource.CreateLinkedTokenSource(due.Token, stoppingToken);
-            await outbox.Woken(either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            try
-            {
-                if (!await outbox.SendDue(stoppingToken))
-                {
-                    await Task.Delay(Rest, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-                }
-            }
-            catch (Exception reason)
-            {
-                LogFailure(reason);
-            }
+            await Task.Delay(Rest, Time, cancel);
         }
     }
 
     [LoggerMessage(LogLevel.Warning, "Mails are late; it is tried again in a few seconds.")]
-    private partial void LogFailure(Exception reason);
+    protected override partial void LogFailure(Exception reason);
 }
