@@ -1,34 +1,70 @@
-using System.Collections.Concurrent;
-
 namespace Interview.Data.Live;
 
 /// <summary>
 /// Wakes those who follow something that others change. It carries ids only: what has changed is read from the
 /// database, by those who may see it.
 /// </summary>
-public sealed class LiveChanges
+internal sealed class LiveChanges
 {
-    private readonly ConcurrentDictionary<Guid, TaskCompletionSource> _awaited = new();
+    private readonly Lock _lock = new();
+    private readonly Dictionary<Guid, HashSet<ChangeWatch>> _watches = [];
 
-    /// <summary>Ends with the next change of a thing.</summary>
-    public Task Next(Guid id) => _awaited.GetOrAdd(
-        id, _ => new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+    /// <summary>Whether anybody follows a thing on this server.</summary>
+    public bool IsWatched(Guid id)
+    {
+        lock (_lock)
+        {
+            return _watches.ContainsKey(id);
+        }
+    }
+
+    /// <summary>Hears of each change of a thing from now on, until it's disposed.</summary>
+    public ChangeWatch Watch(Guid id)
+    {
+        var watch = new ChangeWatch(ended => Forget(id, ended));
+        lock (_lock)
+        {
+            _watches.TryAdd(id, []);
+            _watches[id].Add(watch);
+        }
+
+        return watch;
+    }
 
     /// <summary>Wakes those who follow a thing on this server.</summary>
     public void Announce(Guid id)
     {
-        if (_awaited.TryRemove(id, out var awaited))
+        lock (_lock)
         {
-            awaited.SetResult();
+            Wake(_watches.GetValueOrDefault(id) ?? []);
         }
     }
 
     /// <summary>Wakes everyone: changes may have been missed.</summary>
     public void AnnounceAll()
     {
-        foreach (var id in _awaited.Keys)
+        lock (_lock)
         {
-            Announce(id);
+            Wake(_watches.Values.SelectMany(watches => watches));
+        }
+    }
+
+    private static void Wake(IEnumerable<ChangeWatch> watches)
+    {
+        foreach (var watch in watches)
+        {
+            watch.Wake();
+        }
+    }
+
+    private void Forget(Guid id, ChangeWatch watch)
+    {
+        lock (_lock)
+        {
+            if (_watches.TryGetValue(id, out var watches) && watches.Remove(watch) && watches.Count == 0)
+            {
+                _watches.Remove(id);
+            }
         }
     }
 }

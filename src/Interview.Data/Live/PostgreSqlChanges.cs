@@ -69,7 +69,7 @@ internal sealed class PostgreSqlChanges(PostgreSqlServer server, LiveChanges cha
     private async Task<bool> Hears(NpgsqlConnection listener, string address, CancellationToken cancel)
     {
         var probe = Guid.NewGuid();
-        var heard = changes.Next(probe);
+        using var watch = changes.Watch(probe);
         await using (var sender = new NpgsqlConnection(address))
         {
             await sender.OpenAsync(cancel);
@@ -78,7 +78,7 @@ internal sealed class PostgreSqlChanges(PostgreSqlServer server, LiveChanges cha
             await notify.ExecuteNonQueryAsync(cancel);
         }
 
-        while (!heard.IsCompleted)
+        while (!watch.HasNews)
         {
             if (!await listener.WaitAsync(Patience, cancel))
             {

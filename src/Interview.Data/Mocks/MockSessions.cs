@@ -273,18 +273,18 @@ public sealed class MockSessions
     public async IAsyncEnumerable<int> Follow(
         Guid user, Guid id, [EnumeratorCancellation] CancellationToken cancel)
     {
-        for (var seen = await SeenBy(user, id, cancel); seen is not null;)
+        // Watched before reading: a change between the two is not missed.
+        using var watch = _changes.Watch(id);
+        int? last = null;
+        while (await SeenBy(user, id, cancel) is { } seen)
         {
-            yield return seen.Value;
-
-            // Asked for before reading: a change between the two is not missed.
-            var change = _changes.Next(id);
-            var last = seen;
-            while ((seen = await SeenBy(user, id, cancel)) == last)
+            if (seen != last)
             {
-                await change.WaitAsync(cancel);
-                change = _changes.Next(id);
+                last = seen;
+                yield return seen;
             }
+
+            await watch.Next(cancel);
         }
     }
 
@@ -375,36 +375,38 @@ public sealed class MockSessions
         }
 
         var role = row.CandidateId == user ? MockRole.Candidate : MockRole.Interviewer;
-        var session = await Whole(db, row, role, cancel);
-        return session with { Events = [.. session.Events.Where(one => MockRules.CanSee(session, one))] };
-    }
-
-    /// <summary>An interview with all that happened, whoever may see it.</summary>
-    internal static async Task<MockSession> Whole(
-        InterviewDb db, MockSessionRow row, MockRole role, CancellationToken cancel)
-    {
         var events = await db.MockEvents
             .Where(one => one.SessionId == row.Id)
             .OrderBy(one => one.Number)
             .Select(one => new MockEvent(one.Number, one.At, one.By, one.Kind, one.Text))
             .ToListAsync(cancel);
-        return new MockSession(
-            row.Id,
-            row.Mock,
-            row.Level,
-            row.Minutes,
-            role,
-            row.InviteKey,
-            row is { CandidateId: not null, InterviewerId: not null }
-                && !(row.IsAssessed && await TeamEnds.ClosedRooms(db).ContainsAsync(row.Id, cancel)),
-            row.ScheduledFor,
-            row.CreatedAt,
-            row.ShareKey,
-            [.. events])
-        {
-            Host = await CandidateInterviews.HostOf(db, row, cancel),
-        };
+        var isClosed = row.IsAssessed && await TeamEnds.ClosedRooms(db).ContainsAsync(row.Id, cancel);
+        var session = SessionOf(row, role, events, isClosed, await CandidateInterviews.HostOf(db, row, cancel));
+        return session with { Events = [.. session.Events.Where(one => MockRules.CanSee(session, one))] };
     }
+
+    /// <summary>An interview with these events, whoever may see them.</summary>
+    /// <param name="row">The interview.</param>
+    /// <param name="role">The reader's role.</param>
+    /// <param name="events">What happened, in order.</param>
+    /// <param name="isClosed">Whether its interviewer can no longer review for the team.</param>
+    /// <param name="host">The team that holds it; null for a rehearsal.</param>
+    internal static MockSession SessionOf(
+        MockSessionRow row, MockRole role, IEnumerable<MockEvent> events, bool isClosed, MockHost? host) => new(
+        row.Id,
+        row.Mock,
+        row.Level,
+        row.Minutes,
+        role,
+        row.InviteKey,
+        row is { CandidateId: not null, InterviewerId: not null } && !(row.IsAssessed && isClosed),
+        row.ScheduledFor,
+        row.CreatedAt,
+        row.ShareKey,
+        [.. events])
+        {
+            Host = host,
+        };
 
     /// <summary>Adds events, or none where one of them cannot happen.</summary>
     private static async Task<bool> Append(

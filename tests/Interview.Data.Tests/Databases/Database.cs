@@ -161,13 +161,14 @@ public abstract class Database : IAsyncLifetime
     }
 
     /// <summary>The services as another server, or this one after a restart, would have them.</summary>
-    public async Task<ServiceProvider> Start()
+    public async Task<ServiceProvider> Start(Action<IServiceCollection>? more = null)
     {
         var services = new ServiceCollection();
         services.AddLogging();
         services.AddSingleton<TimeProvider>(Clock);
         services.AddSingleton(Questions);
         services.AddInterviewData(await Options());
+        more?.Invoke(services);
         return services.BuildServiceProvider();
     }
 

@@ -1,7 +1,9 @@
+using Interview.Data.Live;
 using Interview.Data.Mocks;
 using Interview.Data.Preferences;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Mocks;
 
@@ -37,6 +39,28 @@ public abstract class FollowTests(Database database)
         var numbers = database.Mocks.Follow(await Visitor(), round.Id, Learner.Cancel);
 
         Assert.Empty(await numbers.ToListAsync(Learner.Cancel).AsTask().WaitAsync(Follower.Patience, Learner.Cancel));
+    }
+
+    [Fact]
+    public async Task The_last_follower_who_leaves_leaves_nothing_behind()
+    {
+        var round = await Round.WithPartner(database);
+        var changes = database.Services.GetRequiredService<LiveChanges>();
+        using var gone = new CancellationTokenSource();
+        await using var leaving = database.Mocks.Follow(round.Candidate, round.Id, gone.Token)
+            .GetAsyncEnumerator(Learner.Cancel);
+        Assert.True(await leaving.MoveNextAsync());
+
+        await Follower.Hears(database.Mocks, round, async () =>
+        {
+            var waiting = leaving.MoveNextAsync().AsTask();
+            await gone.CancelAsync();
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
+            Assert.True(changes.IsWatched(round.Id));
+            await round.Clock(MockEventKind.Started);
+        });
+
+        Assert.False(changes.IsWatched(round.Id));
     }
 
     private Task<Guid> Visitor() => database.Visitors.Create(Learner.Cancel);

@@ -52,6 +52,18 @@ public sealed class QuizRunTests(SmallApp app) : IClassFixture<SmallApp>
     }
 
     [Fact]
+    public async Task An_exam_that_ends_while_the_database_refuses_is_finished_once_it_is_back()
+    {
+        var run = await Start(QuizMode.Exam, new RepairClock(() => app.Query("DROP TRIGGER IF EXISTS refusal")));
+        await app.Query(
+            "CREATE TRIGGER refusal BEFORE UPDATE ON sessions BEGIN SELECT RAISE(ABORT, 'no room is left'); END");
+
+        await run.Finish();
+
+        Assert.True(run.IsFinished);
+    }
+
+    [Fact]
     public async Task While_the_database_refuses_an_answer_the_page_says_that_it_is_not_saved_yet()
     {
         await app.Query(

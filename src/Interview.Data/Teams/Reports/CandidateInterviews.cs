@@ -130,25 +130,39 @@ public sealed class CandidateInterviews
         TeamWork work, IQueryable<CandidateRow> candidates, CancellationToken cancel)
     {
         var (db, user, seesAll) = (work.Db, work.User, !work.Role.Allows(TeamRight.Review));
-        var rows = await db.CandidateInterviews
+        var seen = db.CandidateInterviews
             .Where(row => candidates.Any(one => one.Id == row.CandidateId))
             .Where(row => seesAll || row.InterviewerId == user || db.Reviews.Any(
-                review => review.CandidateId == row.CandidateId && review.ReviewerId == user))
-            .OrderBy(row => row.SessionId)
-            .ToListAsync(cancel);
-        var interviews = new List<CandidateInterview>();
-        foreach (var row in rows)
-        {
-            var by = await db.Accounts
-                .Where(account => account.Id == row.InterviewerId)
-                .Select(account => account.Email)
-                .SingleOrDefaultAsync(cancel);
-            var session = await SessionOf(db, row.SessionId, cancel);
-            interviews.Add(new CandidateInterview(
-                row.CandidateId, session, by, row.InterviewerId == user, row.Notes));
-        }
-
-        return interviews;
+                review => review.CandidateId == row.CandidateId && review.ReviewerId == user));
+        var rows = await (
+            from interview in seen
+            join session in db.MockSessions on interview.SessionId equals session.Id
+            join candidate in db.Candidates on interview.CandidateId equals candidate.Id
+            join assessment in db.Assessments on candidate.AssessmentId equals assessment.Id
+            join team in db.Organizations on assessment.OrganizationId equals team.Id
+            orderby interview.SessionId
+            select new
+            {
+                Interview = interview,
+                Session = session,
+                By = db.Accounts.Where(one => one.Id == interview.InterviewerId).Select(one => one.Email)
+                    .FirstOrDefault(),
+                Host = new MockHost(team.Name, assessment.Terms.Title, assessment.Terms.KeepUntil),
+            }).ToListAsync(cancel);
+        var ids = rows.ConvertAll(row => row.Session.Id);
+        var events = await EventsOf(db, ids, cancel);
+        var closed = await TeamEnds.ClosedRooms(db).Where(id => ids.Contains(id)).ToHashSetAsync(cancel);
+        return rows.ConvertAll(row => new CandidateInterview(
+            row.Interview.CandidateId,
+            MockSessions.SessionOf(
+                row.Session,
+                MockRole.Candidate, // this role shows all papers but the private one
+                events[row.Session.Id],
+                closed.Contains(row.Session.Id),
+                row.Session.IsAssessed ? row.Host : null),
+            row.By,
+            row.Interview.InterviewerId == user,
+            row.Interview.Notes));
     }
 
     /// <summary>
@@ -182,17 +196,19 @@ public sealed class CandidateInterviews
     }
 
     /// <summary>
-    /// An interview with the interviewer's marks: what candidates find in their own answers doesn't count.
+    /// What happened in some interviews, with the interviewer's marks: what candidates find in their own answers
+    /// doesn't count.
     /// </summary>
-    private static async Task<MockSession> SessionOf(InterviewDb db, Guid id, CancellationToken cancel)
+    private static async Task<ILookup<Guid, MockEvent>> EventsOf(
+        InterviewDb db, List<Guid> sessions, CancellationToken cancel)
     {
-        var row = await db.MockSessions.SingleAsync(one => one.Id == id, cancel);
-
-        // The candidate's role shows all papers but the private one.
-        var session = await MockSessions.Whole(db, row, MockRole.Candidate, cancel);
-        var shown = session.Events.Where(
-            one => one.Kind != MockEventKind.Marked || one.By == MockRole.Interviewer);
-        return session with { Events = [.. shown] };
+        var rows = await db.MockEvents
+            .Where(one => sessions.Contains(one.SessionId))
+            .Where(one => one.Kind != MockEventKind.Marked || one.By == MockRole.Interviewer)
+            .OrderBy(one => one.Number)
+            .ToListAsync(cancel);
+        return rows.ToLookup(
+            one => one.SessionId, one => new MockEvent(one.Number, one.At, one.By, one.Kind, one.Text));
     }
 
     private static Task<bool> Add(TeamWork work, Guid candidate, Guid session)

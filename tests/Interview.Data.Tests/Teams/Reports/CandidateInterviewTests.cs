@@ -163,6 +163,34 @@ public abstract class CandidateInterviewTests(Database database)
         Assert.Empty(Assert.Single(await Of(team, team.Viewer, attempt)).Notes);
     }
 
+    [Fact]
+    public async Task An_export_of_five_interviews_takes_as_many_queries_as_one_of_one()
+    {
+        var (team, attempt) = await Applied();
+        var assessment = (await database.Assessments.Of(team.Viewer, team.Id, Learner.Cancel))!.Single().Id;
+        var held = new List<Guid> { (await Held(team, attempt.Candidate)).Session };
+        var forOne = await Queries();
+        while (held.Count < 5)
+        {
+            database.Clock.Advance(TimeSpan.FromMilliseconds(1));
+            held.Add((await Held(team, (await team.Invites(assessment)).Candidate)).Session);
+        }
+
+        var forFive = await Queries();
+
+        Assert.NotEmpty(forOne);
+        Assert.Equal(forOne.Count, forFive.Count);
+
+        Task<IReadOnlyList<string>> Queries() => QueryLog.Of<CandidateInterviews>(database, async interviews =>
+        {
+            var read = (await interviews.OfAssessment(team.Viewer, team.Id, assessment, Learner.Cancel))!;
+            Assert.Equal(held, read.Select(one => one.Session.Id));
+            Assert.All(read, one => Assert.Equal(
+                ("Payments", true, true, 3),
+                (one.Session.Host?.Team, one.Session.HasPartner, one.By is not null, one.Session.Events.Length)));
+        });
+    }
+
     private static IEnumerable<string> Marks(MockSession session) =>
         session.Events.Where(one => one.Kind == MockEventKind.Marked).Select(one => one.Text);
 
