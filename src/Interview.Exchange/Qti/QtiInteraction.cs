@@ -106,7 +106,8 @@ internal sealed record QtiInteraction(
             entry.SetAttributeValue("response-identifier", name);
             return entry.ToString(SaveOptions.DisableFormatting);
         });
-        return new QtiInteraction(gaps, [QtiHtml.ElementOf(html)], [Sum([.. Enumerable.Range(0, count).Select(GapName)])]);
+        return new QtiInteraction(
+            gaps, [QtiHtml.ElementOf(html)], [Sum([.. Enumerable.Range(0, count).Select(GapName)])]);
     }
 
     private static string GapName(int place) => string.Create(CultureInfo.InvariantCulture, $"{Response}-{place + 1}");

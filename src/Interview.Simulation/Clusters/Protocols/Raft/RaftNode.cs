@@ -139,7 +139,8 @@ public sealed class RaftNode : INode<RaftProcess, RaftMessage>, INarratedNode<Ra
     public string Describe(in RaftMessage message) => _words.DescribeMessage(message);
 
     /// <inheritdoc/>
-    public void Describe(int self, in RaftProcess state, ICollection<StateChange> into) => _words.DescribeState(state, into);
+    public void Describe(int self, in RaftProcess state, ICollection<StateChange> into) =>
+        _words.DescribeState(state, into);
 
     /// <inheritdoc/>
     public string DescribeTimer(int timer) => RaftWords.DescribeTimer(timer);
