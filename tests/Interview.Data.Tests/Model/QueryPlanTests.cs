@@ -1,11 +1,14 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Text.RegularExpressions;
+using Interview.Data.Crash;
 using Interview.Data.Preferences;
 using Interview.Data.Problems;
+using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Teams;
 using Interview.Practice.Planning;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
@@ -19,6 +22,7 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
     [
         "users", "sessions", "session_items", "contents", "attempts", "settings", "study_plans", "kept_items",
         "problem_reports", "accounts", "sign_ins", "account_logins", "account_tokens", "account_passkeys",
+        "candidates",
     ];
 
     private readonly SqliteDatabase _database = new();
@@ -98,6 +102,18 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
         await Keep(database, learner.User);
         await FollowAPlan(database, learner.User);
         await HaveAnAccount(database, learner.User);
+        await ListCandidates(database);
+    }
+
+    private static async Task ListCandidates(SqliteDatabase database)
+    {
+        var team = await Team.Create(database);
+        var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a"));
+        var assessment = await team.Assesses(await team.Publishes(new FixedPart(question.Id)));
+        var invited = await team.Invites(assessment);
+        await database.Candidates.List(team.Curator, team.Id, assessment, "", page: 1, Learner.Cancel);
+        await database.Candidates.List(team.Curator, team.Id, assessment, "name", page: 1, Learner.Cancel);
+        await database.Candidates.Find(team.Curator, team.Id, assessment, invited.Candidate, Learner.Cancel);
     }
 
     private static async Task Keep(SqliteDatabase database, Guid user)

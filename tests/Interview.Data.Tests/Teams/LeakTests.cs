@@ -38,7 +38,9 @@ public abstract class LeakTests(Database database)
         CandidateInterviews.OfAssessment: Viewer
         CandidateResults.Page: Viewer
         CandidateReviews.Mark: Reviewer
+        Candidates.Find: Curator
         Candidates.Invite: Curator
+        Candidates.List: Curator
         Candidates.Of: Curator
         Candidates.Page: Curator
         Candidates.Renew: Curator

@@ -1,4 +1,5 @@
 using Interview.Data.Crash;
+using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
@@ -62,6 +63,30 @@ public abstract class PagingTests(Database database)
             (await database.Services.GetRequiredService<CandidateResults>().Page(
                 team.Viewer, team.Id, assessment, after, size: 2, Learner.Cancel))!
                 .Select(one => (one.Candidate.Number, one.Candidate.Points));
+    }
+
+    [Fact]
+    public async Task A_page_of_candidates_tells_of_missing_emails_on_other_pages()
+    {
+        var team = await Team.Create(database);
+        var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id;
+        var assessment = await team.Assesses(await team.Publishes(new FixedPart(question)));
+        var people = Enumerable.Range(1, 62).Select(number => new NewCandidate("Some Name", $"p{number}@example.org"));
+        await Invite(new([.. people.Take(50)]) { WantsEmails = false });
+        await Invite(new([.. people.Skip(50)]) { WantsEmails = true });
+
+        var (first, last, found) = (await List("", 1), await List("", int.MaxValue), await List("P6", 1));
+
+        Assert.Equal(Enumerable.Range(1, 50), first.Candidates.Select(one => one.Number));
+        Assert.Equal((2, 62, 12, 10), (first.Pages, first.Invited, first.Missed, first.FirstMissed.Count));
+        Assert.Equal((2, 51, 12), (last.Page, last.Candidates[0].Number, last.Candidates.Count));
+        Assert.Equal([6, 60, 61, 62], found.Candidates.Select(one => one.Number));
+
+        Task Invite(InvitationRequest request) =>
+            database.Repeatable.Invite(team.Curator, team.Id, assessment, request, Learner.Cancel);
+
+        async Task<CandidateList> List(string search, int page) =>
+            (await database.Candidates.List(team.Curator, team.Id, assessment, search, page, Learner.Cancel))!;
     }
 }
 

@@ -155,7 +155,7 @@ internal sealed class TeamThings
         "contentHash" when method.DeclaringType == typeof(Corrections) => _asked.ContentHash,
         "contentHash" when method.DeclaringType == typeof(SetReviews) => _draft,
         "contentHash" => _item.ContentHash,
-        "name" or "title" or "comment" or "reason" or "notes" => "Some words",
+        "name" or "title" or "comment" or "reason" or "notes" or "search" => "Some words",
         "mock" => "chat",
         "level" => InterviewLevel.Senior,
         "minutes" => 45,

@@ -13,8 +13,15 @@ public sealed class Candidates
     /// <summary>The most extra time, in minutes.</summary>
     public const int ExtraMost = 24 * 60;
 
+    /// <summary>How many a page of <see cref="List"/> has.</summary>
+    public const int PageSize = 50;
+
     private const int NameMost = 200;
     private const int EmailMost = 254;
+    private const int MissedNamedMost = 10;
+
+    private static readonly EmailState?[] Unsent =
+        [EmailState.Refused, EmailState.GivenUp, EmailState.NoServer, EmailState.OverLimit];
 
     private readonly TeamDoor _door;
 
@@ -44,29 +51,47 @@ public sealed class Candidates
                 return null;
             }
 
-            var db = work.Db;
-            var rows = await db.Candidates
-                .Where(row => row.AssessmentId == assessment && row.Number > after)
-                .OrderBy(row => row.Number)
-                .Take(size)
-                .LeftJoin(
-                    db.Sessions,
-                    row => row.SessionId,
-                    session => (Guid?)session.Id,
-                    (row, session) => new { Row = row, Session = session })
-                .OrderBy(one => one.Row.Number)
-                .ToListAsync(cancel);
-            return rows.ConvertAll(one => new Candidate(
-                one.Row.Id,
-                one.Row.Number,
-                one.Row.Name,
-                one.Row.Email,
-                one.Row.ExtraMinutes,
-                one.Row.KeyHash is null,
-                one.Session?.StartedAt,
-                one.Session?.EndedAt(work.Now),
-                one.Row.EmailState));
+            var rows = Invited(work, assessment).Where(row => row.Number > after).Take(size);
+            return await CandidatesOf(work, rows, cancel);
         }, cancel);
+
+    /// <summary>A page of those who are invited, by number, with what there is to say about all of them.</summary>
+    /// <param name="user">Who reads.</param>
+    /// <param name="organization">Whose assessment it is.</param>
+    /// <param name="assessment">The assessment.</param>
+    /// <param name="search">A part of the name or the address; empty for everybody.</param>
+    /// <param name="page">The page, from 1; one after the end gives the last.</param>
+    /// <param name="cancel">Stops it.</param>
+    public Task<CandidateList?> List(
+        Guid user, Guid organization, Guid assessment, string search, int page, CancellationToken cancel = default) =>
+        _door.Read(user, organization, TeamRight.Curate, async work =>
+        {
+            if (!await work.Assessment(assessment).AnyAsync(cancel))
+            {
+                return null;
+            }
+
+            var all = Invited(work, assessment);
+            var found = search.Length == 0 ? all : await Matching(all, search, cancel);
+            var pages = Math.Max(1, (await found.CountAsync(cancel) + PageSize - 1) / PageSize);
+            var shown = Math.Clamp(page, 1, pages);
+            var missed = all.Where(
+                row => row.SessionId == null && row.Email != null && Unsent.Contains(row.EmailState));
+            return new CandidateList(
+                await CandidatesOf(work, found.Skip((shown - 1) * PageSize).Take(PageSize), cancel),
+                shown,
+                pages,
+                await all.CountAsync(cancel),
+                await missed.CountAsync(cancel),
+                await missed.Select(row => row.Email!).Take(MissedNamedMost).ToListAsync(cancel));
+        }, cancel);
+
+    /// <summary>Somebody who is invited to an assessment, or null.</summary>
+    public Task<Candidate?> Find(
+        Guid user, Guid organization, Guid assessment, Guid candidate, CancellationToken cancel = default) =>
+        _door.Read(user, organization, TeamRight.Curate, async work =>
+            (await CandidatesOf(work, work.Candidate(candidate).Where(row => row.AssessmentId == assessment), cancel))
+                .SingleOrDefault(), cancel);
 
     /// <summary>Invites people without emails, even a second time, or none where one of them can't be.</summary>
     /// <returns>Their links, in the order in which they are given.</returns>
@@ -149,6 +174,44 @@ public sealed class Candidates
             IsFromOpenLink = browser is not null,
             BrowserId = browser,
         };
+
+    private static IQueryable<CandidateRow> Invited(TeamWork work, Guid assessment) =>
+        work.Db.Candidates.Where(row => row.AssessmentId == assessment).OrderBy(row => row.Number);
+
+    /// <summary>Compared here, because SQLite knows the case of English letters only.</summary>
+    private static async Task<IQueryable<CandidateRow>> Matching(
+        IQueryable<CandidateRow> rows, string search, CancellationToken cancel)
+    {
+        var people = await rows.Select(row => new { row.Number, row.Name, row.Email }).ToListAsync(cancel);
+        var numbers = people
+            .Where(one => $"{one.Name} {one.Email}".Contains(search, StringComparison.OrdinalIgnoreCase))
+            .Select(one => one.Number)
+            .ToList();
+        return rows.Where(row => numbers.Contains(row.Number));
+    }
+
+    private static async Task<List<Candidate>> CandidatesOf(
+        TeamWork work, IQueryable<CandidateRow> candidates, CancellationToken cancel)
+    {
+        var rows = await candidates
+            .LeftJoin(
+                work.Db.Sessions,
+                row => row.SessionId,
+                session => (Guid?)session.Id,
+                (row, session) => new { Row = row, Session = session })
+            .OrderBy(one => one.Row.Number)
+            .ToListAsync(cancel);
+        return rows.ConvertAll(one => new Candidate(
+            one.Row.Id,
+            one.Row.Number,
+            one.Row.Name,
+            one.Row.Email,
+            one.Row.ExtraMinutes,
+            one.Row.KeyHash is null,
+            one.Session?.StartedAt,
+            one.Session?.EndedAt(work.Now),
+            one.Row.EmailState));
+    }
 
     /// <summary>An email that still waits would bring the link that works no more.</summary>
     private static async Task<bool> ReplaceLink(TeamWork work, IQueryable<CandidateRow> candidate, string? hash)

@@ -53,21 +53,19 @@ internal static class CandidateApi
         body.ExtraMinutes is not { } minutes || minutes is < 0 or > Candidates.ExtraMost
             ? ApiProblems.Of(StatusCodes.Status400BadRequest, $"Send extraMinutes, from 0 to {Candidates.ExtraMost}.")
             : await BeforeStart(
-                await candidates.Of(caller.Key, caller.Team, assessment, cancel),
-                candidate,
+                await candidates.Find(caller.Key, caller.Team, assessment, candidate, cancel),
                 () => candidates.SetExtraTime(caller.Key, caller.Team, candidate, minutes, cancel));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Withdraw(
         Caller caller, Guid assessment, Guid candidate, Candidates candidates, CancellationToken cancel) =>
         await BeforeStart(
-            await candidates.Of(caller.Key, caller.Team, assessment, cancel),
-            candidate,
+            await candidates.Find(caller.Key, caller.Team, assessment, candidate, cancel),
             () => candidates.Withdraw(caller.Key, caller.Team, candidate, cancel));
 
-    /// <summary>Makes a change to one of these candidates that is possible only until they start.</summary>
+    /// <summary>Makes a change to a candidate that is possible only until they start.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> BeforeStart(
-        IReadOnlyList<Candidate>? all, Guid candidate, Func<Task<bool>> change) =>
-        all?.FirstOrDefault(one => one.Id == candidate) is null ? ApiProblems.NotFound("candidate")
+        Candidate? candidate, Func<Task<bool>> change) =>
+        candidate is null ? ApiProblems.NotFound("candidate")
         : await change() ? TypedResults.NoContent()
         : ApiProblems.Of(StatusCodes.Status409Conflict, "This candidate has already started.");
 }

@@ -4,6 +4,7 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Visitors;
 using Interview.Web.Features.Teams.Items;
@@ -107,6 +108,14 @@ internal sealed class HiringTeam
 
         await sessions.Finish(learner, session, Cancel);
         return $"{assessment}/candidates/{candidate}/report";
+    }
+
+    /// <summary>Makes a link to the results, and gives its address.</summary>
+    public async Task<string> Shares(string assessment)
+    {
+        var key = await _app.Services.GetRequiredService<ReportLinks>().Share(
+            _owner, Id, Guid.Parse(assessment.Split('/')[^1]), days: 1, Cancel);
+        return $"/reports/{key}";
     }
 
     /// <summary>A new member.</summary>

@@ -35,6 +35,24 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
     }
 
     [Fact]
+    public async Task A_ranking_has_fifty_on_a_page_for_the_team_and_behind_a_link()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(Choice);
+        await team.Hears(assessment, "Last by score", "1");
+        await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => team.Hears(assessment, "Some Name", "0")));
+
+        var byName = await team.Browser.Page($"{assessment}?sort=name");
+        var second = await team.Browser.Page($"{assessment}?page=9");
+        var shared = await app.CreateClient().Page($"{await team.Shares(assessment)}?page=2");
+
+        Assert.Equal(50, byName.QuerySelectorAll(".ranking tbody tr").Length);
+        Assert.Equal($"{assessment}?sort=name&page=2", byName.QuerySelector("a[rel=next]")!.GetAttribute("href"));
+        Assert.Equal(["Last by score"], Texts(second, ".ranking tbody th"));
+        Assert.Equal(["Last by score"], Texts(shared, ".ranking tbody th"));
+    }
+
+    [Fact]
     public async Task A_reviewer_sees_neither_name_nor_marks_before_their_own()
     {
         var team = await HiringTeam.Create(app);

@@ -1,7 +1,7 @@
-using System.Globalization;
 using Interview.Data.Emails;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
+using Interview.Web.Components.Kit;
 using Interview.Web.Features.Drafts;
 using Microsoft.AspNetCore.Components;
 
@@ -13,7 +13,8 @@ public sealed partial class CandidatesPage
     private const string Example = "Name <name@example.org>";
 
     private Assessment? _assessment;
-    private IReadOnlyList<Candidate>? _candidates;
+    private CandidateList? _list;
+    private IReadOnlyList<Candidate> _everybody = [];
     private IReadOnlyList<Invitation> _invitations = [];
     private IReadOnlyList<string> _known = [];
     private bool _hasOthers;
@@ -27,6 +28,25 @@ public sealed partial class CandidatesPage
     [Parameter]
     public Guid AssessmentId { get; set; }
 
+    [SupplyParameterFromQuery(Name = "q")]
+    private string? Search { get; set; }
+
+    [SupplyParameterFromQuery]
+    private string? Page { get; set; }
+
+    [SupplyParameterFromForm(FormName = "invite", Name = "")]
+    private InviteForm? Sent { get; set; }
+
+    /// <summary>The candidate whose button was pressed, or who was chosen.</summary>
+    [SupplyParameterFromForm(Name = "candidate")]
+    private Guid? CandidateId { get; set; }
+
+    [SupplyParameterFromForm(FormName = "extra", Name = "minutes")]
+    private string? ExtraMinutes { get; set; }
+
+    [SupplyParameterFromForm(FormName = "open", Name = "most")]
+    private int? Places { get; set; }
+
     [Inject]
     private Assessments Assessments { get; set; } = null!;
 
@@ -39,18 +59,20 @@ public sealed partial class CandidatesPage
     [Inject]
     private NavigationManager Navigation { get; set; } = null!;
 
-    private string Address => $"{Start}/assessments/{AssessmentId}/candidates";
+    private CandidateQuery Query => new($"{Start}/assessments/{AssessmentId}/candidates", Search?.Trim() ?? "");
+
+    private string Address => Query.AddressOf(_list?.Page ?? 1);
 
     /// <inheritdoc/>
     protected override async Task Read()
     {
         _assessment = await Assessments.Find(User, Id, AssessmentId);
-        _candidates = await Candidates.Of(User, Id, AssessmentId);
+        _list = await Candidates.List(User, Id, AssessmentId, Query.Search, Pager.Read(Page));
     }
 
     private async Task Invite()
     {
-        _form = InviteForm.Read(await Context.Request.ReadFormAsync());
+        _form = Sent ?? InviteForm.Empty;
         (var people, _problem) = _form.Check();
         if (_problem is not null)
         {
@@ -72,6 +94,7 @@ public sealed partial class CandidatesPage
         }
 
         (_known, _hasOthers) = (answer?.Known ?? [], others.Count > 0);
+        _everybody = _known.Count == 0 ? [] : await Candidates.Of(User, Id, AssessmentId) ?? [];
         _problem = answer is null ? $"You can invite up to {Candidates.InvitedMost} people at a time." : null;
         await Read();
     }
@@ -85,7 +108,7 @@ public sealed partial class CandidatesPage
 
     private async Task SetExtraTime()
     {
-        var minutes = InviteForm.Minutes((await Context.Request.ReadFormAsync())["minutes"]);
+        var minutes = InviteForm.Minutes(ExtraMinutes);
         if (minutes is null)
         {
             _extraProblem = InviteForm.NoMinutes;
@@ -122,9 +145,7 @@ public sealed partial class CandidatesPage
 
     private async Task Open()
     {
-        var form = await Context.Request.ReadFormAsync();
-        var most = int.TryParse(form["most"], CultureInfo.InvariantCulture, out var places) ? places : 0;
-        var key = await Assessments.OpenToAll(User, Id, AssessmentId, most);
+        var key = await Assessments.OpenToAll(User, Id, AssessmentId, Places ?? 0);
         _publicLink = key is null ? null : Invitations.LinkOf(key, Context.Request);
         await Read();
     }
@@ -135,14 +156,7 @@ public sealed partial class CandidatesPage
         Navigation.NavigateTo(Address);
     }
 
-    /// <summary>The candidate whose button was pressed.</summary>
-    private async Task<Candidate?> Chosen()
-    {
-        var form = await Context.Request.ReadFormAsync();
-        return Guid.TryParse(form["candidate"], out var id)
-            ? _candidates?.FirstOrDefault(candidate => candidate.Id == id)
-            : null;
-    }
+    private Task<Candidate?> Chosen() => Candidates.Find(User, Id, AssessmentId, CandidateId ?? Guid.Empty);
 
     private Invitation Write(NewCandidate person, string key) =>
         Invitations.Write(Team!.Name, _assessment!.Terms, person, Invitations.LinkOf(key, Context.Request));

@@ -5,22 +5,29 @@ using Interview.Data.Teams.Assessing;
 namespace Interview.Web.Features.Teams.Inviting;
 
 /// <summary>The form that invites people, as it was filled in: after an error, all of it is shown again.</summary>
-/// <param name="People">Names and addresses.</param>
-/// <param name="Extra">Their extra time, in minutes.</param>
-/// <param name="WantsEmails">Whether to email them.</param>
-/// <param name="Known">The answer to what to do about those who are invited already; empty before it is asked.</param>
-internal sealed record InviteForm(string People, string Extra, bool WantsEmails, string Known)
+internal sealed class InviteForm
 {
-    public static InviteForm Empty { get; } = new("", "0", WantsEmails: true, "");
+    public static InviteForm Empty => new() { Extra = "0", Send = "on" };
 
     public static string NoMinutes { get; } = $"Enter the extra time in minutes, from 0 to {Candidates.ExtraMost}.";
+
+    /// <summary>Names and addresses.</summary>
+    public string? People { get; set; }
+
+    /// <summary>Their extra time, in minutes.</summary>
+    public string? Extra { get; set; }
+
+    /// <summary>"on" to email them.</summary>
+    public string? Send { get; set; }
+
+    /// <summary>What to do about those who are invited already; null before it is asked.</summary>
+    public string? Known { get; set; }
+
+    public bool WantsEmails => Send == "on";
 
     public bool SkipsKnown => Known == "skip";
 
     public bool InvitesAgain => Known == "again";
-
-    public static InviteForm Read(IFormCollection form) =>
-        new($"{form["people"]}", $"{form["extra"]}", form["send"] == "on", $"{form["known"]}");
 
     /// <summary>Extra time as it was typed; null where it can't be given.</summary>
     public static int? Minutes(string? text) =>
@@ -37,7 +44,7 @@ internal sealed record InviteForm(string People, string Extra, bool WantsEmails,
             return ([], NoMinutes);
         }
 
-        var read = PeopleList.Read(People, minutes);
+        var read = PeopleList.Read(People ?? "", minutes);
         var problem = !read.Unclear.IsEmpty
             ? $"No one was invited. Give each person one email address: {string.Join("; ", read.Unclear.Take(5))}."
             : read.People.IsEmpty ? "Enter a name and an email address."
