@@ -1,6 +1,7 @@
 using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Data.Preferences;
+using Interview.Data.Teams.Members;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Reports;
