@@ -14,7 +14,7 @@ internal static partial class QtiHtml
     private static readonly string[] Void = ["br", "hr", "img", "col"];
 
     /// <summary>A text as a block.</summary>
-    public static XElement Block(string markdown) => Of(Markdown.ToHtml(markdown));
+    public static XElement Block(string markdown) => ElementOf(Markdown.ToHtml(markdown));
 
     /// <summary>The same from safe HTML.</summary>
     public static XElement ElementOf(string html)

@@ -1,4 +1,5 @@
 using Interview.Data.Crash;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
