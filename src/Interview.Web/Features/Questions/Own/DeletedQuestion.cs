@@ -55,6 +55,6 @@ internal sealed record DeletedQuestion(Question Question, bool IsBookmarked, str
     private async Task Keep(KeptItems items, Guid user)
     {
         await items.Bookmark(user, Item, IsBookmarked);
-        await items.Write(user, Item, Note);
+        await items.SaveNote(user, Item, Note);
     }
 }
