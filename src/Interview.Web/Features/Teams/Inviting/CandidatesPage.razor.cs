@@ -12,6 +12,9 @@ public sealed partial class CandidatesPage
 {
     private const string Example = "Name <name@example.org>";
 
+    private const string ExtraHint =
+        "For example, because of a disability. To give it to some people only, invite them separately.";
+
     private Assessment? _assessment;
     private CandidateList? _list;
     private IReadOnlyList<Candidate> _everybody = [];
