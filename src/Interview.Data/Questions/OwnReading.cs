@@ -2,7 +2,7 @@ using Interview.Questions;
 
 namespace Interview.Data.Questions;
 
-/// <summary>What came of a text that should be a question.</summary>
+/// <summary>The result of reading a question's text: the question, or the problem with it.</summary>
 /// <param name="Question">The question, or null.</param>
 /// <param name="Problem">Why there is none, as a sentence; null where there is one.</param>
 /// <param name="Advice">What to change in the text, as a sentence; null where nothing helps.</param>

@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams;
 
-/// <summary>What belongs to the organization in which a member works: nothing else is ever found.</summary>
+/// <summary>Queries that find only the rows of the member's own organization.</summary>
 internal static class TeamQueries
 {
     /// <summary>An assessment.</summary>

@@ -1,6 +1,6 @@
 namespace Interview.Data.Teams;
 
-/// <summary>What there is to be allowed in an organization.</summary>
+/// <summary>A permission in an organization.</summary>
 public enum TeamRight
 {
     /// <summary>See question sets, assessments, and reports.</summary>

@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams;
 
-/// <summary>What a member does in an organization: they may, and the audit log is at hand.</summary>
+/// <summary>A member's read or write in an organization, after their right to it was checked.</summary>
 internal sealed record TeamWork(InterviewDb Db, Guid User, Guid Organization, TeamRole Role, DateTimeOffset Now)
 {
     /// <summary>Lets nobody else change who belongs to the organization until the transaction ends.</summary>

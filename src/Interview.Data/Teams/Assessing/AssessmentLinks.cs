@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>What candidates find behind the links that they get.</summary>
+/// <summary>Finds the assessment behind a candidate's link.</summary>
 public sealed class AssessmentLinks
 {
     private readonly ITransactions _transactions;

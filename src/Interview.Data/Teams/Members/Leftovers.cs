@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Members;
 
-/// <summary>Asks owners about what has outlasted its maker's role: systems and people may depend on it.</summary>
+/// <summary>Lets owners keep or withdraw the keys, links, and rules of members who lost their role.</summary>
 public sealed class Leftovers
 {
     private readonly TeamDoor _door;
