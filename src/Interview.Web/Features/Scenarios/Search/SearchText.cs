@@ -14,7 +14,7 @@ internal static class SearchText
 {
     /// <summary>What can be searched for, by its place in the model.</summary>
     public static IEnumerable<SelectOption> Promises(IPlayableScenario scenario, IModel model) =>
-        model.Properties.Select((property, index) => new SelectOption($"{index}", Of(scenario, property)));
+        model.Properties.Select((property, index) => new SelectOption($"{index}", TitleOf(scenario, property)));
 
     /// <summary>Where a search can begin: at the moment shown only in a run that's steered.</summary>
     public static IEnumerable<SelectOption> Beginnings(ScenarioState state)
