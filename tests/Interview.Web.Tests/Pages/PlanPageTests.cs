@@ -34,15 +34,16 @@ public sealed class PlanPageTests(App app) : IClassFixture<App>
     }
 
     [Fact]
-    public async Task The_card_of_a_followed_plan_says_which_day_it_is_and_leads_there()
+    public async Task The_card_of_a_followed_plan_comes_first_says_which_day_it_is_and_leads_there()
     {
         Assert.Empty((await _browser.Page("/plans")).QuerySelectorAll(".how-far"));
         await Start();
 
-        var card = (await _browser.Page("/plans")).QuerySelector(".cards > li:has(.how-far)")!;
+        var card = (await _browser.Page("/plans")).QuerySelector(".cards > li")!;
 
         Assert.Contains("Day 1 of 7", card.QuerySelector(".how-far")!.TextContent, StringComparison.Ordinal);
         Assert.Equal($"{Address}#day-1", card.QuerySelector(".actions a")!.GetAttribute("href"));
+        Assert.False(card.HasAttribute("data-module")); // a plan is no topic, so it has no color
     }
 
     [Fact]

@@ -30,6 +30,23 @@ public sealed class QuizStartTests(App app) : IClassFixture<App>
         Assert.NotEmpty(page.QuerySelectorAll(".answer :is(input, select, textarea, button)"));
     }
 
+    [Theory]
+    [InlineData(Quiz, "form.way")]
+    [InlineData("/quiz/exam", "form.way")]
+    [InlineData("/practice", "form[action='/practice/start']")]
+    public async Task Continue_is_the_first_button_and_the_only_filled_one(string address, string form)
+    {
+        var browser = app.CreateClient();
+        using var start = await browser.Submit(address, form, ("mode", "practice"));
+
+        var page = await browser.Page(address);
+
+        var first = page.QuerySelector("main :is(button, .button)")!;
+        Assert.Equal("Continue", first.TextContent);
+        Assert.Equal(start.Headers.Location!.OriginalString, first.GetAttribute("href"));
+        Assert.Same(first, Assert.Single(page.QuerySelectorAll("main .primary")));
+    }
+
     [Fact]
     public async Task The_row_of_a_quiz_says_how_much_is_solved_and_continues_what_was_begun()
     {

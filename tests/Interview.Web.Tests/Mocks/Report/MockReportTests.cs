@@ -168,7 +168,8 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
 
         var page = await _candidate.Page("/mock");
 
-        Assert.NotNull(page.QuerySelector($".open a[href='/mock/sessions/{second}']"));
+        var button = page.QuerySelector("main :is(button, .button)")!;
+        Assert.Equal($"/mock/sessions/{second}", button.GetAttribute("href"));
         var over = page.QuerySelector($".over tr:has(a[href='{Address(first)}'])")!;
         Assert.Contains("1 of 1 marked points", over.TextContent, StringComparison.Ordinal);
         Assert.Empty((await _partner.Page("/mock")).QuerySelectorAll(".open, .over"));
