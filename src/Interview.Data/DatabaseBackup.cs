@@ -74,6 +74,23 @@ public static class DatabaseBackup
         }
     }
 
+    /// <summary>Moves a SQLite database to another file. The old one is deleted once the new one is whole.</summary>
+    /// <param name="database">Where it will be.</param>
+    /// <param name="old">Where it is.</param>
+    /// <param name="cancel">Stops it; the database is where it was then.</param>
+    /// <exception cref="DatabaseUnavailableException">The database is where it was; the message says why.</exception>
+    public static async Task TakeOver(DatabaseOptions database, DatabaseOptions old, CancellationToken cancel = default)
+    {
+        var file = SqliteFile.Of(old);
+        if (SqliteUse.IsInUse(file))
+        {
+            throw new DatabaseUnavailableException($"'{file.Path}' is in use: stop the app that's running first.");
+        }
+
+        await Restore(database, file.Path, cancel);
+        File.Delete(file.Path);
+    }
+
     private static async Task Note(DatabaseCopies copies, CancellationToken cancel)
     {
         try

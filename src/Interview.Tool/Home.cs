@@ -1,5 +1,5 @@
-using System.Data.Common;
 using Interview.Cli;
+using Interview.Web.Hosting;
 
 namespace Interview.Tool;
 
@@ -14,14 +14,7 @@ internal static class Home
     /// <summary>
     /// How to reach the answers. They lie in the user's data folder, because an update replaces the tool's own.
     /// </summary>
-    public static string Database { get; } = new DbConnectionStringBuilder
-    {
-        ["Data Source"] = Path.Combine(
-            Environment.GetFolderPath(
-                Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify),
-            "interview",
-            "interview.db"),
-    }.ConnectionString;
+    public static string Database { get; } = DataFolder.Connection(DataFolder.Location, "interview.db");
 
     /// <summary>The question bank of the current folder, or null where it has none.</summary>
     public static string? BankHere() =>

@@ -17,6 +17,7 @@ internal static class Launch
         {
             var (command, word, settings) = Cut(arguments);
             var builder = Prepare(settings, configure);
+            await CloneDatabase.Use(builder.Configuration, DataFolder.Location, Console.Out);
             return command switch
             {
                 null => await Serve(Build(builder)),
