@@ -107,6 +107,9 @@ public abstract class LeakTests(Database database)
             .OrderBy(Name, StringComparer.Ordinal),
     ];
 
+    private static IEnumerable<(string Name, TeamRole Lowest)> Roles =>
+        Lowest.Split('\n').Select(line => line.Split(": ")).Select(line => (line[0], Enum.Parse<TeamRole>(line[1])));
+
     [Fact]
     public async Task Nobody_reaches_into_another_organization()
     {
@@ -130,37 +133,46 @@ public abstract class LeakTests(Database database)
     }
 
     [Fact]
-    public async Task Each_role_does_what_it_may_and_no_more()
+    public void Each_method_has_its_lowest_role() =>
+        Assert.Equal(Roles.Select(role => role.Name), Methods.Select(Name));
+
+    [Fact]
+    public async Task A_role_that_is_too_low_finds_nothing_and_changes_nothing()
     {
-        var lowest = new List<string>();
         var things = await TeamThings.Of(await Team.Create(database));
         var before = await Rows();
 
-        foreach (var method in Methods)
+        foreach (var (method, (name, lowest)) in Methods.Zip(Roles))
         {
-            foreach (var role in Enum.GetValues<TeamRole>())
+            foreach (var role in Enum.GetValues<TeamRole>().TakeWhile(role => role != lowest))
             {
-                if (await Call(things, method, things.Team.As(role), things.Team.Id) is not null)
-                {
-                    lowest.Add($"{Name(method)}: {role}");
-                    break;
-                }
-
-                Assert.Equal(before, await Rows());
-            }
-
-            // Each method finds everything as it is at first.
-            if (!before.SequenceEqual(await Rows(), StringComparer.Ordinal))
-            {
-                things = await TeamThings.Of(await Team.Create(database));
-                before = await Rows();
+                Assert.True(await Call(things, method, role) is null, $"{name} answers a {role}.");
             }
         }
 
-        Assert.Equal(Lowest.Split('\n'), lowest);
+        Assert.Equal(before, await Rows());
+    }
+
+    [Fact]
+    public async Task The_lowest_role_does_what_it_may()
+    {
+        var things = await TeamThings.Of(await Team.Create(database));
+
+        foreach (var (method, (name, lowest)) in Methods.Zip(Roles))
+        {
+            if (await Call(things, method, lowest) is null)
+            {
+                // An earlier method may have removed what this one needs.
+                things = await TeamThings.Of(await Team.Create(database));
+                Assert.True(await Call(things, method, lowest) is not null, $"{name} refuses a {lowest}.");
+            }
+        }
     }
 
     private static string Name(MethodInfo method) => $"{method.DeclaringType!.Name}.{method.Name}";
+
+    private Task<object?> Call(TeamThings things, MethodInfo method, TeamRole role) =>
+        Call(things, method, things.Team.As(role), things.Team.Id);
 
     private Task<object?> Call(TeamThings things, MethodInfo method, Guid user, Guid organization) =>
         things.Call(database.Services.GetRequiredService(method.DeclaringType!), method, user, organization);
