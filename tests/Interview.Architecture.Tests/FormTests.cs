@@ -13,8 +13,7 @@ public class FormTests
     private static readonly string[] NamedAfterData = ["RoomMove.cs", "SentMarks.cs"];
 
     /// <summary>They can bind their fields, and don't yet. This list only gets shorter.</summary>
-    private static readonly string[] NotYetBound =
-        ["CandidatesPage.razor.cs", "InterviewPlanActions.cs", "InviteForm.cs", "KeepForms.cs"];
+    private static readonly string[] NotYetBound = ["InterviewPlanActions.cs", "KeepForms.cs"];
 
     [Fact]
     public void Nobody_reads_a_form_by_hand() => Repository.AssertNone(

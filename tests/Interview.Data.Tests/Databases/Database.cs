@@ -22,6 +22,7 @@ using Interview.Data.Teams.Webhooks;
 using Interview.Data.Visitors;
 using Interview.Data.Writing;
 using Interview.Questions;
+using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -168,6 +169,7 @@ public abstract class Database : IAsyncLifetime
         services.AddSingleton<TimeProvider>(Clock);
         services.AddSingleton(Questions);
         services.AddInterviewData(await Options());
+        services.Configure<PasswordHasherOptions>(hasher => hasher.IterationCount = 1); // else a third of all the time
         more?.Invoke(services);
         return services.BuildServiceProvider();
     }

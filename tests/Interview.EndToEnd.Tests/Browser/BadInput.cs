@@ -79,7 +79,7 @@ internal sealed partial class BadInput(IPage page)
     private async Task Open(string address)
     {
         await page.GotoAsync(address);
-        await page.WaitForLoadStateAsync(LoadState.NetworkIdle); // a live page enables its fields late
+        await page.UntilReady();
     }
 
     private static async Task<int> Fill(ILocator part)

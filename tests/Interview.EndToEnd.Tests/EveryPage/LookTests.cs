@@ -66,7 +66,7 @@ public sealed class LookTests(Chromium chromium, FilledApp app) : TourTest(chrom
 
     private async Task<Dictionary<string, string>> LookOfPage()
     {
-        await UntilReady(Page);
+        await Page.UntilReady();
         return (await Page.EvaluateAsync<string[][]>(Look))
             .ToDictionary(look => look[0], look => look[1], StringComparer.Ordinal);
     }

@@ -1,26 +1,17 @@
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
 using Interview.Web.Tests.Assessing;
-using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.EveryPage;
 
 /// <summary>A test that goes through the pages of the app.</summary>
 public abstract class TourTest(Chromium chromium, FilledApp app) : BrowserTest(chromium, app)
 {
-    /// <summary>Once this holds, a page is live, and has its scripts and styles.</summary>
-    private const string IsReady = """
-        () => !document.querySelector(".live:disabled, [data-early], .mud-disabled, :not(:defined)")
-          && [...document.querySelectorAll("link[rel=stylesheet]")].every((link) => link.sheet)
-        """;
-
     private protected Tour Tour => app.Tour;
 
     /// <summary>The addresses of all pages that have something to show.</summary>
     protected IEnumerable<string> Addresses =>
         Tour.Addresses.Where(address => !address.Contains(Tour.Missing, StringComparison.Ordinal));
-
-    protected static Task UntilReady(IPage page) => page.WaitForFunctionAsync(IsReady);
 
     /// <summary>Signs in as a member of the team.</summary>
     protected async Task<Visitor> SignIn(Visitor visitor, string role = Tour.Owner)

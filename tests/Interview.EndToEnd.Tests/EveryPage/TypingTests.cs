@@ -135,7 +135,7 @@ public sealed class TypingTests(Chromium chromium, FilledApp app) : TourTest(chr
     private static async Task Open(IPage page, string address)
     {
         await page.GotoAsync(address);
-        await UntilReady(page);
+        await page.UntilReady();
         await page.EvaluateAsync("document.querySelectorAll('details:has(textarea)').forEach(one => one.open = true)");
     }
 

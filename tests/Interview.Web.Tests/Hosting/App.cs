@@ -1,8 +1,10 @@
 using System.Diagnostics.CodeAnalysis;
+using Interview.Data;
 using Interview.Data.Sessions;
 using Interview.Questions;
 using Interview.Web.Hosting;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Data.Sqlite;
@@ -19,13 +21,19 @@ public class App : WebApplicationFactory<Program>
     // Read once for all apps: how an app reads its own is tested where it starts as a process.
     private static readonly Lazy<QuestionBank> WholeBank = new(() => QuestionBank.Load(Whole));
 
+    private static readonly Lazy<byte[]> Template = new(() => Task.Run(Migrate).GetAwaiter().GetResult());
+
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("interview-web-");
 
     public App()
     {
         ClientOptions.BaseAddress = new Uri("https://localhost");
         ClientOptions.AllowAutoRedirect = false;
+        File.WriteAllBytes(Path.Combine(_folder.FullName, "interview.db"), NewDatabase);
     }
+
+    /// <summary>The file of a database that was migrated once for all apps.</summary>
+    internal static byte[] NewDatabase => Template.Value;
 
     protected virtual string Content => Whole;
 
@@ -80,9 +88,30 @@ public class App : WebApplicationFactory<Program>
         {
             // The search's index and the runs of scenarios are then made by the tests that use them.
             services.Remove(services.Single(one => one.ImplementationFactory?.Method.ReturnType == typeof(Warmup)));
+
+            // Hashing would take a quarter of the time of these tests; PasswordHashTests checks the real cost.
+            services.Configure<PasswordHasherOptions>(hasher => hasher.IterationCount = 1);
             if (Content == Whole)
             {
                 services.AddSingleton(_ => WholeBank.Value);
             }
         });
+
+    private static async Task<byte[]> Migrate()
+    {
+        var file = Path.GetTempFileName();
+        await using (var services = new ServiceCollection()
+            .AddLogging()
+            .AddSingleton(TimeProvider.System)
+            .AddSingleton(WholeBank.Value)
+            .AddInterviewData(new(DatabaseProvider.Sqlite, $"Data Source={file};Pooling=false"))
+            .BuildServiceProvider())
+        {
+            await services.PrepareInterviewDatabase(CancellationToken.None);
+        }
+
+        var bytes = await File.ReadAllBytesAsync(file, CancellationToken.None);
+        File.Delete(file);
+        return bytes;
+    }
 }
