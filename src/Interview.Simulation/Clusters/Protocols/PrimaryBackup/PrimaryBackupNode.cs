@@ -180,11 +180,11 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
 
     private static ReplicationClient ClientAfter(
         ReplicationClient state, in ReplicationMessage message) => message.Kind switch
-    {
-        ReplicationMessageKind.Moved => state with { Target = message.Number },
-        _ when state.Acknowledged.Contains(message.Number) => state,
-        _ => state with { Acknowledged = state.Acknowledged.Add(message.Number) },
-    };
+        {
+            ReplicationMessageKind.Moved => state with { Target = message.Number },
+            _ when state.Acknowledged.Contains(message.Number) => state,
+            _ => state with { Acknowledged = state.Acknowledged.Add(message.Number) },
+        };
 
     private void Suspect(int epoch, Effects<ReplicationMessage> effects)
     {
