@@ -100,13 +100,11 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
     public async Task A_scenario_is_set_predicted_and_run_with_the_keyboard_alone()
     {
         await Page.GotoAsync("/scenarios/quorum?n=3&w=2&r=2&down=1&ask=works");
-        var replicas = Page.GetByLabel("N, replicas", new() { Exact = true });
-        await Expect(replicas).ToBeEnabledAsync();
-        await TabTo("N, replicas: one more");
-        await Page.Keyboard.PressAsync("Enter");
-        await Page.Keyboard.PressAsync("Enter");
+        var replicas = Page.Locator("#set-n");
+        await Page.TabTo("Replicas 1 to 7", AriaRole.Spinbutton);
+        await Page.Keyboard.PressAsync("ArrowUp");
+        await Page.Keyboard.PressAsync("ArrowUp");
         await Expect(replicas).ToHaveValueAsync("5");
-        await Page.Keyboard.PressAsync("Shift+Tab");
         await Expect(replicas).ToBeFocusedAsync();
         await Page.Keyboard.PressAsync("ArrowDown");
         await Expect(Page.Locator(".replicas")).ToHaveAttributeAsync("aria-label", "4 replicas, S4 down.");

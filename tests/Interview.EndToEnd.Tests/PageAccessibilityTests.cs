@@ -79,7 +79,7 @@ public sealed class PageAccessibilityTests(Chromium chromium, AppProcess app) : 
         await Page.GotoAsync(address);
         if (address.Contains("said=", StringComparison.Ordinal))
         {
-            await Expect(Page.GetByLabel("N, replicas", new() { Exact = true })).ToBeEnabledAsync();
+            await Expect(Page.Locator("#set-n")).ToBeEnabledAsync();
         }
 
         await Look(address);

@@ -47,8 +47,8 @@ public sealed class ScenarioTests(Chromium chromium, AppProcess app) : BrowserTe
     }
 
     [Theory]
-    [InlineData("n=99&w=2&r=2", "n was")]
-    [InlineData("n=3&w=5&r=2", "w was")]
+    [InlineData("n=99&w=2&r=2", "“Replicas” was 99")]
+    [InlineData("n=3&w=5&r=2", "(W)” was 5")]
     [InlineData("n=3&seed=first", "seed was")]
     [InlineData("n=3&ask=weather", "no prediction")]
     public async Task A_value_that_cannot_be_used_is_replaced_and_said(string query, string notice)

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Configuration;
 
 namespace Interview.Web.Tests.Startup;
 
-/// <summary>Where <c>dotnet run</c> keeps the answers. Both <c>bin</c> and the data folder are the test's own.</summary>
+/// <summary>Where <c>dotnet run</c> keeps the answers. Each test has its own bin and data folder.</summary>
 public sealed class CloneDatabaseTests : IDisposable
 {
     private readonly string _bin = Directory.CreateTempSubdirectory("interview-bin-").FullName;
