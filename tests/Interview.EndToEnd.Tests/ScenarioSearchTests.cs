@@ -52,7 +52,7 @@ public sealed class ScenarioSearchTests(Chromium chromium, AppProcess app) : Bro
         await Page.GetByText("Open these settings").ClickAsync();
 
         await Expect(Page.GetByText("You called it", new() { Exact = true })).ToBeVisibleAsync();
-        await Expect(Page.GetByLabel("Replicas that confirm a write (W)")).ToHaveValueAsync("2");
+        await Expect(Page.Locator("#set-w")).ToHaveValueAsync("2");
     }
 
     [Fact]
@@ -68,6 +68,7 @@ public sealed class ScenarioSearchTests(Chromium chromium, AppProcess app) : Bro
         await Expect(Page).ToHaveURLAsync(
             new Regex("at=.*beside=r_2|beside=r_2.*at=", RegexOptions.None, TimeSpan.FromSeconds(1)));
         await Expect(compare.Locator("[role=status]")).ToContainTextAsync("Both stand after");
+        await Page.EvaluateAsync("scrollTo(0, 0)"); // else axe counts what's scrolled under the player's bar
         Assert.Empty(await Axe.Findings(Page, "two runs side by side"));
     }
 
