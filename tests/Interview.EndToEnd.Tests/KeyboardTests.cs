@@ -101,7 +101,7 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
     {
         await Page.GotoAsync("/scenarios/quorum?n=3&w=2&r=2&down=1&ask=works");
         var replicas = Page.Locator("#set-n");
-        await Page.TabTo("Replicas 1 to 7", AriaRole.Spinbutton);
+        await Page.TabTo("Replicas 1 to 7 replicas", AriaRole.Spinbutton);
         await Page.Keyboard.PressAsync("ArrowUp");
         await Page.Keyboard.PressAsync("ArrowUp");
         await Expect(replicas).ToHaveValueAsync("5");
