@@ -12,15 +12,11 @@ public class FormTests
     /// <summary>Some of their fields are named after data: a scenario's parameters, an answer's place.</summary>
     private static readonly string[] NamedAfterData = ["RoomMove.cs", "SentMarks.cs"];
 
-    /// <summary>They can bind their fields, and don't yet. This list only gets shorter.</summary>
-    private static readonly string[] NotYetBound = ["InterviewPlanActions.cs", "KeepForms.cs"];
-
     [Fact]
     public void Nobody_reads_a_form_by_hand() => Repository.AssertNone(
         from pattern in new[] { "*.cs", "*.razor" }
         from file in Repository.Files("src/Interview.Web", pattern)
-        where !Middleware.Concat(NamedAfterData).Concat(NotYetBound)
-            .Contains(Path.GetFileName(file), StringComparer.Ordinal)
+        where !Middleware.Concat(NamedAfterData).Contains(Path.GetFileName(file), StringComparer.Ordinal)
         from line in File.ReadLines(file).Index()
         where WaysToAWholeForm.Any(way => line.Item.Contains(way, StringComparison.Ordinal))
         select $"{Repository.Relative(file)}:{line.Index + 1}: bind it with [SupplyParameterFromForm] or [FromForm]");

@@ -1,8 +1,10 @@
 using Interview.Data.Bookmarks;
 using Interview.Data.Visitors;
+using Interview.Web.Components;
 using Interview.Web.Features.Accounts.Forms;
 using Interview.Web.Features.Search;
 using Interview.Web.Features.Visitors;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Features.Bookmarks;
 
@@ -12,7 +14,10 @@ internal static class KeepForms
     public static void MapKeeping(this IEndpointRouteBuilder routes) => routes.MapPost("/bookmarks/change", Change);
 
     private static async Task<IResult> Change(
-        IFormCollection form,
+        [FromForm(Name = "item")] FormValue[] named,
+        [FromForm] string? bookmark,
+        [FromForm] string? read,
+        [FromForm] string? returnUrl,
         BankSearch bank,
         OwnSearch own,
         KeptItems kept,
@@ -21,7 +26,7 @@ internal static class KeepForms
     {
         // Only what there is can be kept: anyone can send any name, of any length.
         var mine = await own.Of(context.User.VisitorId(), context.RequestAborted);
-        string[] items = [.. form["item"].OfType<string>().Distinct(StringComparer.Ordinal).Where(item =>
+        string[] items = [.. named.Select(one => one.Text).Distinct(StringComparer.Ordinal).Where(item =>
             (bank.Named(item) ?? mine.Named(item)) is not null)];
         if (items.Length == 0)
         {
@@ -29,16 +34,16 @@ internal static class KeepForms
         }
 
         var user = await context.EnsureVisitor(visitors);
-        if (form["bookmark"].ToString() is { Length: > 0 } bookmark)
+        if (bookmark is { Length: > 0 })
         {
             await kept.Bookmark(user, items[0], bookmark == "on");
         }
 
-        if (form["read"].ToString() is { Length: > 0 } read)
+        if (read is { Length: > 0 })
         {
             await kept.MarkRead(user, items, read == "on");
         }
 
-        return TypedResults.LocalRedirect(LocalAddress.Or(form["returnUrl"], "/bookmarks"));
+        return TypedResults.LocalRedirect(LocalAddress.Or(returnUrl, "/bookmarks"));
     }
 }

@@ -6,8 +6,10 @@ using Interview.Data.Visitors;
 using Interview.Practice.Planning;
 using Interview.Questions;
 using Interview.Questions.Kinds.SingleChoice;
+using Interview.Web.Components;
 using Interview.Web.Components.Kit;
 using Interview.Web.Features.Visitors;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Features.Plans;
 
@@ -30,15 +32,21 @@ internal sealed class InterviewPlanActions(
     public static void MapInterviewPlan(IEndpointRouteBuilder routes)
     {
         routes.MapPost($"{InterviewPlan.Address}/start", (
-            IFormCollection form, InterviewPlanActions actions, HttpContext context) => actions.Start(form, context));
+            [FromForm] string? date,
+            [FromForm] string? level,
+            [FromForm] FormValue[] week,
+            InterviewPlanActions actions,
+            HttpContext context) => actions.Start(date, level, week, context));
         routes.MapPost($"{InterviewPlan.Address}/answer", (
-            IFormCollection _, InterviewPlanActions actions, HttpContext context) => actions.Answer(context));
+            [FromForm] string? _, InterviewPlanActions actions, HttpContext context) => actions.Answer(context));
         routes.MapPost($"{InterviewPlan.Address}/tick", (
-            IFormCollection form, InterviewPlanActions actions, HttpContext context) => actions.Tick(form, context));
+            [FromForm] FormValue[] tick, [FromForm] string? done, InterviewPlanActions actions, HttpContext context) =>
+            actions.Tick(tick, done == "yes", context));
         routes.MapPost($"{InterviewPlan.Address}/day-off", (
-            IFormCollection form, InterviewPlanActions actions, HttpContext context) => actions.TakeOff(form, context));
+            [FromForm] string? date, [FromForm] string? off, InterviewPlanActions actions, HttpContext context) =>
+            actions.TakeOff(date, off == "yes", context));
         routes.MapPost($"{InterviewPlan.Address}/stop", (
-            IFormCollection _, InterviewPlanActions actions, HttpContext context) => actions.Stop(context));
+            [FromForm] string? _, InterviewPlanActions actions, HttpContext context) => actions.Stop(context));
         routes.MapGet($"/quiz/{QuizSlug}", () => TypedResults.LocalRedirect(InterviewPlan.Address));
     }
 
@@ -51,19 +59,18 @@ internal sealed class InterviewPlanActions(
         day.Day.Read.IsEmpty ? [day.Tick] : day.Day.Read.Select(Lesson.TickOf);
 
     /// <summary>Takes the date, the level and the weekdays; a plan that is followed goes on with them.</summary>
-    private async Task<IResult> Start(IFormCollection form, HttpContext context)
+    private async Task<IResult> Start(string? date, string? level, FormValue[] days, HttpContext context)
     {
         var today = Times.StudyDay(time.GetUtcNow());
-        if (!DateOnly.TryParseExact(
-                form["date"], "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var interview)
+        if (!DateOnly.TryParseExact(date, "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var interview)
             || interview <= today
             || interview > today.AddDays(DaysAheadMax))
         {
             return TypedResults.LocalRedirect($"{InterviewPlan.Address}?problem=date");
         }
 
-        var week = form["week"].Aggregate(
-            Weekdays.None, (all, text) => Enum.TryParse<Weekdays>(text, out var day) ? all | day : all) & Weekdays.All;
+        var week = Weekdays.All & days.Aggregate(
+            Weekdays.None, (all, one) => Enum.TryParse<Weekdays>(one.Text, out var day) ? all | day : all);
         week = week == Weekdays.None ? Weekdays.All : week;
         var user = await context.EnsureVisitor(visitors);
         var before = await settings.Of(user);
@@ -71,9 +78,7 @@ internal sealed class InterviewPlanActions(
         await settings.Save(user, before with
         {
             InterviewOn = interview,
-            Level = Enum.TryParse<InterviewLevel>(form["level"], out var level) && Enum.IsDefined(level)
-                ? level
-                : before.Level,
+            Level = FormText.Choice<InterviewLevel>(level) ?? before.Level,
         });
         await (isFollowed
             ? plans.StudyOn(user, week)
@@ -124,12 +129,10 @@ internal sealed class InterviewPlanActions(
     }
 
     /// <summary>Takes a date off, or takes that back: the plan moves to the dates that are left.</summary>
-    private async Task<IResult> TakeOff(IFormCollection form, HttpContext context)
+    private async Task<IResult> TakeOff(string? day, bool isOff, HttpContext context)
     {
-        var isOff = form["off"] == "yes";
         if (context.User.VisitorId() is { } user
-            && DateOnly.TryParseExact(
-                form["date"], "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var date)
+            && DateOnly.TryParseExact(day, "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var date)
             && await current.Of(user, VisitorLocale.TimeZone) is { Plan.Slug: InterviewPlan.Slug } progress
             && (await settings.Of(user)).InterviewOn is { } interview
             && (!isOff || DaysOff.Of(progress.Followed, progress.Today, interview).CanTake(date)))
@@ -141,15 +144,15 @@ internal sealed class InterviewPlanActions(
     }
 
     /// <summary>Notes that a day is done, or that it is not.</summary>
-    private async Task<IResult> Tick(IFormCollection form, HttpContext context)
+    private async Task<IResult> Tick(FormValue[] ticks, bool isDone, HttpContext context)
     {
         if (context.User.VisitorId() is { } user
             && await current.Of(user, VisitorLocale.TimeZone) is { Plan.Slug: InterviewPlan.Slug } progress)
         {
             var known = progress.Days.SelectMany(TicksOf).ToHashSet(StringComparer.Ordinal);
-            foreach (var tick in form["tick"].OfType<string>().Where(known.Contains))
+            foreach (var tick in ticks.Select(one => one.Text).Where(known.Contains))
             {
-                await plans.Tick(user, tick, isDone: form["done"] == "yes");
+                await plans.Tick(user, tick, isDone);
             }
         }
 
