@@ -20,4 +20,17 @@ internal static class LevelWords
         InterviewLevel.Senior => "Senior",
         _ => "Staff",
     };
+
+    /// <summary>The job that a question's level from 1 to 5 is for, within a sentence.</summary>
+    public static string Of(int level) => Title(level).ToLowerInvariant();
+
+    /// <summary>The job that a question's level from 1 to 5 is for, by itself.</summary>
+    public static string Title(int level) => level switch
+    {
+        <= 1 => "Junior",
+        2 => "Mid-level",
+        3 => "Senior",
+        4 => "Staff",
+        _ => "Principal",
+    };
 }
