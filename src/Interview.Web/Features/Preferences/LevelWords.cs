@@ -2,7 +2,7 @@ using Interview.Data.Preferences;
 
 namespace Interview.Web.Features.Preferences;
 
-/// <summary>The seniorities as people say them.</summary>
+/// <summary>The levels of interviews and of questions, by the names of the jobs.</summary>
 internal static class LevelWords
 {
     /// <summary>Within a sentence, such as <c>mid-level</c>.</summary>
@@ -19,6 +19,19 @@ internal static class LevelWords
         InterviewLevel.Mid => "Mid-level",
         InterviewLevel.Senior => "Senior",
         _ => "Staff",
+    };
+
+    /// <summary>Who should answer a question of a level from 1 to 5, within a sentence.</summary>
+    public static string OfQuestion(int level) => TitleOfQuestion(level).ToLowerInvariant();
+
+    /// <summary>The same by itself, such as <c>Senior</c>.</summary>
+    public static string TitleOfQuestion(int level) => level switch
+    {
+        <= 1 => "Junior",
+        2 => Title(InterviewLevel.Mid),
+        3 => Title(InterviewLevel.Senior),
+        4 => Title(InterviewLevel.Staff),
+        _ => "Principal",
     };
 
     /// <summary>The job that a question's level from 1 to 5 is for, within a sentence.</summary>
