@@ -38,6 +38,6 @@ public sealed class OneSessionTests(Chromium chromium, AppProcess app) : Browser
 
         Assert.Equal(404, response!.Status);
         await Expect(stranger.Page.GetByRole(Microsoft.Playwright.AriaRole.Heading, new() { Level = 1 }))
-            .ToHaveTextAsync("There is no such session");
+            .ToHaveTextAsync("Page not found");
     }
 }

@@ -57,7 +57,7 @@ public sealed class AccountTests(Chromium chromium, AppProcess app) : BrowserTes
         await account.Press("Sign out everywhere");
         await quiz.Pick(1);
 
-        await Expect(other.Page.GetByText("There is no such session")).ToBeVisibleAsync();
+        await Expect(other.Page.GetByText("Page not found")).ToBeVisibleAsync();
         await Expect(Page.GetByRole(AriaRole.Link, new() { Name = "Sign in" })).ToBeVisibleAsync();
     }
 

@@ -35,7 +35,7 @@ public sealed class RemovalTests(Chromium chromium, AppProcess app) : BrowserTes
         await owner.GotoAsync($"{team.Address}/members");
         await Press(owner, $"Remove {team.Email}");
 
-        await Expect(Heading(Page)).ToHaveTextAsync("There is no such interview");
+        await Expect(Heading(Page)).ToHaveTextAsync("Page not found");
         await Expect(candidate.GetByText("Your interviewer has left this interview.")).ToBeVisibleAsync();
         await Expect(owner.GetByText($"{team.Email} made 1 API key.")).ToBeVisibleAsync();
         Assert.Empty(await Axe.Findings(owner, "leftovers"));

@@ -103,7 +103,7 @@ public sealed class OperatingPageTests : IAsyncDisposable
         foreach (var browser in new[] { _app.CreateClient(), other, unconfirmed })
         {
             var page = await browser.Page(Page, HttpStatusCode.NotFound);
-            Assert.Equal("There is no such page", page.QuerySelector("h1")!.TextContent);
+            Assert.Equal("Page not found", page.QuerySelector("h1")!.TextContent);
         }
     }
 

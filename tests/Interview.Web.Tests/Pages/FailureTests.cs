@@ -44,7 +44,7 @@ public sealed class FailureTests(App app) : IClassFixture<App>
 
         Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
         Assert.Contains(
-            "no such page", (await answer.Page()).QuerySelector("main h1")!.TextContent, StringComparison.Ordinal);
+            "Page not found", (await answer.Page()).QuerySelector("main h1")!.TextContent, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -14,14 +14,14 @@ public sealed class OwnSessionTests(App app) : IClassFixture<App>
         var session = await mine.StartQuiz();
         await foreign.StartQuiz();
 
-        Assert.Contains("no such session", await Heading(foreign, session), StringComparison.Ordinal);
-        Assert.Contains("no such session", await Heading(foreign, $"{session}/result"), StringComparison.Ordinal);
-        Assert.Contains("no such session", await Heading(app.CreateClient(), session), StringComparison.Ordinal);
+        Assert.Contains("Page not found", await Heading(foreign, session), StringComparison.Ordinal);
+        Assert.Contains("Page not found", await Heading(foreign, $"{session}/result"), StringComparison.Ordinal);
+        Assert.Contains("Page not found", await Heading(app.CreateClient(), session), StringComparison.Ordinal);
 
         await app.Finish(session);
 
-        Assert.Contains("no such session", await Heading(foreign, session), StringComparison.Ordinal);
-        Assert.Contains("no such session", await Heading(foreign, $"{session}/result"), StringComparison.Ordinal);
+        Assert.Contains("Page not found", await Heading(foreign, session), StringComparison.Ordinal);
+        Assert.Contains("Page not found", await Heading(foreign, $"{session}/result"), StringComparison.Ordinal);
         await mine.Page($"{session}/result");
     }
 

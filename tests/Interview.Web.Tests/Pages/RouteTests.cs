@@ -105,27 +105,27 @@ public sealed class RouteTests(App app) : IClassFixture<App>
             new Uri("/healthz", UriKind.Relative), TestContext.Current.CancellationToken));
 
     [Theory]
-    [InlineData("/questions/replication/no-such-one", "no such question", "/questions")]
-    [InlineData("/questions/nowhere/nothing", "no such question", "/questions")]
-    [InlineData("/quiz/no-such-quiz", "no such quiz", "/quiz/distributed-systems-30")]
-    [InlineData("/scenarios/no-such-scenario", "no such scenario", "/scenarios")]
-    [InlineData("/docs/no-such-document", "no such document", "/docs")]
-    [InlineData("/designs/no-such-design", "no such design", "/designs")]
-    [InlineData("/coverage/no-such-module", "no such module", "/coverage")]
-    [InlineData("/quiz/any/0199f4bb-0000-7000-8000-000000000000", "no such session", "/history")]
-    [InlineData("/quiz/any/0199f4bb-0000-7000-8000-000000000000/result", "no such session", "/history")]
-    [InlineData("/quiz/distributed-systems-30/not-an-id", "no such page", "/questions")]
-    [InlineData("/questions/replication", "no such page", "/questions")]
-    [InlineData("/questions/replication/quorum-overlap/more", "no such page", "/questions")]
-    [InlineData("/nowhere", "no such page", "/questions")]
-    [InlineData("/wp-login.php", "no such page", "/questions")]
-    [InlineData("/no-such.css", "no such page", "/questions")]
-    public async Task What_is_not_there_is_said_with_a_way_on(string address, string says, string wayOn)
+    [InlineData("/questions/replication/no-such-one", "/questions")]
+    [InlineData("/questions/nowhere/nothing", "/questions")]
+    [InlineData("/quiz/no-such-quiz", "/quiz/distributed-systems-30")]
+    [InlineData("/scenarios/no-such-scenario", "/scenarios")]
+    [InlineData("/docs/no-such-document", "/docs")]
+    [InlineData("/designs/no-such-design", "/designs")]
+    [InlineData("/coverage/no-such-module", "/coverage")]
+    [InlineData("/quiz/any/0199f4bb-0000-7000-8000-000000000000", "/history")]
+    [InlineData("/quiz/any/0199f4bb-0000-7000-8000-000000000000/result", "/history")]
+    [InlineData("/quiz/distributed-systems-30/not-an-id", "/questions")]
+    [InlineData("/questions/replication", "/questions")]
+    [InlineData("/questions/replication/quorum-overlap/more", "/questions")]
+    [InlineData("/nowhere", "/questions")]
+    [InlineData("/wp-login.php", "/questions")]
+    [InlineData("/no-such.css", "/questions")]
+    public async Task What_is_not_there_is_said_with_a_way_on(string address, string wayOn)
     {
         var page = await _browser.Page(address, HttpStatusCode.NotFound);
 
         var main = page.QuerySelector("main")!;
-        Assert.Contains(says, main.QuerySelector("h1")!.TextContent, StringComparison.Ordinal);
+        Assert.Equal("Page not found", main.QuerySelector("h1")!.TextContent);
         Assert.Contains(main.QuerySelectorAll("a"), link => link.GetAttribute("href") == wayOn);
     }
 
