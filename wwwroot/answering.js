@@ -12,6 +12,13 @@ define("in-row", (element) => requestAnimationFrame(() => {
   row?.scrollBy(item.getBoundingClientRect().left - row.getBoundingClientRect().left - row.clientWidth / 2, 0);
 }));
 
+// <focus-left>: comes with a try or a hint. If that ruled out the option with the focus, the first one left gets it.
+define("focus-left", (element) => requestAnimationFrame(() => {
+  if (document.activeElement.matches("body, :disabled")) {
+    element.closest("form")?.querySelector(".answer input:enabled")?.focus();
+  }
+}));
+
 // <send-when-seen>: sends the form around it in the background, once the reader has come this far.
 define("send-when-seen", (element) => new IntersectionObserver((seen, observer) => {
   const form = element.closest("form");
@@ -40,7 +47,7 @@ document.addEventListener("click", ({ target }) => {
 // A choice in the menu of a question closes it.
 document.addEventListener("click", ({ target }) => target.closest("#more:popover-open button")?.parentElement.hidePopover());
 
-// [data-previews="address"]: what the server makes of a text is shown in the element whose id is the field's + "-preview".
+// [data-previews="address"]: what the server makes of a text is shown in the form's element whose id ends in "-preview".
 let previewing = new AbortController();
 document.addEventListener("input", async ({ target }) => {
   if (!target.dataset.previews) {
@@ -53,7 +60,7 @@ document.addEventListener("input", async ({ target }) => {
   const html = await fetch(target.dataset.previews, { method: "POST", body: new FormData(target.form), signal })
     .then((answer) => answer.ok ? answer.text() : null).catch(() => null);
   if (html !== null && target.isConnected) {
-    document.getElementById(`${target.id}-preview`).innerHTML = html;
+    target.form.querySelector("[id$=-preview]").innerHTML = html;
   }
 });
 

@@ -153,7 +153,7 @@ document.addEventListener("click", ({ target }) => {
   }
 });
 
-// <send-form>: sends the form around it, now that the circuit has put the last choices into its fields.
+// <send-form>: sends the form around it, as soon as it's there.
 class SendForm extends HTMLElement {
   connectedCallback() {
     queueMicrotask(() => this.closest("form").requestSubmit());
@@ -346,9 +346,11 @@ function turn(button, isOn) {
 }
 
 // <form data-live="id id">: what one types or chooses acts at once: the parts of the page with those ids and the form's
-// chips are asked for again, and the address keeps what was chosen. A link that is followed meanwhile wins.
+// chips are asked for again, and the address keeps what was chosen. A link that is followed or a form that is sent
+// meanwhile wins.
 let filtered = new AbortController();
 window.Blazor.addEventListener("enhancednavigationstart", () => filtered.abort());
+document.addEventListener("submit", () => filtered.abort());
 document.addEventListener("input", async ({ target }) => {
   const form = target.closest("form[data-live]");
   if (!form) {
@@ -363,8 +365,8 @@ document.addEventListener("input", async ({ target }) => {
     return;
   }
 
-  const chosen = [...new FormData(form)].filter(([, value]) => value !== "");
-  const address = `${form.action}${chosen.length > 0 ? "?" : ""}${new URLSearchParams(chosen)}`;
+  const chosen = [...new FormData(form)].filter(([name, value]) => value !== "" && name !== "__RequestVerificationToken");
+  const address = `${form.method === "post" ? location.pathname : form.action}${chosen.length > 0 ? "?" : ""}${new URLSearchParams(chosen)}`;
   const answer = await fetch(address, { signal }).catch(() => null);
   const text = answer?.ok ? await answer.text().catch(() => null) : null;
   if (text !== null && !signal.aborted) {

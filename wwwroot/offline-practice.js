@@ -45,7 +45,7 @@ class OfflinePractice extends HTMLElement {
     }
 
     status.textContent = right === undefined ? "Compare with your answer. It's marked once you're online."
-      : isMissed ? "Incorrect. You'll see it again at the end." : "Correct.";
+      : isMissed ? "Missed. You'll see it again at the end." : "Correct.";
     this.#reveal(form, true);
     form.querySelector("[type=submit]").focus();
   }

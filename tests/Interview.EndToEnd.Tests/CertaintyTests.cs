@@ -1,3 +1,4 @@
+using Interview.Data.Sessions;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
@@ -29,7 +30,7 @@ public sealed class CertaintyTests(Chromium chromium, AppProcess app) : BrowserT
     [Fact]
     public async Task An_answer_of_an_exam_counts_with_and_without_a_confidence_level()
     {
-        var quiz = await QuizPage.Start(Page, "Start the exam", withCertainty: true);
+        var quiz = await QuizPage.Start(Page, QuizMode.Exam, withCertainty: true);
         var session = quiz.Session;
         await quiz.PickAndSave(2);
         await quiz.GoOnTo(2);
@@ -37,7 +38,7 @@ public sealed class CertaintyTests(Chromium chromium, AppProcess app) : BrowserT
         await HowSure("2 · fairly sure");
 
         await quiz.Press("Submit");
-        await quiz.Press("Submit exam");
+        await quiz.Confirm();
 
         await Expect(Page.Locator(".calibration tbody tr")).ToHaveCountAsync(1);
         Assert.Equal([0, 1], App.Database.Answers(session).Select(answer => answer.Place).Distinct());

@@ -1,3 +1,4 @@
+using Interview.Data.Sessions;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
@@ -24,12 +25,12 @@ public sealed class CrashTests(Chromium chromium) : BrowserTest(chromium, new Ap
     }
 
     [Theory]
-    [InlineData("Start practice")]
-    [InlineData("Start the exam")]
-    public async Task A_page_that_is_open_while_the_server_is_killed_comes_back_by_itself_where_it_was(string way)
+    [InlineData(QuizMode.Practice)]
+    [InlineData(QuizMode.Exam)]
+    public async Task A_page_that_is_open_while_the_server_is_killed_comes_back_by_itself_where_it_was(QuizMode way)
     {
         var quiz = await QuizPage.Start(Page, way);
-        await AnswerThree(quiz, isExam: way == "Start the exam");
+        await AnswerThree(quiz, isExam: way == QuizMode.Exam);
         var options = await quiz.OptionTexts();
         await Page.EvaluateAsync("window.isOld = true");
         Visitor.ExpectLostServer();

@@ -24,7 +24,7 @@ public sealed class DrillTests(Chromium chromium, AppProcess app) : BrowserTest(
         await Done(1);
         await Page.Keyboard.PressAsync("2");
         await Done(2);
-        await Page.GetByRole(AriaRole.Button, new() { Name = "One step back" }).PressAsync("Enter");
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Previous step" }).PressAsync("Enter");
         await Done(1);
         await Steps.Nth(1).PressAsync("Enter");
         await Done(2);
@@ -32,7 +32,7 @@ public sealed class DrillTests(Chromium chromium, AppProcess app) : BrowserTest(
         await Done(3);
         await Page.Keyboard.PressAsync("1");
         await Expect(Page.Locator(".run-input .status")).ToContainTextAsync("The promise is broken.");
-        await Expect(Page.GetByRole(AriaRole.Button, new() { Name = "One step back" })).ToBeFocusedAsync();
+        await Expect(Page.GetByRole(AriaRole.Button, new() { Name = "Previous step" })).ToBeFocusedAsync();
         await Page.GetByRole(AriaRole.Button, new() { Name = "Check" }).PressAsync("Enter");
 
         await Expect(Verdict).ToHaveTextAsync("Correct");
@@ -65,11 +65,11 @@ public sealed class DrillTests(Chromium chromium, AppProcess app) : BrowserTest(
         await Page.GetByText("The claim holds").ClickAsync();
         await Expect(Page.Locator("input[type=hidden][name=answer]")).ToHaveValueAsync("holds");
         await Check();
-        await Expect(Verdict).ToHaveTextAsync("Incorrect");
+        await Expect(Verdict).ToHaveTextAsync("Missed");
 
         await Page.GetByRole(AriaRole.Link, new() { Name = "Try again" }).ClickAsync();
         await Expect(Page.GetByLabel("The claim holds")).ToBeEnabledAsync();
-        await Page.GetByText("It does not hold: I can show it").ClickAsync();
+        await Page.GetByText("It can break. Here's how").ClickAsync();
         var step = 0;
         foreach (var choice in new[] { 0, 1, 3, 3, 3, 2, 4, 4, 4 })
         {
@@ -114,12 +114,12 @@ public sealed class DrillTests(Chromium chromium, AppProcess app) : BrowserTest(
         var findings = new List<string>();
         await Page.GotoAsync("/questions/replication/claim-overlap-linearizable");
         await Expect(Page.GetByLabel("The claim holds")).ToBeEnabledAsync();
-        await Page.GetByText("It does not hold: I can show it").ClickAsync();
+        await Page.GetByText("It can break. Here's how").ClickAsync();
         await Steps.First.ClickAsync();
         await Done(1);
         findings.AddRange(await Axe.Findings(Page, "a run under way"));
         await Check();
-        await Expect(Verdict).ToHaveTextAsync("Incorrect");
+        await Expect(Verdict).ToHaveTextAsync("Missed");
         findings.AddRange(await Axe.Findings(Page, "a run judged"));
         await Page.GotoAsync("/questions/consistency/new-then-old-history");
         findings.AddRange(await Axe.Findings(Page, "a history"));

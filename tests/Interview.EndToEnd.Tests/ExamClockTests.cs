@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Interview.Data.Sessions;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
@@ -10,7 +11,7 @@ public sealed partial class ExamClockTests(Chromium chromium, AppProcess app) : 
     [Fact]
     public async Task The_clock_counts_down_from_thirty_minutes_and_goes_on_after_a_reload()
     {
-        var quiz = await QuizPage.Start(Page, "Start the exam");
+        var quiz = await QuizPage.Start(Page, QuizMode.Exam);
         await Expect(quiz.Clock).ToHaveTextAsync(HalfAnHour());
 
         App.Database.EndIn(quiz.Session, TimeSpan.FromMinutes(12));
@@ -23,7 +24,7 @@ public sealed partial class ExamClockTests(Chromium chromium, AppProcess app) : 
     [Fact]
     public async Task A_page_that_is_opened_after_the_time_leads_to_the_result()
     {
-        var quiz = await QuizPage.Start(Page, "Start the exam");
+        var quiz = await QuizPage.Start(Page, QuizMode.Exam);
         await quiz.PickAndSave(0);
 
         App.Database.EndIn(quiz.Session, TimeSpan.FromSeconds(-1));
@@ -35,7 +36,7 @@ public sealed partial class ExamClockTests(Chromium chromium, AppProcess app) : 
     [Fact]
     public async Task A_page_that_is_still_open_after_the_time_saves_nothing_more_and_leads_to_the_result()
     {
-        var quiz = await QuizPage.Start(Page, "Start the exam");
+        var quiz = await QuizPage.Start(Page, QuizMode.Exam);
         await quiz.PickAndSave(0);
         await quiz.GoOnTo(2);
 
@@ -50,7 +51,7 @@ public sealed partial class ExamClockTests(Chromium chromium, AppProcess app) : 
     [Fact]
     public async Task A_page_that_is_left_alone_leads_to_the_result_when_the_time_is_up()
     {
-        var quiz = await QuizPage.Start(Page, "Start the exam");
+        var quiz = await QuizPage.Start(Page, QuizMode.Exam);
         await quiz.PickAndSave(0);
 
         App.Database.EndIn(quiz.Session, TimeSpan.FromSeconds(3));

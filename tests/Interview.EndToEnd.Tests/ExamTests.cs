@@ -1,3 +1,4 @@
+using Interview.Data.Sessions;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
@@ -10,7 +11,7 @@ public sealed class ExamTests(Chromium chromium, AppProcess app) : BrowserTest(c
     [Fact]
     public async Task An_exam_goes_back_and_forth_changes_and_flags_and_is_handed_in_with_a_word_on_what_is_open()
     {
-        var quiz = await QuizPage.Start(Page, "Start the exam");
+        var quiz = await QuizPage.Start(Page, QuizMode.Exam);
         await quiz.PickAndSave(0);
         await quiz.GoOnTo(2);
         await quiz.PickAndSave(1);
@@ -30,7 +31,7 @@ public sealed class ExamTests(Chromium chromium, AppProcess app) : BrowserTest(c
         await quiz.Press("Keep going");
         await Expect(Page.GetByRole(AriaRole.Alert)).ToHaveCountAsync(0);
         await Page.Locator(".actions .quiet").ClickAsync();
-        await Page.GetByRole(AriaRole.Alert).GetByRole(AriaRole.Button, new() { Name = "Submit exam" }).ClickAsync();
+        await Page.GetByRole(AriaRole.Alert).GetByRole(AriaRole.Button, new() { Name = "Submit" }).ClickAsync();
 
         await Expect(Page.Locator(".score")).ToContainTextAsync("of 30");
         await Expect(Page.Locator(".review-item .explanation")).ToHaveCountAsync(30);
@@ -41,7 +42,7 @@ public sealed class ExamTests(Chromium chromium, AppProcess app) : BrowserTest(c
     [Fact]
     public async Task Nothing_that_tells_right_from_wrong_reaches_the_browser_before_the_exam_is_handed_in()
     {
-        var quiz = await QuizPage.Start(Page, "Start the exam");
+        var quiz = await QuizPage.Start(Page, QuizMode.Exam);
         for (var number = 1; number < QuizPage.Questions; number++)
         {
             await quiz.PickAndSave(number % 4);
@@ -51,7 +52,7 @@ public sealed class ExamTests(Chromium chromium, AppProcess app) : BrowserTest(c
         await quiz.PickAndSave(0);
         var before = Visitor.Received() + await Page.ContentAsync();
         await quiz.Primary.ClickAsync();
-        await Page.GetByRole(AriaRole.Alert).GetByRole(AriaRole.Button, new() { Name = "Submit exam" }).ClickAsync();
+        await Page.GetByRole(AriaRole.Alert).GetByRole(AriaRole.Button, new() { Name = "Submit" }).ClickAsync();
         await Expect(Page.Locator(".score")).ToBeVisibleAsync();
         var after = await Page.ContentAsync();
 

@@ -14,7 +14,7 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
     public async Task The_whole_quiz_is_taken_with_the_keyboard_alone()
     {
         await Page.GotoAsync("/quiz/distributed-systems-30");
-        await TabTo("Start practice");
+        await TabTo("Start");
         await Page.Keyboard.PressAsync("Enter");
         var quiz = new QuizPage(Page);
         var right = 0;
@@ -32,23 +32,17 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
         }
 
         await Expect(Page.Locator(".score")).ToHaveTextAsync($"{right.ToString(CultureInfo.InvariantCulture)} of 30");
-        await TabTo("Retry incorrect answers");
+        await TabTo("Retry what you missed");
     }
 
     [Fact]
     public async Task A_practice_session_of_ten_takes_no_mouse()
     {
         await Page.GotoAsync("/practice");
-        var kinds = Page.GetByRole(AriaRole.Combobox, new() { Name = "Kinds of questions" });
-        await Expect(kinds).ToBeEnabledAsync();
-        await kinds.FocusAsync();
-        await Open(Page.GetByRole(AriaRole.Option, new() { Name = "One answer" }));
-        await Page.Keyboard.TypeAsync("o");
-        await Page.Keyboard.PressAsync("Enter");
-        await Page.Keyboard.PressAsync("Escape");
-        await Expect(Page.GetByText("questions match.")).Not.ToContainTextAsync(
-            Repository.Bank.Questions.Length.ToString(CultureInfo.InvariantCulture));
-        await TabTo("Start 10 questions");
+        await Page.GetByText("Topics and kinds of questions").PressAsync("Enter");
+        await Page.GetByRole(AriaRole.Checkbox, new() { Name = "One answer" }).PressAsync("Space");
+        await Page.WaitForURLAsync("**/practice?*kind=single-choice");
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Start" }).FocusAsync();
         await Page.Keyboard.PressAsync("Enter");
         var quiz = new QuizPage(Page);
         for (var number = 1; number <= 10; number++)
@@ -60,6 +54,7 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
             await Expect(quiz.Status).Not.ToBeEmptyAsync();
             if (!await quiz.Verdict.IsVisibleAsync())
             {
+                await Expect(quiz.Inputs.Nth(1)).ToBeFocusedAsync(); // the first one is ruled out
                 await TabTo("Show answer");
                 await Page.Keyboard.PressAsync("Enter");
             }
@@ -78,7 +73,8 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
     public async Task An_exam_is_answered_flagged_and_handed_in_with_the_keyboard_alone()
     {
         await Page.GotoAsync($"/quiz/{QuizPage.Slug}");
-        await TabTo("Start the exam");
+        await Page.GetByRole(AriaRole.Switch, new() { Name = "As an exam" }).PressAsync("Space");
+        await TabTo("Start");
         await Page.Keyboard.PressAsync("Enter");
         var quiz = new QuizPage(Page);
         await quiz.IsAt(1);
@@ -87,6 +83,11 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
         await TabTo("Flag");
         await Page.Keyboard.PressAsync("Space");
         await Expect(Focused).ToHaveTextAsync("Flagged");
+        await TabTo("Submit");
+        await Page.Keyboard.PressAsync("Enter");
+        await Expect(Focused).ToHaveTextAsync("Keep going");
+        await Page.Keyboard.PressAsync("Escape");
+        await Expect(quiz.Primary).ToBeFocusedAsync();
         await TabTo("Submit");
         await Page.Keyboard.PressAsync("Enter");
         await Expect(Focused).ToHaveTextAsync("Keep going");
@@ -135,20 +136,6 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
                 await Expect(quiz.Inputs.Nth(0)).ToBeCheckedAsync();
                 break;
         }
-    }
-
-    /// <summary>Opens a list of MudBlazor, which can be focused a moment before it hears keys.</summary>
-    private async Task Open(ILocator option)
-    {
-        const int MostTries = 5;
-        for (var tries = 0; tries < MostTries && !await option.IsVisibleAsync(); tries++)
-        {
-            await Page.Keyboard.PressAsync("Space");
-            await option.WaitForAsync(new() { Timeout = 2000 }).ConfigureAwait(
-                ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
-        }
-
-        await Expect(option).ToBeVisibleAsync();
     }
 
     private Task TabTo(string name) => Page.TabTo(name);

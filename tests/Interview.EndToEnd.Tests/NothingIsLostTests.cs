@@ -40,8 +40,8 @@ public sealed class NothingIsLostTests(Chromium chromium, AppProcess app) : Brow
     public async Task A_cut_network_is_said_and_once_it_is_back_the_page_shows_what_is_saved_and_goes_on()
     {
         using var line = new CutLine(App.Address);
-        await Page.GotoAsync(new Uri(line.Address, $"/quiz/{QuizPage.Slug}").ToString());
-        await Page.GetByRole(AriaRole.Button, new() { Name = "Start the exam" }).ClickAsync();
+        await Page.GotoAsync(new Uri(line.Address, $"/quiz/{QuizPage.Slug}?mode=exam").ToString());
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Start" }).ClickAsync();
         var quiz = new QuizPage(Page);
         await quiz.IsAt(1);
         await quiz.PickAndSave(0);

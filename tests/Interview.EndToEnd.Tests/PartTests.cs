@@ -67,7 +67,7 @@ public sealed class PartTests(Chromium chromium, PartAppProcess app)
     public async Task A_quiz_takes_them_too_and_its_result_shows_them()
     {
         await Page.GotoAsync("/quiz/parts");
-        await Page.GetByRole(AriaRole.Button, new() { Name = "Start practice" }).PressAsync("Enter");
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Start" }).PressAsync("Enter");
         var quiz = new QuizPage(Page);
         foreach (var (place, kind) in new[] { "order", "match", "cloze" }.Index())
         {
@@ -125,10 +125,7 @@ public sealed class PartTests(Chromium chromium, PartAppProcess app)
 
     private async Task<QuizPage> StartInOwnWords()
     {
-        await Page.GotoAsync("/practice");
-        await Page.GetByRole(AriaRole.Combobox, new() { Name = "Kinds of questions" }).ClickAsync();
-        await Page.GetByRole(AriaRole.Option, new() { Name = "In your own words" }).ClickAsync();
-        await Page.Keyboard.PressAsync("Escape");
+        await Page.GotoAsync("/practice?kind=open");
         await Page.GetByRole(AriaRole.Button, new() { Name = "Start" }).ClickAsync();
         var quiz = new QuizPage(Page);
         await quiz.IsAt(1);

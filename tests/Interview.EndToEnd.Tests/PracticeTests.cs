@@ -84,7 +84,7 @@ public sealed partial class PracticeTests(Chromium chromium, AppProcess app) : B
 
     private async Task DoTheWrongOnesAgain(QuizPage quiz, List<string> wrong)
     {
-        await Page.GetByRole(AriaRole.Button, new() { Name = "Retry incorrect answers" }).ClickAsync();
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Retry what you missed" }).ClickAsync();
         var asked = new List<string>();
         for (var number = 1; number <= wrong.Count; number++)
         {

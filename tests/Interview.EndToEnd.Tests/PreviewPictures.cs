@@ -9,8 +9,9 @@ public sealed class PreviewPictures(Chromium chromium, AppProcess app)
 {
     /// <summary>What the site is, beside its first picture.</summary>
     private const string ShowHome = """
-        () => document.querySelectorAll("header ul, header .find, header .who, .hero .card form, .unsure, .proofs")
-            .forEach(part => part.closest(".hero > div > .card, header > nav > *, .unsure, .proofs").remove())
+        () => document.querySelectorAll(
+            "header ul, header .find, header .who, .hero .card form, .unsure, .first-question")
+            .forEach(part => part.closest(".hero > div > .card, header > nav > *, .unsure, .first-question").remove())
         """;
 
     /// <summary>The picture before the question, without its light: a plain surface makes a small file.</summary>

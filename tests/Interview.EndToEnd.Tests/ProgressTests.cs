@@ -1,3 +1,4 @@
+using Interview.Data.Sessions;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
@@ -15,7 +16,7 @@ public sealed class ProgressTests(Chromium chromium, AppProcess app) : BrowserTe
     [Fact]
     public async Task Runs_are_filtered_and_sorted_at_once_and_the_address_keeps_it()
     {
-        await QuizPage.Start(Page, "Start the exam", slug: "consensus");
+        await QuizPage.Start(Page, QuizMode.Exam, slug: "consensus");
         await QuizPage.Start(Page, slug: "load");
         await QuizPage.Start(Page, slug: "consensus");
         await Page.GotoAsync("/history");

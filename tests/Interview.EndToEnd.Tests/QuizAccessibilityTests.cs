@@ -1,3 +1,4 @@
+using Interview.Data.Sessions;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
@@ -36,7 +37,7 @@ public sealed class QuizAccessibilityTests(Chromium chromium, AppProcess app) : 
     [Fact]
     public async Task An_exam_has_no_finding()
     {
-        var quiz = await QuizPage.Start(Page, "Start the exam");
+        var quiz = await QuizPage.Start(Page, QuizMode.Exam);
         await quiz.PickAndSave(1);
         await quiz.Press("Flag");
         await Expect(quiz.Bar.Locator("[data-state=flagged-answered]")).ToBeVisibleAsync();

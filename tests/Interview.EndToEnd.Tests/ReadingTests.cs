@@ -59,7 +59,7 @@ public sealed class ReadingTests(Chromium chromium, AppProcess app) : BrowserTes
         await Page.GetByText("Writes but not reads").ClickAsync();
         await Page.GetByRole(AriaRole.Button, new() { Name = "Check" }).ClickAsync();
 
-        await Expect(Page.Locator(".verdict")).ToHaveTextAsync("Incorrect");
+        await Expect(Page.Locator(".verdict")).ToHaveTextAsync("Missed");
         await Expect(Page.Locator(".misconception")).ToContainTextAsync("Hints keep the guarantee");
         Assert.Equal(0, Visitor.Circuits);
     }
@@ -103,7 +103,7 @@ public sealed class ReadingTests(Chromium chromium, AppProcess app) : BrowserTes
         await Page.GetByLabel("A number").FillAsync("0");
         await Page.Keyboard.PressAsync("Enter");
 
-        await Expect(Page.Locator(".verdict")).ToHaveTextAsync("Incorrect");
+        await Expect(Page.Locator(".verdict")).ToHaveTextAsync("Missed");
         await Expect(Page.Locator(".feedback")).ToContainTextAsync("Correct answer:");
     }
 
@@ -116,7 +116,7 @@ public sealed class ReadingTests(Chromium chromium, AppProcess app) : BrowserTes
         await Page.GetByText("Writes but not reads").ClickAsync();
         await Page.GetByRole(AriaRole.Button, new() { Name = "Check" }).ClickAsync();
 
-        await Expect(Page.Locator(".verdict")).ToHaveTextAsync("Incorrect");
+        await Expect(Page.Locator(".verdict")).ToHaveTextAsync("Missed");
     }
 
     [Fact]
@@ -131,7 +131,7 @@ public sealed class ReadingTests(Chromium chromium, AppProcess app) : BrowserTes
 
         string[] addresses =
         [
-            Page.Url, "/", "/docs", "/docs/operating", "/scenarios", "/quizzes", "/guides",
+            Page.Url, "/", "/docs", "/docs/operating", "/scenarios", "/practice", "/guides",
             "/guides/load", "/guides/load/hot-key",
             "/designs", "/designs/url-shortener", "/glossary", "/sources", "/plans",
             "/questions", "/history", "/progress", "/coverage", "/coverage/load", "/coverage/quizzes/load",

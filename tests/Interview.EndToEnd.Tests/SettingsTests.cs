@@ -1,3 +1,4 @@
+using Interview.Data.Sessions;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
@@ -52,7 +53,7 @@ public sealed class SettingsTests(Chromium chromium, AppProcess app) : BrowserTe
             await Page.GetByRole(AriaRole.Combobox, new() { Name = "Time zone" }).FillAsync("kathm");
             await Page.GetByText("Asia/Kathmandu").ClickAsync();
         });
-        var quiz = await QuizPage.Start(Page, "Start the exam");
+        var quiz = await QuizPage.Start(Page, QuizMode.Exam);
         await quiz.PickAndSave(0);
 
         // Nepal is 5 h 45 min ahead of UTC: no other zone in use has these minutes at the same hour.

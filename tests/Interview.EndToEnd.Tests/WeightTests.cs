@@ -25,7 +25,7 @@ public sealed class WeightTests(Chromium chromium, PublishedAppProcess app)
     [InlineData("/designs/url-shortener", 150)]
     [InlineData("/scenarios/quorum", 210)]
     [InlineData("/scenarios/raft-election", 210)]
-    [InlineData("/practice", 270)]
+    [InlineData("/practice", 150)]
     [InlineData("/plans/one-week", 270)]
     [InlineData("/settings", 270)]
     public Task A_page_stays_within_its_weight(string address, int kilobytes) => Weigh(address, kilobytes);

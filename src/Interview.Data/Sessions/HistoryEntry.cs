@@ -7,7 +7,7 @@ namespace Interview.Data.Sessions;
 /// <param name="Mode">How it unfolded.</param>
 /// <param name="StartedAt">When it began, UTC.</param>
 /// <param name="FinishedAt">When it ended, or null while it runs.</param>
-/// <param name="Questions">How many questions it has.</param>
+/// <param name="Questions">How many questions it has, or will have while it runs.</param>
 /// <param name="Answered">How many have an answer.</param>
 /// <param name="Score">The sum of the scores; null while it runs.</param>
 public sealed record HistoryEntry(

@@ -99,6 +99,11 @@ internal sealed class HistoryReader(IDbContextFactory<InterviewDb> contexts, Tim
     /// <summary>A session and what is counted of it.</summary>
     private sealed record Run(SessionRow Session, int Questions, int Answered, double Score)
     {
+        /// <summary>Practice has the rows of the questions so far, and its wishes say how many there will be.</summary>
+        private int Planned => Session.Wishes is { } json && PracticeWishes.Read(json) is var wishes
+            ? wishes.Questions.IsEmpty ? wishes.Length : wishes.Questions.Length
+            : 0;
+
         public HistoryEntry Entry(DateTimeOffset now)
         {
             var endedAt = Session.EndedAt(now);
@@ -109,7 +114,7 @@ internal sealed class HistoryReader(IDbContextFactory<InterviewDb> contexts, Tim
                 Session.Mode,
                 Session.StartedAt,
                 endedAt,
-                Questions,
+                endedAt is null ? Math.Max(Questions, Planned) : Questions,
                 Answered,
                 endedAt is null ? null : Score);
         }

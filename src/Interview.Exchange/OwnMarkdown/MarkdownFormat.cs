@@ -63,12 +63,29 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
 
     private static Item Question(string name, byte[] bytes, Func<string, string?> keep, Intake intake)
     {
-        var text = PictureLinks.Replace(Capped.Text(bytes, intake), address => keep(address) ?? address);
-        var id = Id().Match(text);
-        return text.Split('\n', 2)[0].TrimEnd() == "---" && id.Success
+        var text = PictureLinks.Replace(Capped.Text(bytes, intake), address => keep(address) ?? address).TrimStart();
+        if (text.Split('\n', 2) is not [var first, var rest] || first.TrimEnd() != "---")
+        {
+            throw new UnreadableException($"No question begins in {name}: its first line must be ---.");
+        }
+
+        // A team's editor shows a question without its ID. It's named after its title then.
+        var keys = rest.Split("\n---", 2)[0];
+        return Id().Match(keys) is { Success: true } id
             ? new Item { Kind = "", Id = id.Groups["id"].Value, Prompt = text, File = text }
-            : throw new UnreadableException($"In {name} no question begins: a line --- and a line id: are missing.");
+            : new Item
+            {
+                Kind = "",
+                Title = TitleLine().Match(keys).Groups["title"].Value,
+                Prompt = text,
+                File = $"---\nid: unnamed\n{rest}",
+            };
     }
+
+    [GeneratedRegex(
+        "^title: *(?<title>.*)$",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex TitleLine();
 
     [GeneratedRegex(
         "^id: *(?<id>[^ \n]+) *$",

@@ -78,6 +78,7 @@ internal static class AppFeatures
         routes.MapQuestionPictures();
         routes.MapReportClosing();
         routes.MapExportDownload();
+        routes.MapEditPreviews();
         routes.MapMocks();
         routes.MapMockCalendar();
         routes.MapMockReports();

@@ -13,7 +13,7 @@ internal sealed record ReadingPage(string Name, string Path, double LeastShare =
     [
         new("home", "/"),
         new("question", "/questions/replication/quorum-overlap"),
-        new("quizzes", "/quizzes"),
+        new("practice", "/practice"),
         new("quiz, before it starts", "/quiz/distributed-systems-30"),
         new("scenarios", "/scenarios"),
         new("scenario", "/scenarios/quorum"),

@@ -64,7 +64,7 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
         await Expect(Heading(Page)).ToHaveTextAsync("Continue here?");
 
         await phone.Press("Submit");
-        await phone.Press("Submit exam");
+        await phone.Confirm();
         await Expect(Heading(other.Page)).ToHaveTextAsync("Submitted");
         var report = await team.Report(invited.Candidate);
         Assert.Equal([true, true, false], report.Items.Select(item => item.Response is not null));
@@ -105,7 +105,7 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
             """);
 
         await quiz.Press("Submit");
-        await quiz.Press("Submit exam");
+        await quiz.Confirm();
         await Expect(Heading(Page)).ToHaveTextAsync("Submitted");
         var evidence = (await team.Report(invited.Candidate)).Evidence;
         Assert.Equal(
@@ -134,7 +134,7 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
         await other.Page.GotoAsync($"/assess/{invited.Key}");
         _findings.AddRange(await Axe.Findings(other.Page, "another device"));
         await quiz.Press("Submit");
-        await quiz.Press("Submit exam");
+        await quiz.Confirm();
         await Expect(Heading(Page)).ToHaveTextAsync("Submitted");
         await Look("end");
 
@@ -160,7 +160,7 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
         Assert.Empty(await Axe.Findings(Page, "a run"));
         await editor.Rewrite(exercise.Solutions[0].Code);
         await quiz.Press("Submit");
-        await quiz.Press("Submit exam");
+        await quiz.Confirm();
 
         await Expect(Heading(Page)).ToHaveTextAsync("Submitted");
         var answer = Assert.Single((await team.Report(invited.Candidate)).Items);

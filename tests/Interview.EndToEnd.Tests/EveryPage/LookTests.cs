@@ -30,8 +30,9 @@ public sealed class LookTests(Chromium chromium, FilledApp app) : TourTest(chrom
 
     protected override bool HasServiceWorker => true;
 
+    /// <remarks>One test has all three, since loading the pages is what takes its time.</remarks>
     [Fact]
-    public async Task A_page_that_a_link_leads_to_looks_as_if_it_were_loaded_anew()
+    public async Task Every_page_looks_the_same_after_a_link_as_after_a_load_and_adapts_to_zoom_and_high_contrast()
     {
         await SignIn(Visitor);
         var differences = new List<string>();
@@ -48,6 +49,7 @@ public sealed class LookTests(Chromium chromium, FilledApp app) : TourTest(chrom
                 from fresh in await LookOfPage()
                 where linked.GetValueOrDefault(fresh.Key, fresh.Value) != fresh.Value
                 select $"{address}, from {before}: {fresh.Key} is {linked[fresh.Key]}, not {fresh.Value}");
+            differences.AddRange((await Adapting.Faults(Page)).Select(fault => $"{address}: {fault}"));
         }
 
         Assert.True(differences.Count == 0, string.Join('\n', differences));

@@ -120,7 +120,7 @@ public sealed class TypingTests(Chromium chromium, FilledApp app) : TourTest(chr
         await quiz.GoOnTo(2);
 
         await Page.Keyboard.TypeAsync("75\n"); // without a click into the field
-        await quiz.Press("Submit exam");
+        await quiz.Confirm();
 
         await Expect(Page.Locator("h1")).ToHaveTextAsync("Submitted");
         Assert.Equal("75 s", (await Tour.Report(candidate)).Items[1].Response);

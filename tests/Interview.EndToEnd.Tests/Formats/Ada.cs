@@ -1,5 +1,6 @@
 using System.Globalization;
 using Interview.Data.Preferences;
+using Interview.Data.Sessions;
 using Interview.Data.Tests.Formats;
 using Interview.EndToEnd.Tests.Accounts;
 using Interview.EndToEnd.Tests.App;
@@ -122,7 +123,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
 
     private async Task<ExamShown> TakeExam()
     {
-        var quiz = await QuizPage.Start(_page, "Start the exam", withCertainty: true, "replication");
+        var quiz = await QuizPage.Start(_page, QuizMode.Exam, withCertainty: true, "replication");
         var questions = Repository.Bank.FindQuiz("replication")!.Questions;
         foreach (var (place, question) in questions[..^1].Index()) // the last one stays unanswered
         {
@@ -149,15 +150,8 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
     /// <summary>Takes a hint and a second try, then has an answer shown.</summary>
     private async Task Practice()
     {
-        await _page.GotoAsync("/practice");
-        var length = _page.GetByLabel("Questions", new() { Exact = true });
-        await length.FillAsync("2");
-        await length.BlurAsync();
-        await _page.Locator("input[name=wish][value=Cram]").CheckAsync();
-        await _page.GetByRole(AriaRole.Combobox, new() { Name = "Kinds of questions" }).ClickAsync();
-        await _page.GetByRole(AriaRole.Option, new() { Name = "Several answers" }).ClickAsync();
-        await _page.Keyboard.PressAsync("Escape");
-        await _page.GetByRole(AriaRole.Button, new() { Name = "Start 2 questions" }).ClickAsync();
+        await _page.GotoAsync("/practice?length=2&wish=Cram&kind=multiple-choice");
+        await _page.GetByRole(AriaRole.Button, new() { Name = "Start" }).ClickAsync();
         var quiz = new QuizPage(_page);
         await quiz.IsAt(1);
         var question = Repository.Bank.Find(app.Database.QuestionAt(quiz.Session, 0))!;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Interview.Data.Sessions;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 using Microsoft.Playwright;
@@ -37,16 +38,15 @@ public sealed class QuizPage(IPage page, ILocator? form = null)
 
     /// <summary>Starts a run from the quiz's own page.</summary>
     public static async Task<QuizPage> Start(
-        IPage page, string button = "Start practice", bool withCertainty = false, string slug = Slug)
+        IPage page, QuizMode mode = QuizMode.Practice, bool withCertainty = false, string slug = Slug)
     {
-        await page.GotoAsync($"/quiz/{slug}");
-        var start = page.GetByRole(AriaRole.Button, new() { Name = button });
+        await page.GotoAsync($"/quiz/{slug}{(mode == QuizMode.Exam ? "?mode=exam" : "")}");
         if (withCertainty)
         {
-            await page.Locator("form.way").Filter(new() { Has = start }).GetByRole(AriaRole.Switch).CheckAsync();
+            await page.GetByRole(AriaRole.Switch, new() { Name = "Ask how confident I am" }).CheckAsync();
         }
 
-        await start.ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Start" }).ClickAsync();
         var quiz = new QuizPage(page);
         await quiz.IsAt(1);
         return quiz;
@@ -120,6 +120,9 @@ public sealed class QuizPage(IPage page, ILocator? form = null)
 
     public Task Press(string button) =>
         page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
+
+    /// <summary>Says yes when asked whether to end.</summary>
+    public Task Confirm() => page.GetByRole(AriaRole.Alert).Locator("button.primary").ClickAsync();
 
     /// <summary>The options as shown, in their order.</summary>
     public Task<IReadOnlyList<string>> OptionTexts() => page.Locator(".choice-text").AllInnerTextsAsync();

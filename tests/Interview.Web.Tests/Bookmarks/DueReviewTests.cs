@@ -19,6 +19,29 @@ public sealed class DueReviewTests(AppWithClock app) : IClassFixture<AppWithCloc
         Assert.Null(await Due(app.CreateClient()));
     }
 
+    [Fact]
+    public async Task A_miss_is_due_the_next_day_stays_missed_and_comes_first()
+    {
+        const string Question = "replication/quorum-two-down";
+        var browser = app.CreateClient();
+        var wrong = (await browser.Page($"/questions/{Question}")).QuerySelectorAll(".choice")
+            .Single(option => option.TextContent.Contains("Writes but not reads", StringComparison.Ordinal));
+        await browser.Answer(Question, ("answer", wrong.QuerySelector("input")!.GetAttribute("value")!));
+        Assert.Null(await Due(browser));
+
+        app.Pass(1);
+
+        foreach (var list in new[] { "/questions", "/questions?status=due", "/questions?status=missed" })
+        {
+            var first = (await browser.Page(list)).QuerySelector("tbody tr")!;
+            Assert.Equal($"/questions/{Question}", first.QuerySelector("a")!.GetAttribute("href"));
+            Assert.Equal(["Missed", "Due"], first.QuerySelectorAll(".question-status").Select(one => one.TextContent));
+        }
+
+        var parts = (await browser.Page("/practice")).QuerySelectorAll(".mix li");
+        Assert.Equal(["1", "9"], parts.Select(part => part.QuerySelector("b")!.TextContent));
+    }
+
     private static async Task<string?> Due(HttpClient browser) =>
         (await browser.Page("/guides")).QuerySelector("header a[href='/practice'] .due")?.TextContent;
 }

@@ -30,7 +30,7 @@ public sealed class AnswerMarksTests : ReadPage
 
         Assert.Equal(["wrong", "missed", "none"], States(input));
         Assert.Equal(
-            ["Incorrect", "Correct answer"], input.FindAll(".choice-mark").Select(mark => mark.TextContent.Trim()));
+            ["Missed", "Correct answer"], input.FindAll(".choice-mark").Select(mark => mark.TextContent.Trim()));
     }
 
     [Fact]

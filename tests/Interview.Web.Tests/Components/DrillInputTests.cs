@@ -84,9 +84,9 @@ public sealed class DrillInputTests : BunitContext
         input.Find(".run-words").TriggerEvent("ontoggle", EventArgs.Empty);
         Assert.Equal(4, input.FindAll(".run-words > ol:first-of-type > li").Count);
 
-        Press(input, "One step back");
+        Press(input, "Previous step");
         Assert.Equal(DrillSamples.LostUpdate(0, 1, 0), _value);
-        Press(input, "Start again");
+        Press(input, "Start over");
         Assert.Equal("", _value);
     }
 
@@ -119,6 +119,7 @@ public sealed class DrillInputTests : BunitContext
         var input = Show(DrillSamples.Settable);
 
         Assert.Single(input.FindAll(".setting"));
+        Assert.False(input.Find("#set-pause").HasAttribute("value")); // a number there would look like an answer
         input.Find("#set-pause").Change(15);
 
         Assert.Equal(DrillSamples.Lease(15), _value);

@@ -10,10 +10,10 @@ public sealed class FeedbackTests : BunitContext
 {
     [Theory]
     [InlineData(Samples.SingleChoice, "0", "Correct", "right")]
-    [InlineData(Samples.SingleChoice, "1", "Incorrect", "wrong")]
+    [InlineData(Samples.SingleChoice, "1", "Missed", "wrong")]
     [InlineData(Samples.MultipleChoice, "0", "Partly correct: 50%", "warning")]
     [InlineData(Samples.Numeric, "9.778 s", "Correct", "right")]
-    [InlineData(Samples.TrueFalse, "true", "Incorrect", "wrong")]
+    [InlineData(Samples.TrueFalse, "true", "Missed", "wrong")]
     public void The_verdict_is_said_in_words(
         string sample, string response, string verdict, string kind)
     {

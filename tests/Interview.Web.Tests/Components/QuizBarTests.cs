@@ -15,9 +15,9 @@ public sealed class QuizBarTests : BunitContext
         Assert.Contains("3 of 4 answered", bar.Markup, StringComparison.Ordinal);
         Assert.Equal(
             [
-                "Question 1, right",
-                "Question 2, partly right",
-                "Question 3, wrong",
+                "Question 1, correct",
+                "Question 2, partly correct",
+                "Question 3, missed",
                 "Question 4, not answered",
             ],
             bar.FindAll("button").Select(button => button.GetAttribute("aria-label")));

@@ -10,7 +10,7 @@ public sealed class ResultTests : ReadPage
     [Theory]
     [InlineData(1.0, "right", "Correct", false, "W = 2, R = 2W = 3, R = 1")]
     [InlineData(0.5, "part", "Partly correct", true, "W = 2, R = 2")]
-    [InlineData(0.0, "wrong", "Incorrect", true, "W = 1, R = 1")]
+    [InlineData(0.0, "wrong", "Missed", true, "W = 1, R = 1")]
     [InlineData(null, "wrong", "Not answered", true, "none")]
     public void A_reviewed_question_says_what_was_given_and_what_is_right(
         double? score, string state, string word, bool showsRight, string given)

@@ -8,12 +8,12 @@ public sealed class DrillCardTests(DrillApp app) : IClassFixture<DrillApp>
 {
     [Theory]
     [InlineData("fix", "1", "Correct", "nothing smaller does it")]
-    [InlineData("fix", "0", "Incorrect", "Still broken")]
+    [InlineData("fix", "0", "Missed", "Still broken")]
     [InlineData("predict", "6", "Correct", "Right schedules: 6")]
-    [InlineData("predict", "15", "Incorrect", "Correct answer: 6")]
+    [InlineData("predict", "15", "Missed", "Correct answer: 6")]
     [InlineData("history", "sequential", "Correct", "contradict each other")]
-    [InlineData("history", "neither", "Incorrect", "Sequentially consistent, but not linearizable")]
-    [InlineData("claim", "holds", "Incorrect", "The claim is false")]
+    [InlineData("history", "neither", "Missed", "Sequentially consistent, but not linearizable")]
+    [InlineData("claim", "holds", "Missed", "The claim is false")]
     public async Task A_drill_is_answered_with_what_the_simulator_found(
         string drill, string answer, string verdict, string finding)
     {

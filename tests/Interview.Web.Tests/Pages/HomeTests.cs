@@ -24,6 +24,14 @@ public sealed class HomeTests(App app) : IClassFixture<App>
     }
 
     [Fact]
+    public async Task The_first_visit_has_a_question_to_answer()
+    {
+        using var answer = await _browser.Submit("/", ".first-question form", ("answer", "0"));
+
+        Assert.NotNull((await answer.Page()).QuerySelector(".feedback .verdict"));
+    }
+
+    [Fact]
     public async Task Who_comes_back_continues_the_latest_session_by_name()
     {
         await _browser.StartQuiz();
@@ -31,8 +39,8 @@ public sealed class HomeTests(App app) : IClassFixture<App>
 
         var home = await _browser.Page("/");
 
-        var button = home.QuerySelector("main .callout a")!;
-        Assert.Equal("Continue practice, 1 of 10", button.TextContent);
+        var button = home.QuerySelector("main .continue a")!;
+        Assert.Equal("Practice: question 1 of 10.", button.NextElementSibling!.TextContent.Trim());
         Assert.Equal(practice.Headers.Location!.OriginalString, button.GetAttribute("href"));
         Assert.Single(home.QuerySelectorAll("main .primary.large"));
     }

@@ -3,6 +3,7 @@ using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using Interview.Questions;
 using Interview.Questions.Kinds.SingleChoice;
+using Interview.Web.Features.Preferences;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -27,7 +28,6 @@ public sealed class ListTests(App app) : IClassFixture<App>
     [InlineData("/history")]
     [InlineData("/progress")]
     [InlineData("/bookmarks")]
-    [InlineData("/quizzes")]
     [InlineData("/mock")]
     [InlineData("/coverage")]
     [InlineData("/coverage/replication")]
@@ -54,7 +54,6 @@ public sealed class ListTests(App app) : IClassFixture<App>
 
     [Theory]
     [InlineData("/questions?q=&topic=consensus", "Level", "/questions?q=&topic=consensus&sort=-level")]
-    [InlineData("/quizzes", "Questions", "/quizzes?sort=-questions")]
     [InlineData("/mock", "Minutes", "/mock?sort=-minutes")]
     [InlineData("/coverage", "Topics", "/coverage?sort=-topics")]
     [InlineData("/coverage", "Minutes", "/coverage?quizzes-sort=-minutes")]
@@ -205,7 +204,6 @@ public sealed class ListTests(App app) : IClassFixture<App>
     }
 
     [Theory]
-    [InlineData("/quizzes")]
     [InlineData("/guides")]
     [InlineData("/scenarios")]
     public async Task One_visitors_address_is_in_no_link_that_another_gets(string address)
@@ -240,7 +238,10 @@ public sealed class ListTests(App app) : IClassFixture<App>
         return
         [
             .. head.Closest("table")!.QuerySelectorAll("tbody tr")
-                .Select(row => int.Parse(Text(row.Children[place]), CultureInfo.InvariantCulture)),
+                .Select(row => Text(row.Children[place]))
+                .Select(text => column == "Level"
+                    ? Enumerable.Range(1, 5).Single(level => LevelWords.Title(level) == text)
+                    : int.Parse(text, CultureInfo.InvariantCulture)),
         ];
     }
 

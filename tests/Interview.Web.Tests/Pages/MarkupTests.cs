@@ -25,7 +25,7 @@ public sealed partial class MarkupTests(App app) : IClassFixture<App>
         { "/try/log?example=commit", 200 },
         { "/try/programs?example=lost-update", 200 },
         { "/history", 200 },
-        { "/quizzes", 200 },
+        { "/practice", 200 },
         { "/quiz/exam", 200 },
         { "/plans/interview", 200 },
         { "/guides", 200 },

@@ -27,7 +27,7 @@ public sealed class PartCardTests(PartApp app) : IClassFixture<PartApp>
     {
         var page = await Choose("replication/match", row => row == "Sell a seat" ? "Any replica" : "A global lock");
 
-        Assert.Equal("Incorrect", page.QuerySelector(".verdict")!.TextContent);
+        Assert.Equal("Missed", page.QuerySelector(".verdict")!.TextContent);
         Assert.Contains("Two buyers", page.QuerySelector(".remark")!.TextContent, StringComparison.Ordinal);
         Assert.Equal(3, page.QuerySelectorAll(".part[data-state=wrong]").Length);
     }

@@ -12,10 +12,10 @@ public sealed class PracticeCardTests(SmallApp app) : IClassFixture<SmallApp>
 
     [Theory]
     [InlineData(Single, new[] { "At least one replica." }, "Correct", "Two sets of two out of three")]
-    [InlineData(Single, new[] { "Possibly nothing." }, "Incorrect", "sets can miss")]
+    [InlineData(Single, new[] { "Possibly nothing." }, "Missed", "sets can miss")]
     [InlineData(Several, new[] { "W = 2, R = 2", "W = 3, R = 1" }, "Correct", "W + R has to exceed N.")]
     [InlineData(Several, new[] { "W = 2, R = 2" }, "Partly correct: 50%", "W + R has to exceed N.")]
-    [InlineData(Several, new[] { "W = 1, R = 1" }, "Incorrect", "any two sets meet")]
+    [InlineData(Several, new[] { "W = 1, R = 1" }, "Missed", "any two sets meet")]
     public async Task Picking_is_answered_with_a_verdict_and_the_reason(
         string question, string[] options, string verdict, string reason)
     {
@@ -26,11 +26,11 @@ public sealed class PracticeCardTests(SmallApp app) : IClassFixture<SmallApp>
 
     [Theory]
     [InlineData(Claim, "false", "Correct", "The second reader may meet fewer copies")]
-    [InlineData(Claim, "true", "Incorrect", "overlap is linearizability")]
+    [InlineData(Claim, "true", "Missed", "overlap is linearizability")]
     [InlineData(Number, "9.778", "Correct", "9.778 s")]
     [InlineData(Number, "9,7785 s", "Correct", "9.778 s")]
-    [InlineData(Number, "9.88 s", "Incorrect", "clocks agree")]
-    [InlineData(Number, "12", "Incorrect", "9.778 s")]
+    [InlineData(Number, "9.88 s", "Missed", "clocks agree")]
+    [InlineData(Number, "12", "Missed", "9.778 s")]
     public async Task Judging_and_typing_too(string question, string answer, string verdict, string reason)
     {
         var page = await app.CreateClient().Answer(question, ("answer", answer));

@@ -79,7 +79,10 @@ public sealed class PracticeTests(SmallApp app) : IClassFixture<SmallApp>
         Assert.Equal("1 of 2", page.QuerySelector(".known summary > span")!.TextContent);
         Assert.Equal("1 of 2", page.QuerySelector(".known details div > span")!.TextContent);
         Assert.Contains("2 of 4", page.QuerySelector(".mastery tbody tr")!.TextContent, StringComparison.Ordinal);
-        Assert.Contains("Read “Quorums”", page.QuerySelector(".where li")!.TextContent, StringComparison.Ordinal);
+        Assert.Equal(
+            (await browser.Page("/")).QuerySelector("main .day h1")!.TextContent.Trim(),
+            page.QuerySelector(".next-card strong")!.TextContent);
+        Assert.Single(page.QuerySelectorAll("main .primary"));
         Assert.DoesNotContain(
             "by week", page.QuerySelector("main")!.TextContent, StringComparison.Ordinal); // one week is no trend
         Assert.Contains(
@@ -94,9 +97,29 @@ public sealed class PracticeTests(SmallApp app) : IClassFixture<SmallApp>
         var browser = app.CreateClient();
         await browser.Answer("replication/claim", ("answer", "false"));
 
-        var today = (await browser.Page("/practice")).QuerySelector(".practice-head")!.TextContent;
+        var page = await browser.Page("/practice?wish=OnlyDue");
 
-        Assert.Contains("0 due", today, StringComparison.Ordinal);
-        Assert.Contains("1 of 20 answered today", today, StringComparison.Ordinal);
+        Assert.Equal("No reviews are due", page.QuerySelector("h1")!.TextContent);
+        Assert.StartsWith(
+            "1 of 20 answered today", page.QuerySelector(".today")!.TextContent, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", "4 questions, about 4 minutes")]
+    [InlineData("?length=2&module=replication&module=nowhere", "2 questions, about 2 minutes")]
+    [InlineData("?kind=numeric&length=-5&wish=17", "1 question, about 1 minute")]
+    public async Task The_start_says_what_the_address_chooses(string query, string headline) =>
+        Assert.Equal(headline, (await app.CreateClient().Page($"/practice{query}")).QuerySelector("h1")!.TextContent);
+
+    [Fact]
+    public async Task The_history_counts_the_questions_that_running_practice_will_have()
+    {
+        var browser = app.CreateClient();
+        using var start = await browser.Submit("/practice", Form, ("length", "3"));
+
+        var row = (await browser.Page("/history")).QuerySelector(".runs tbody tr")!;
+
+        Assert.Equal(
+            ["For you", "In progress, 0 of 3 answered"], row.Children.TakeLast(2).Select(cell => cell.TextContent));
     }
 }

@@ -1,5 +1,7 @@
 using System.Net;
+using Interview.Questions;
 using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Pages;
 
@@ -11,7 +13,7 @@ public sealed class QuizStartTests(App app) : IClassFixture<App>
 
     [Theory]
     [InlineData(Quiz, "form.way", "of 30")]
-    [InlineData("/quizzes", $"button[formaction='{Quiz}/start']", "of 30")]
+    [InlineData("/practice", "form[action='/practice/start']", "of 10")]
     [InlineData("/quiz/exam", "form.way", "of 30")]
     [InlineData("/", "form[action='/practice/start']", "of 10")]
     public async Task A_click_leads_to_the_first_question(string from, string form, string length)
@@ -48,7 +50,7 @@ public sealed class QuizStartTests(App app) : IClassFixture<App>
     }
 
     [Fact]
-    public async Task The_row_of_a_quiz_says_how_much_is_solved_and_continues_what_was_begun()
+    public async Task The_old_list_leads_to_practice_which_says_how_far_a_quiz_is_and_continues_it()
     {
         var browser = app.CreateClient();
         const string Question = "replication/quorum-overlap";
@@ -58,11 +60,15 @@ public sealed class QuizStartTests(App app) : IClassFixture<App>
         await browser.Answer(Question, ("answer", right));
         var session = await browser.StartQuiz();
 
-        var row = (await browser.Page("/quizzes")).QuerySelector($".data-list tr:has(a[href='{Quiz}'])")!;
+        using var old = await browser.GetAsync(new Uri("/quizzes", UriKind.Relative), Cancel);
+        var page = await browser.Page("/practice");
 
-        Assert.Contains("1 of 30 solved", row.TextContent, StringComparison.Ordinal);
-        Assert.Equal(session, row.QuerySelector("a.button")!.GetAttribute("href"));
-        Assert.Null(row.QuerySelector("button"));
+        Assert.EndsWith("/practice#quizzes", old.Headers.Location!.OriginalString, StringComparison.Ordinal);
+        Assert.Equal("1 of 30 correct", page.QuerySelector($"a[href^='{Quiz}?'] .how-far")!.TextContent);
+        Assert.Equal(session, page.QuerySelector(".continue a")!.GetAttribute("href"));
+        Assert.Equal(
+            app.Services.GetRequiredService<QuestionBank>().Quizzes.Length + 1, // and the drawn exam
+            page.QuerySelectorAll("a.line[href^='/quiz/']").Length);
     }
 
     [Theory]

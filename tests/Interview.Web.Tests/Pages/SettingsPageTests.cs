@@ -45,15 +45,17 @@ public sealed partial class SettingsPageTests(App app) : IClassFixture<App>
     }
 
     [Theory]
-    [InlineData("/quizzes", "main button[formaction]", 1)]
-    [InlineData("/quiz/distributed-systems-30", "form.way", 0)]
-    public async Task Certainty_is_asked_as_the_settings_say_where_the_start_does_not_ask(
-        string address, string form, long asks)
+    [InlineData(false, 1)]
+    [InlineData(true, 0)]
+    public async Task Certainty_is_asked_as_the_settings_say_where_the_start_does_not_ask(bool hasSwitch, long asks)
     {
+        const string Quiz = "/quiz/distributed-systems-30";
         await Save(("certainty", "on"));
+        var token = (await _browser.Page(Quiz)).QuerySelector("[name=__RequestVerificationToken]")!;
 
-        // In the second form there is a box, and it is left empty.
-        using var start = await _browser.Submit(address, form, ("mode", "practice"));
+        using var start = await (hasSwitch
+            ? _browser.Submit(Quiz, "form.way")
+            : _browser.Post($"{Quiz}/start", (token.GetAttribute("name")!, token.GetAttribute("value")!)));
 
         var session = start.Headers.Location!.OriginalString.Split('/')[^1].ToUpperInvariant();
         Assert.Equal(asks, await app.Query(

@@ -6,13 +6,13 @@ namespace Interview.Web.Tests.Progress;
 public sealed class ProgressSummaryTests
 {
     [Theory]
-    [InlineData(18, 20, 4, 12, "You know replication. Work on transactions.", "transactions")]
-    [InlineData(18, 20, 9, 9, "You know replication.", null)]
-    [InlineData(3, 5, 4, 12, "Work on transactions.", "transactions")]
-    [InlineData(3, 5, 4, 6, "7 of 11 right so far", null)]
-    [InlineData(1, 1, 0, 0, "Too early to tell", null)]
+    [InlineData(18, 20, 4, 12, "You know replication. Work on transactions.")]
+    [InlineData(18, 20, 9, 9, "You know replication.")]
+    [InlineData(3, 5, 4, 12, "Work on transactions.")]
+    [InlineData(3, 5, 4, 6, "7 of 11 correct so far")]
+    [InlineData(1, 1, 0, 0, "Too early to tell")]
     public void The_headline_names_only_what_ten_questions_bear_out(
-        int right, int met, int otherRight, int otherMet, string says, string? focus)
+        int right, int met, int otherRight, int otherMet, string says)
     {
         var summary = ProgressSummary.Of(
         [
@@ -21,7 +21,6 @@ public sealed class ProgressSummaryTests
         ]);
 
         Assert.Equal(says, summary.Headline);
-        Assert.Equal(focus, summary.Focus?.Slug);
     }
 
     [Fact]

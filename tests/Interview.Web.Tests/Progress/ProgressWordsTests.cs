@@ -15,9 +15,9 @@ public sealed class ProgressWordsTests
         Assert.Equal(says, ProgressWords.Right(new TopicProgress("Quorums", "quorum", new Tally(met, right), 20)));
 
     [Theory]
-    [InlineData(0, 4, "The last 4 weeks: 3 of 4 right. The 8 weeks before: no answers.")]
-    [InlineData(1, 40, "The last 4 weeks: 75% of 40 answers right. The 8 weeks before: 0 of 1 right.")]
-    [InlineData(20, 0, "The last 4 weeks: no answers. The 8 weeks before: 0% of 20 answers right.")]
+    [InlineData(0, 4, "The last 4 weeks: 3 of 4 correct. The 8 weeks before: no answers.")]
+    [InlineData(1, 40, "The last 4 weeks: 75% of 40 answers correct. The 8 weeks before: 0 of 1 correct.")]
+    [InlineData(20, 0, "The last 4 weeks: no answers. The 8 weeks before: 0% of 20 answers correct.")]
     public void The_trend_compares_the_last_weeks_with_those_before(int before, int lately, string says)
     {
         var weeks = Enumerable.Repeat(new Tally(0, 0), 12).ToArray();
@@ -29,8 +29,8 @@ public sealed class ProgressWordsTests
 
     [Theory]
     [InlineData(3, 3, "You were very sure of only 3 answers so far.")]
-    [InlineData(15, 24, "Of 24 answers you were very sure of, 9 were wrong. In the interview, say how you'd check.")]
-    [InlineData(22, 24, "Of 24 answers you were very sure of, 22 were right. You can rely on it.")]
+    [InlineData(15, 24, "Of 24 answers you were very sure of, you missed 9. In the interview, say how you'd check.")]
+    [InlineData(22, 24, "Of 24 answers you were very sure of, 22 were correct. You can rely on it.")]
     public void The_gut_is_judged_by_the_answers_that_one_was_very_sure_of(int right, int sure, string says) =>
         Assert.Equal(says, ProgressWords.Gut(new Tally(sure, right)));
 

@@ -3,6 +3,7 @@ using System.Text;
 using AngleSharp.Html.Dom;
 using Interview.Data.Questions;
 using Interview.Web.Features.Questions.Own;
+using Interview.Web.Features.Teams.Items;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 
@@ -20,6 +21,43 @@ public sealed class ImportTests(SmallApp app) : IClassFixture<SmallApp>
         """;
 
     private readonly HttpClient _browser = app.CreateClient();
+
+    [Theory]
+    [InlineData("", "\n")]
+    [InlineData("\uFEFF\n  \n", "\r\n")]
+    public async Task A_question_as_a_teams_editor_shows_it_is_imported(string before, string lineEnd)
+    {
+        var file = Encoding.UTF8.GetBytes((before + ItemText.Example).ReplaceLineEndings(lineEnd));
+
+        using var sent = await _browser.Upload("question.md", file);
+
+        var preview = await _browser.Page(sent.Target()!);
+        Assert.Equal("A refund arrives twice", preview.QuerySelector(".question-list summary")!.TextContent);
+    }
+
+    [Fact]
+    public async Task An_own_question_is_previewed_for_its_owner_alone_while_it_is_edited()
+    {
+        var edit = $"{(await _browser.Imports(Gift))[0]}/edit";
+        var form = (await _browser.Page(edit)).QuerySelector("form.halves")!;
+        var address = form.QuerySelector("textarea")!.GetAttribute("data-previews")!;
+
+        using var shown = await Preview(_browser, "Who <b>leads</b>?\n\n- [x] One\n- [ ] All");
+        using var broken = await Preview(_browser, "Who leads?");
+        using var foreign = await Preview(app.CreateClient(), "Who leads?");
+
+        var page = await shown.Page();
+        Assert.Contains("Who <b>leads</b>?", page.Body!.TextContent, StringComparison.Ordinal);
+        Assert.NotNull((await broken.Page()).QuerySelector(".callout"));
+        Assert.Equal(HttpStatusCode.NotFound, foreign.StatusCode);
+
+        async Task<HttpResponseMessage> Preview(HttpClient browser, string body)
+        {
+            var token = (await browser.Page("/")).QuerySelector("[name=__RequestVerificationToken]")!;
+            return await browser.Post(
+                address, (token.GetAttribute("name")!, token.GetAttribute("value")!), ("title", "New"), ("body", body));
+        }
+    }
 
     [Fact]
     public async Task The_preview_shows_what_each_question_became_and_what_was_left_out_and_keeps_nothing()

@@ -11,7 +11,7 @@ public sealed class OwnQuestionPageTests(SmallApp app) : IClassFixture<SmallApp>
 {
     private const string Lease = "::Lease::Who may write? {=The holder ~Anyone#Then two could write.}";
 
-    private const string Delete = "main form.keep.own";
+    private const string Delete = "main form.own";
 
     private readonly HttpClient _browser = app.CreateClient();
 

@@ -174,7 +174,7 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
 
         Assert.Matches(@"^2[23](\.\d+)? of 30$", Text(result.QuerySelector("h1")));
         Assert.StartsWith("Our goal for senior is 23.", Text(result.QuerySelector(".lead")), StringComparison.Ordinal);
-        Assert.Equal("Sure, and wrong", Text(result.QuerySelector("main h2")));
+        Assert.Equal("Sure, but missed", Text(result.QuerySelector("main h2")));
         const string Added = "form[action='/today/topics']";
         var topics = result.QuerySelectorAll($"{Added} p > b").Select(Text).ToList();
         Assert.Equal("Tomorrow:", topics[0]);

@@ -29,7 +29,13 @@ internal static class RunWords
     /// <summary>What came of a run, or how far it is.</summary>
     public static string Score(HistoryEntry run) => run.Score is { } score
         ? $"{Components.Kit.Score.Text(score)} of {run.Questions}"
-        : $"In progress, {run.Answered} of {run.Questions} answered";
+        : $"In progress, {Answered(run)}";
+
+    /// <summary>How far a run is.</summary>
+    public static string Answered(HistoryEntry run) => $"{run.Answered} of {run.Questions} answered";
+
+    /// <summary>What a mode is called.</summary>
+    public static string Mode(QuizMode mode) => mode == QuizMode.Adaptive ? "For you" : $"{mode}";
 
     /// <summary>The share of the full score, run by run, over the days; null where there is no course to see.</summary>
     /// <param name="runs">Whole runs, the newest first.</param>

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using Interview.Data.Sessions;
 using Interview.Data.Visitors;
-using Interview.Practice.Choosing;
 using Interview.Web.Components;
 using Interview.Web.Features.Visitors;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -28,16 +26,13 @@ internal static class PracticeStart
         VisitorAccounts visitors,
         HttpContext context)
     {
-        // Names that no question has are not kept: anyone can send any, of any length.
-        var questions = await picker.QuestionsOf(context.User.VisitorId());
-        var modules = Known(module, questions.Select(picker.ModuleOf));
-        var kinds = Known(kind, questions.Select(question => question.Kind));
-        var wishes = new PracticeWishes(
-            FormText.Choice<Wish>(wish) ?? Wish.Best,
-            Math.Clamp(FormText.Number(length) ?? UsualLength, 1, PracticeWishes.MostQuestions),
-            modules,
-            kinds);
-        if ((modules.IsEmpty && module.Length > 0) || (kinds.IsEmpty && kind.Length > 0))
+        var wishes = picker.Wishes(
+            await picker.QuestionsOf(context.User.VisitorId()),
+            wish,
+            FormText.Number(length) ?? UsualLength,
+            module.Select(one => one.Text),
+            kind.Select(one => one.Text));
+        if ((wishes.Modules.IsEmpty && module.Length > 0) || (wishes.Kinds.IsEmpty && kind.Length > 0))
         {
             return Nothing(wishes);
         }
@@ -47,9 +42,6 @@ internal static class PracticeStart
             ? TypedResults.LocalRedirect($"/quiz/{PracticeSessions.Slug}/{session}")
             : Nothing(wishes);
     }
-
-    private static ImmutableArray<string> Known(FormValue[] sent, IEnumerable<string> known) =>
-        [.. sent.Select(one => one.Text).Intersect(known, StringComparer.Ordinal)];
 
     private static RedirectHttpResult Nothing(PracticeWishes wishes) =>
         TypedResults.LocalRedirect($"/practice?nothing={wishes.Wish}");

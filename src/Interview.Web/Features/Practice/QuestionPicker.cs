@@ -9,6 +9,7 @@ using Interview.Practice.Learning;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.SingleChoice;
+using Interview.Web.Components;
 using Interview.Web.Features.Today;
 
 namespace Interview.Web.Features.Practice;
@@ -56,6 +57,44 @@ internal sealed class QuestionPicker(
     /// <summary>The slug of the module that a question is practiced with.</summary>
     public string ModuleOf(Question question) => SectionOf(question).Slug;
 
+    /// <summary>The module that a question is practiced with.</summary>
+    public Module SectionOf(Question question) =>
+        (OwnQuestions.IsOwn(question.Id) ? null : bank.FindTopic(question.Topic)?.Module) ?? Own;
+
+    /// <summary>
+    /// What a form or an address wishes. Anyone can send any name, so only those of questions are kept.
+    /// </summary>
+    public PracticeWishes Wishes(
+        ImmutableArray<Question> questions,
+        string? wish,
+        int length,
+        IEnumerable<string> modules,
+        IEnumerable<string> kinds) => new(
+        FormText.Choice<Wish>(wish) ?? Wish.Best,
+        Math.Clamp(length, 1, PracticeWishes.MostQuestions),
+        [.. modules.Intersect(questions.Select(ModuleOf), StringComparer.Ordinal)],
+        [.. kinds.Intersect(questions.Select(question => question.Kind), StringComparer.Ordinal)]);
+
+    /// <summary>What a session with these wishes would ask.</summary>
+    public async Task<PracticePreview> Preview(Guid? visitor, PracticeWishes wishes)
+    {
+        if (visitor is not { } user)
+        {
+            var count = Questions.Count(question => Fits(wishes, question));
+            return PracticePreview.Of(wishes, count, [], ImmutableDictionary<string, SkillRecord>.Empty);
+        }
+
+        var day = await DayFor(user, wishes);
+        var learner = day?.Learner ?? await learners.Read(user);
+        var (record, now) = (learner.Record, time.GetUtcNow());
+        var fitting = await Fitting(user, wishes, learner, Guid.Empty);
+        var due = Pools(day, fitting, []).First()
+            .Where(question => record.Skills.GetValueOrDefault(question.Id)?.IsDue(now) == true)
+            .OrderBy(question => record.Schedule.Retrievability(record.Skills[question.Id].Memory!, now))
+            .ThenBy(question => question.Id, StringComparer.Ordinal);
+        return PracticePreview.Of(wishes, fitting.Count, due, record.Skills);
+    }
+
     /// <summary>Starts a session with its first question; null where nothing fits the wishes.</summary>
     public async Task<Guid?> Start(Guid user, PracticeWishes wishes, bool asksCertainty)
     {
@@ -86,7 +125,7 @@ internal sealed class QuestionPicker(
             if ((bank.Find(id) ?? await ownQuestions.Find(user, id)) is { } question and not CodeQuestion)
             {
                 var why = asked.Contains(id, StringComparer.Ordinal)
-                    ? "You missed this one. It comes back until you get it right."
+                    ? "You missed this one. It comes back until your answer is correct."
                     : bank.FindTopic(question.Topic)?.Title ?? "One of your own questions.";
                 return await Chosen(user, question, why);
             }
@@ -98,8 +137,7 @@ internal sealed class QuestionPicker(
     private async Task<ChosenQuestion?> Choose(
         Guid user, PracticeWishes wishes, IReadOnlyList<string> asked, Guid session)
     {
-        // Choosing a topic or a kind of session wins over the plan.
-        var day = wishes is { Wish: Wish.Best, Modules.IsEmpty: true } ? await days.Of(user) : null;
+        var day = await DayFor(user, wishes);
         var learner = day?.Learner ?? await learners.Read(user);
         var (record, now) = (learner.Record, time.GetUtcNow());
         var fitting = await Fitting(user, wishes, learner, session);
@@ -129,6 +167,10 @@ internal sealed class QuestionPicker(
             [.. some.Select(question => new Candidate(question.Id, question.Topic))], wishes.Wish, asked);
     }
 
+    /// <summary>Choosing a topic or a kind of session wins over the plan.</summary>
+    private async Task<LearnersDay?> DayFor(Guid user, PracticeWishes wishes) =>
+        wishes is { Wish: Wish.Best, Modules.IsEmpty: true } ? await days.Of(user) : null;
+
     /// <summary>
     /// Where to look, one after the other. With a plan: today's reviews and new questions on today's topics, then new
     /// ones on the topics that were met, and only then everything.
@@ -157,8 +199,7 @@ internal sealed class QuestionPicker(
         var elsewhere = await practice.OpenElsewhere(user, session);
         return
         [
-            .. (await QuestionsOf(user)).Where(question => IsAmong(wishes.Modules, ModuleOf(question))
-                && IsAmong(wishes.Kinds, question.Kind)
+            .. (await QuestionsOf(user)).Where(question => Fits(wishes, question)
                 && !elsewhere.Contains(question.Id)
                 && (question.Level <= hardest
                     || learner.Record.Skills.ContainsKey(question.Id)
@@ -168,9 +209,6 @@ internal sealed class QuestionPicker(
 
     private async Task<ChosenQuestion> Chosen(Guid user, Question question, string why) =>
         new(question.Draw(await FreshSeed(user, question)), SectionOf(question), why);
-
-    private Module SectionOf(Question question) =>
-        (OwnQuestions.IsOwn(question.Id) ? null : bank.FindTopic(question.Topic)?.Module) ?? Own;
 
     /// <summary>The seed of a variant that the learner has seen least often.</summary>
     private async Task<ulong> FreshSeed(Guid user, Question question)
@@ -185,6 +223,9 @@ internal sealed class QuestionPicker(
         var seeds = Enumerable.Range(0, VariantsToTry).Select(step => first + (ulong)step);
         return Pool.Draw(seeds, 1, seed => seen.GetValueOrDefault(family.IndexOf(seed)), first)[0];
     }
+
+    private bool Fits(PracticeWishes wishes, Question question) =>
+        IsAmong(wishes.Modules, ModuleOf(question)) && IsAmong(wishes.Kinds, question.Kind);
 
     private static bool IsAmong(ImmutableArray<string> wished, string name) =>
         wished.IsEmpty || wished.Contains(name, StringComparer.Ordinal);

@@ -21,19 +21,6 @@ internal static class LevelWords
         _ => "Staff",
     };
 
-    /// <summary>Who should answer a question of a level from 1 to 5, within a sentence.</summary>
-    public static string OfQuestion(int level) => TitleOfQuestion(level).ToLowerInvariant();
-
-    /// <summary>The same by itself, such as <c>Senior</c>.</summary>
-    public static string TitleOfQuestion(int level) => level switch
-    {
-        <= 1 => "Junior",
-        2 => Title(InterviewLevel.Mid),
-        3 => Title(InterviewLevel.Senior),
-        4 => Title(InterviewLevel.Staff),
-        _ => "Principal",
-    };
-
     /// <summary>The job that a question's level from 1 to 5 is for, within a sentence.</summary>
     public static string Of(int level) => Title(level).ToLowerInvariant();
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Interview.Web.Components.Kit;
 using Interview.Web.Features.Practice;
 using Interview.Web.Features.Questions;
@@ -11,23 +10,15 @@ namespace Interview.Web.Features.Progress;
 /// <param name="Address">Where it is done.</param>
 public sealed record NextStep(string Title, string Why, string Address)
 {
-    private const int Most = 3;
-
-    /// <summary>The first steps of somebody who has answered nothing.</summary>
-    public static readonly ImmutableArray<NextStep> First =
-    [
-        new("Break a system", "Run the lost update and watch a write disappear", "/scenarios/lost-update"),
-        new("Follow a plan", "A day-by-day schedule up to your interview", "/plans"),
-    ];
-
-    /// <summary>At most three steps, the most useful first.</summary>
-    public static ImmutableArray<NextStep> Of(ProgressReport report) =>
-        [.. new[] { Read(report), Review(report), Retry(report), AnswerMore(report) }.OfType<NextStep>().Take(Most)];
+    /// <summary>The most useful step.</summary>
+    public static NextStep Of(ProgressReport report) =>
+        Review(report) ?? Read(report) ?? Retry(report) ?? AnswerMore(report)
+        ?? new("Practice", "New questions, chosen for you", "/practice");
 
     private static NextStep? Read(ProgressReport report) =>
         report.Topics.Where(topic => topic is { IsMet: true, IsStrong: false } && !IsInStrongModule(topic, report))
             .MinBy(topic => topic.Right.LikelyShare?.High) is { } weakest
-            ? new($"Read “{weakest.Title}”", $"You got {ProgressWords.Right(weakest)} right", Guide(weakest))
+            ? new($"Read “{weakest.Title}”", $"{ProgressWords.Right(weakest)} correct so far", Guide(weakest))
             : null;
 
     private static NextStep? Review(ProgressReport report) =>

@@ -2,7 +2,6 @@ using Interview.Data.Learning;
 using Interview.Data.Questions;
 using Interview.Data.Sessions;
 using Interview.Questions;
-using Interview.Web.Components.Kit;
 using Interview.Web.Features.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Authorization;
@@ -37,10 +36,4 @@ public sealed partial class ProgressPage(
             _report = new ProgressReport(bank, learner, time.GetUtcNow(), await own.Of(user));
         }
     }
-
-    private static string PracticeAddress(TopicProgress? focus) =>
-        focus is null ? "/practice" : $"/practice?module={focus.Slug}";
-
-    private static string PracticeText(TopicProgress? focus) =>
-        focus is null ? "Practice" : $"Practice {Titles.Within(Titles.Short(focus.Title))}";
 }

@@ -17,9 +17,9 @@ internal static class ProgressPlots
         var first = 1 - weeks.Length;
         var told = weeks.Index().Where(week => week.Item.Count >= TopicProgress.Fewest).ToList();
         return told.Count < 2 ? null : new LinePlot(
-            "Right at the first try, by week",
+            "Correct on the first try, by week",
             new Axis("Weeks from now", "", Math.Min(LeastWeeks, first + told[0].Index), 0),
-            Axis.OfPercent("Right"),
+            Axis.OfPercent("Correct"),
             [.. told.Select(week => (double)(first + week.Index))],
             [Series.Of("right", told.Select(week => Math.Round(100 * week.Item.Share!.Value)), Join.Marked)])
         {

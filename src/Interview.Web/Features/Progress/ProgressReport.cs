@@ -40,7 +40,8 @@ public sealed class ProgressReport
             .. own.IsEmpty ? [] : new[] { Of(QuestionPicker.Own.Title, QuestionPicker.Own.Slug, own) },
         ];
         Statuses = bank.Questions.Concat(own)
-            .CountBy(question => QuestionStatuses.Of(learner.Record.Skills.GetValueOrDefault(question.Id), now))
+            .SelectMany(question => QuestionStatuses.Of(learner.Record.Skills.GetValueOrDefault(question.Id), now))
+            .CountBy(status => status)
             .ToImmutableDictionary();
         Exercises = (
             bank.Exercises.Count(exercise => _answers[exercise.Id].Any(answer => answer.Score >= 1)),

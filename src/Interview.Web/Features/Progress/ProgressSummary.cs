@@ -7,8 +7,7 @@ namespace Interview.Web.Features.Progress;
 /// <summary>How a learner stands, in a sentence that the answers bear out.</summary>
 /// <param name="Headline">The sentence.</param>
 /// <param name="Basis">What it rests on, or what is missing for a better one.</param>
-/// <param name="Focus">The module to practice next; null where no module stands out.</param>
-public sealed record ProgressSummary(string Headline, string Basis, TopicProgress? Focus)
+public sealed record ProgressSummary(string Headline, string Basis)
 {
     /// <summary>Judges how somebody stands who has answered at least one question.</summary>
     /// <param name="modules">How they stand in each module.</param>
@@ -21,18 +20,16 @@ public sealed record ProgressSummary(string Headline, string Basis, TopicProgres
         var basis = $"Based on your latest first try at {Count(met.Count)}.";
         return (best, weakest) switch
         {
-            ({ } one, { } other) => new($"You know {Name(one)}. Work on {Name(other)}.", basis, other),
-            ({ } one, null) => new($"You know {Name(one)}.", basis, null),
-            (null, { } other) => new($"Work on {Name(other)}.", basis, other),
+            ({ } one, { } other) => new($"You know {Name(one)}. Work on {Name(other)}.", basis),
+            ({ } one, null) => new($"You know {Name(one)}.", basis),
+            (null, { } other) => new($"Work on {Name(other)}.", basis),
             _ when met.Count >= TopicProgress.Fewest => new(
-                $"{met.Sum} of {met.Count} right so far",
-                $"After {TopicProgress.Fewest} questions on one topic, you'll see how well you know it.",
-                null),
+                $"{met.Sum} of {met.Count} correct so far",
+                $"After {TopicProgress.Fewest} questions on one topic, you'll see how well you know it."),
             _ => new(
                 "Too early to tell",
                 $"You've answered {Count(met.Count)}. After {TopicProgress.Fewest} on one topic, you'll see how well "
-                    + "you know it.",
-                null),
+                    + "you know it."),
         };
     }
 

@@ -39,8 +39,8 @@ internal static class ProgressWords
         var wrong = Numbers.Count(verySure.Count - verySure.Sum);
         return CalibrationLevel.Of(Certainty.High, verySure.Count, verySure.Share!.Value).Verdict
             == CalibrationVerdict.Calibrated
-            ? $"{sure} {Numbers.Count(verySure.Sum)} were right. You can rely on it."
-            : $"{sure} {wrong} were wrong. In the interview, say how you'd check.";
+            ? $"{sure} {Numbers.Count(verySure.Sum)} were correct. You can rely on it."
+            : $"{sure} you missed {wrong}. In the interview, say how you'd check.";
     }
 
     private static string Right(ImmutableArray<Tally> weeks)
@@ -49,8 +49,8 @@ internal static class ProgressWords
         return all.Count switch
         {
             0 => "no answers",
-            < TopicProgress.Fewest => $"{Share(all)} right",
-            _ => $"{Share(all)} of {all.Count} answers right",
+            < TopicProgress.Fewest => $"{Share(all)} correct",
+            _ => $"{Share(all)} of {all.Count} answers correct",
         };
     }
 

@@ -8,13 +8,15 @@ using Interview.Web.Features.Search;
 namespace Interview.Web.Features.Questions;
 
 /// <summary>What a query finds among the questions, in words and in rows.</summary>
-/// <param name="Rows">The questions that fit.</param>
+/// <param name="Rows">The questions that fit: the best match first, or else what's next for the learner.</param>
+/// <param name="Total">How many fit, whatever their status.</param>
 /// <param name="Counts">How many fit for each status, if that were asked for as well.</param>
 /// <param name="KeptCounts">The same for what the learner keeps.</param>
 /// <param name="Heading">What the rows are, such as <c>12 replication questions you missed</c>.</param>
 /// <param name="AreNearest">Whether nothing fits, and the rows are what comes closest.</param>
 public sealed record QuestionList(
     ImmutableArray<QuestionRow> Rows,
+    int Total,
     ImmutableDictionary<QuestionStatus, int> Counts,
     ImmutableDictionary<KeptView, int> KeptCounts,
     string Heading,
@@ -30,16 +32,19 @@ public sealed record QuestionList(
         SearchQuery query,
         QuestionBank bank,
         Func<SearchQuery, Found> find,
-        Func<string, QuestionStatus> status,
+        Func<string, ImmutableArray<QuestionStatus>> status,
         IReadOnlyDictionary<string, KeptItem> kept)
     {
         var found = find(query);
         var fitting = found.Fitting.Select(Row).ToImmutableArray();
-        var ofStatus = fitting.Where(row => query.Status is null || row.Status == query.Status).ToList();
-        var rows = ofStatus.Where(IsKept).ToImmutableArray();
+        var ofStatus = fitting.Where(row => query.Status is not { } asked || row.Statuses.Contains(asked)).ToList();
+        var rows = ofStatus.Where(IsKept)
+            .OrderBy(row => query.Text.Length > 0 ? 0 : QuestionStatuses.Urgency(row.Statuses))
+            .ToImmutableArray();
         return new QuestionList(
             fitting.IsEmpty ? [.. found.Nearest.Select(Row)] : rows,
-            fitting.Where(IsKept).CountBy(row => row.Status).ToImmutableDictionary(),
+            fitting.Count(IsKept),
+            fitting.Where(IsKept).SelectMany(row => row.Statuses).CountBy(one => one).ToImmutableDictionary(),
             Enum.GetValues<KeptView>().ToImmutableDictionary(
                 view => view, view => ofStatus.Count(row => KeptList.IsIn(view, row.Kept))),
             HeadingOf(rows.Length, bank, query),

@@ -1,5 +1,6 @@
 using Interview.Questions;
 using Interview.Web.Components.Kit;
+using Interview.Web.Features.Preferences;
 using Interview.Web.Features.Search;
 
 namespace Interview.Web.Features.Questions;
@@ -9,7 +10,7 @@ internal static class QuestionOptions
 {
     /// <summary>The levels.</summary>
     public static IEnumerable<FilterOption> Levels =>
-        Enumerable.Range(1, 5).Select(level => new FilterOption($"{level}", $"Level {level}"));
+        Enumerable.Range(1, 5).Select(level => new FilterOption($"{level}", LevelWords.Title(level)));
 
     /// <summary>Each module as a whole, and its topics.</summary>
     public static IEnumerable<FilterOption> Topics(QuestionBank bank) =>

@@ -10,7 +10,7 @@ namespace Interview.Web.Features.Questions;
 /// <param name="Topic">The title of its topic.</param>
 /// <param name="Module">The slug of its module, which has a color.</param>
 /// <param name="Kind">What the learner has to do.</param>
-/// <param name="Status">How the learner stands with it.</param>
+/// <param name="Statuses">How the learner stands with it.</param>
 /// <param name="Kept">What the learner keeps on it; null for nothing.</param>
 /// <param name="Excerpt">Where the words stand that were searched for; empty without words.</param>
 public sealed record QuestionRow(
@@ -18,6 +18,6 @@ public sealed record QuestionRow(
     string Topic,
     string Module,
     string Kind,
-    QuestionStatus Status,
+    ImmutableArray<QuestionStatus> Statuses,
     KeptItem? Kept,
     ImmutableArray<Stretch> Excerpt);

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Interview.Practice.Learning;
 
 namespace Interview.Web.Features.Questions;
@@ -21,12 +22,26 @@ public enum QuestionStatus
 /// <summary>Finds out the status of questions.</summary>
 internal static class QuestionStatuses
 {
-    /// <summary>The status that follows from a learner's skill, which is null before the first answer.</summary>
-    public static QuestionStatus Of(SkillRecord? skill, DateTimeOffset now) => skill switch
+    /// <summary>The statuses that follow from a learner's skill, which is null before the first answer.</summary>
+    /// <remarks>A question that was missed stays missed while it's due.</remarks>
+    public static ImmutableArray<QuestionStatus> Of(SkillRecord? skill, DateTimeOffset now) =>
+        (skill, skill?.IsDue(now) == true) switch
+        {
+            (null, _) => [QuestionStatus.New],
+            ({ WasRemembered: true }, false) => [QuestionStatus.Solved],
+            ({ WasRemembered: true }, true) => [QuestionStatus.Due],
+            (_, false) => [QuestionStatus.Missed],
+            (_, true) => [QuestionStatus.Missed, QuestionStatus.Due],
+        };
+
+    /// <summary>
+    /// What is next for a learner comes first: reviews, misses, new questions, and then what's solved.
+    /// </summary>
+    public static int Urgency(ImmutableArray<QuestionStatus> statuses) => statuses switch
     {
-        null => QuestionStatus.New,
-        _ when skill.IsDue(now) => QuestionStatus.Due,
-        { WasRemembered: true } => QuestionStatus.Solved,
-        _ => QuestionStatus.Missed,
+        [.., QuestionStatus.Due] => 0,
+        [QuestionStatus.Missed] => 1,
+        [QuestionStatus.New] => 2,
+        _ => 3,
     };
 }

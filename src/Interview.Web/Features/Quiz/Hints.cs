@@ -11,7 +11,7 @@ internal static class Hints
     /// <summary>With one wrong option, crossing it out would give the answer.</summary>
     private const int WrongFewest = 2;
 
-    private static readonly RichText CrossedOut = RichText.OfMarkdown("One wrong option is crossed out.")!;
+    private static readonly RichText CrossedOut = RichText.OfMarkdown("One option is ruled out.")!;
 
     /// <summary>Whether there is a further one. An option is only crossed out before the first try.</summary>
     public static bool HasMore(SessionItem item) => item.Question.Hints.IsEmpty

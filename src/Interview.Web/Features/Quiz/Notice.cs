@@ -1,5 +1,7 @@
 using Interview.Data.Sessions;
 using Interview.Questions;
+using Interview.Questions.Kinds.Schedule;
+using Interview.Simulation.Scenarios.Drills;
 using Interview.Web.Components.Kit;
 
 namespace Interview.Web.Features.Quiz;
@@ -17,12 +19,17 @@ public sealed record Notice(string Text, bool IsWarning)
     public static Notice EarlierStands { get; } = Warning("An empty answer isn't saved. Your earlier one stands.");
 
     public static Notice NoAnswer(Question question) =>
-        Warning(TypedAnswers.AreAskedBy(question) ? "Type an answer first." : "Choose an answer first.");
+        Warning(question switch
+        {
+            ScheduleQuestion { Drill: SettingsDrill } => "Change a setting first.",
+            ScheduleQuestion => "Take a step first.",
+            _ => TypedAnswers.AreAskedBy(question) ? "Type an answer first." : "Choose an answer first.",
+        });
 
     public static Notice Warning(string text) => new(text, IsWarning: true);
 
     public static Notice Verdict(double score) => new(
-        score switch { >= 1 => "Correct.", > 0 => "Partly correct.", _ => "Incorrect." }, IsWarning: false);
+        score switch { >= 1 => "Correct.", > 0 => "Partly correct.", _ => "Missed." }, IsWarning: false);
 
     /// <summary>After a wrong try, where there is another one.</summary>
     /// <param name="score">What the try was worth by itself, from 0 to 1.</param>

@@ -42,7 +42,9 @@ public sealed partial class QuizBar
         "open" => "not answered",
         "flagged" => "not answered, flagged",
         "flagged-answered" => "answered, flagged",
-        "part" => "partly right",
+        "right" => "correct",
+        "part" => "partly correct",
+        "wrong" => "missed",
         var state => state,
     };
 

@@ -34,7 +34,7 @@ public sealed record ResultVerdict(
         {
             var first = session.Items.DistinctBy(item => item.Question.Id, StringComparer.Ordinal).ToList();
             var right = first.Count(item => item is { Answer: not null, WasMissed: false });
-            return new($"{right} of {first.Count}", "That's how many were right at the first try.", [], []);
+            return new($"{right} of {first.Count}", "Correct on the first try.", [], []);
         }
 
         var total = Tally.Of(SessionResult.Decided(session).Select(item => item.Answer?.Score ?? 0));
@@ -54,7 +54,7 @@ public sealed record ResultVerdict(
                 : "Start with the answers that you were sure of. In an interview, they cost the most.",
             held.Count == 0 || held.Count == modules.Count
                 ? null
-                : $"You missed nothing in {Together(held.ConvertAll(module => module.Name))}.",
+                : $"{Upper(Together(held.ConvertAll(module => module.Name)))}: all correct.",
         ];
         var basis = string.Join(' ', sentences.OfType<string>());
         return new($"{Score.Text(total.Sum)} of {total.Count}", basis, costly, sure);
@@ -63,8 +63,8 @@ public sealed record ResultVerdict(
     private static string? Skipped(int count) => count switch
     {
         0 => null,
-        1 => "One unanswered question counts as incorrect.",
-        _ => $"{count} unanswered questions count as incorrect.",
+        1 => "One unanswered question counts as missed.",
+        _ => $"{count} unanswered questions count as missed.",
     };
 
     /// <summary>Names one or two modules of several, if they have half of the misses.</summary>

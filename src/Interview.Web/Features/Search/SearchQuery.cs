@@ -112,7 +112,7 @@ public sealed record SearchQuery
         DateTimeOffset now,
         Entry entry) =>
         (Status is null || (entry.Question is { } question
-            && QuestionStatuses.Of(skills.GetValueOrDefault(question.Id), now) == Status))
+            && QuestionStatuses.Of(skills.GetValueOrDefault(question.Id), now).Contains(Status.Value)))
         && (Kept == KeptView.All || (entry.Id is { } id && KeptList.IsIn(Kept, kept.GetValueOrDefault(id))));
 
     /// <summary>The address of another page of the same list.</summary>

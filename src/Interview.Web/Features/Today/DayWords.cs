@@ -58,7 +58,8 @@ internal sealed class DayWords(QuestionBank bank, SpokenQuestions spoken)
         Activity.Reviews => day.Coached.Countdown.Left(day.Date) switch
         {
             <= DueReviews.LastDays => "One last pass over what you've missed or might forget.",
-            <= DueReviews.LastWeeks => "You've missed them before. What you got right waits for the last days.",
+            <= DueReviews.LastWeeks =>
+                "You've missed them before. What you answered correctly waits for the last days.",
             _ => "They're due: answer them before you forget.",
         },
         Activity.StillOpen => Why(day, item.Gap!),
@@ -89,9 +90,9 @@ internal sealed class DayWords(QuestionBank bank, SpokenQuestions spoken)
             .Select(stage => $"In your mock, you missed {stage.Points.Count - stage.Points.Sum} of "
                 + $"{Count(stage.Points.Count, "point")} here. Say it once more.")
             .Last(),
-        { Missed.Certainty: Certainty.High } => "You were sure, and wrong. Read it, then try again.",
+        { Missed.Certainty: Certainty.High } => "You were sure, but missed it. Read it, then try again.",
         { Missed.IsInExam: true } => "You missed it in the exam. Read it, then try again.",
-        _ => "You missed its question. It stays here until you've read it and answered right.",
+        _ => "You missed its question. It stays here until you've read it and answered correctly.",
     };
 
     private string Named(LearnersDay day, DayItem item)

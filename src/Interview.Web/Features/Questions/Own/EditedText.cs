@@ -29,12 +29,16 @@ internal sealed partial record EditedText(string Title, string? Answer, string B
         },
         question.Source[(question.Source.IndexOf(KeysEnd, StringComparison.Ordinal) + KeysEnd.Length)..].Trim());
 
+    /// <summary>What a form sent for a question.</summary>
+    public static EditedText Of(Question question, string? title, string? answer, string? body) =>
+        new(title ?? "", Of(question).Answer is null ? null : answer ?? "", body ?? "");
+
     /// <summary>How the answer is written in the text of a question, or null where it has a field of its own.</summary>
     public static string? HintFor(Question question) => question switch
     {
-        ChoiceQuestion => "Start each option with - [x] if it's right, or with - [ ] if it's wrong.",
+        ChoiceQuestion => "Start each option with - [x] if it's correct, or with - [ ] if it isn't.",
         ClozeQuestion => "Put each answer in double braces: {{quorum}}.",
-        OrderQuestion => "Number the steps in the right order.",
+        OrderQuestion => "Number the steps in the correct order.",
         MatchQuestion => "Each row of the table is a pair.",
         OpenQuestion => "The answer goes below “## Model answer”.",
         _ => null,

@@ -6,4 +6,5 @@ namespace Interview.Web.Features.Questions.Own;
 /// <param name="Name">One of <see cref="ExchangeFormats.Names"/>.</param>
 /// <param name="Title">What it is called on pages.</param>
 /// <param name="Ending">How its files end, such as <c>.xml</c>.</param>
-internal sealed record FileFormat(string Name, string Title, string Ending);
+/// <param name="Keeps">Who reads it, and what it keeps.</param>
+internal sealed record FileFormat(string Name, string Title, string Ending, string Keeps);

@@ -12,13 +12,13 @@ internal static class FileFormats
     /// <summary>What questions can be saved as, what most people want first.</summary>
     public static ImmutableArray<FileFormat> All { get; } =
     [
-        new("anki", "Anki", ".apkg"),
-        new("moodle", "Moodle XML", ".xml"),
-        new("gift", "GIFT", ".gift"),
-        new("aiken", "Aiken", ".aiken"),
-        new("qti", "QTI", ".zip"),
-        new("csv", "CSV", ".csv"),
-        new("markdown", "Markdown", ".zip"),
+        new("anki", "Anki", ".apkg", "Flash cards: choices and open questions, with pictures"),
+        new("moodle", "Moodle XML", ".xml", "For Moodle: all but code and drills, with pictures"),
+        new("gift", "GIFT", ".gift", "For Moodle, as readable text: no steps to order, no pictures"),
+        new("aiken", "Aiken", ".aiken", "For small quiz tools: only questions with one correct option"),
+        new("qti", "QTI", ".zip", "For Canvas and test platforms: all but code and drills, with pictures"),
+        new("csv", "CSV", ".csv", "For spreadsheets: all but code and drills, with pictures as links"),
+        new("markdown", "Markdown", ".zip", "For another site like this one: everything"),
     ];
 
     /// <summary>The names of the formats that a file may have: people save most under several endings.</summary>

@@ -1,0 +1,79 @@
+using System.Collections.Immutable;
+using Interview.Data.Learning;
+using Interview.Data.Sessions;
+using Interview.Practice.Choosing;
+using Interview.Questions;
+using Interview.Web.Components.Kit;
+using Interview.Web.Features.Questions;
+using Microsoft.AspNetCore.Components;
+
+namespace Interview.Web.Features.Practice;
+
+/// <summary>Reads what the address chooses, and what a session with these wishes would ask.</summary>
+public sealed partial class PracticeForm(Learners learners, TimeProvider time)
+{
+    private static readonly ImmutableArray<(Wish Wish, string Name)> Wishes =
+    [
+        (Interview.Practice.Choosing.Wish.Best, "What helps most"),
+        (Interview.Practice.Choosing.Wish.OnlyDue, "Only reviews"),
+        (Interview.Practice.Choosing.Wish.Cram, "Cram"),
+    ];
+
+    private static readonly ImmutableArray<int> UsualLengths = [5, PracticeStart.UsualLength, 20, 50];
+
+    private ImmutableArray<Question> _questions = [];
+    private Learner? _learner;
+    private PracticeWishes _wishes = null!;
+    private PracticePreview _preview = null!;
+
+    /// <summary>The learner, or null before there is one.</summary>
+    [Parameter, EditorRequired] public required Guid? User { get; set; }
+
+    /// <summary>The chosen modules, as the address has them; so are the next three.</summary>
+    [Parameter, EditorRequired] public required IReadOnlyList<string> Modules { get; set; }
+    [Parameter, EditorRequired] public required IReadOnlyList<string> Kinds { get; set; }
+    [Parameter] public string? Wish { get; set; }
+    [Parameter] public string? Length { get; set; }
+
+    /// <summary>Whether the page has something more important to do.</summary>
+    [Parameter] public bool IsAside { get; set; }
+
+    [Inject] private QuestionPicker Picker { get; set; } = null!;
+
+    private IEnumerable<int> Lengths => UsualLengths.Union([_wishes.Length]).Order();
+
+    private IEnumerable<(string Value, string Text)> ModuleOptions => _questions.Select(Picker.SectionOf).Distinct()
+        .Select(module => (module.Slug, Titles.Short(module.Title)));
+
+    private IEnumerable<(string Value, string Text)> KindOptions =>
+        QuestionOptions.Kinds(_questions).Select(kind => (kind.Value, kind.Text));
+
+    /// <summary>How far today's goal is; null before the day's first answer.</summary>
+    private string? Today
+    {
+        get
+        {
+            if (_learner is not { Settings.DailyQuestions: var goal } learner)
+            {
+                return null;
+            }
+
+            var today = Times.StudyDay(time.GetUtcNow(), learner.Days);
+            var count =
+                learner.Answers.Reverse().TakeWhile(one => Times.StudyDay(one.At, learner.Days) == today).Count();
+            return count == 0 ? null
+                : count < goal ? $"{count} of {goal} answered today."
+                : $"Goal reached: {count} today.";
+        }
+    }
+
+    /// <inheritdoc/>
+    protected override async Task OnInitializedAsync()
+    {
+        _questions = await Picker.QuestionsOf(User);
+        _learner = User is { } user ? await learners.Read(user) : null;
+        var usual = Math.Min(PracticeStart.UsualLength, _learner?.Settings.DailyQuestions ?? int.MaxValue);
+        _wishes = Picker.Wishes(_questions, Wish, Components.FormText.Number(Length) ?? usual, Modules, Kinds);
+        _preview = await Picker.Preview(User, _wishes);
+    }
+}

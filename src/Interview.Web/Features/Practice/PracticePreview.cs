@@ -1,0 +1,66 @@
+using System.Collections.Immutable;
+using Interview.Data.Sessions;
+using Interview.Practice.Choosing;
+using Interview.Practice.Learning;
+using Interview.Questions;
+using Interview.Web.Features.Questions;
+using Interview.Web.Features.Today;
+
+namespace Interview.Web.Features.Practice;
+
+/// <summary>
+/// What a session would ask, before it starts. A question that's missed in it takes another one's place.
+/// </summary>
+/// <param name="Headline">How many questions, and how long they take.</param>
+/// <param name="Parts">Why they come, in their order.</param>
+/// <param name="IsFirst">Whether the learner has yet to answer a question.</param>
+internal sealed record PracticePreview(string Headline, ImmutableArray<PracticePreview.Part> Parts, bool IsFirst)
+{
+    private const double MinutesEach = 0.8;
+    private const int NamedMost = 2;
+
+    /// <summary>Counts the reviews that come first, and what follows them.</summary>
+    /// <param name="wishes">What the learner wants.</param>
+    /// <param name="fitting">How many questions fit that.</param>
+    /// <param name="due">Those of them that are due, the least known first.</param>
+    /// <param name="skills">How the learner stands with each question that they answered.</param>
+    public static PracticePreview Of(
+        PracticeWishes wishes, int fitting, IEnumerable<Question> due, IReadOnlyDictionary<string, SkillRecord> skills)
+    {
+        var reviews =
+            due.Take(wishes.Wish == Wish.Cram ? 0 : wishes.Length).ToLookup(one => skills[one.Id].WasRemembered);
+        var reviewed = reviews.Sum(same => same.Count());
+        var all = wishes.Wish == Wish.OnlyDue ? reviewed : Math.Min(wishes.Length, fitting);
+        var (title, detail) = (wishes.Wish, skills.Count) switch
+        {
+            (Wish.Cram, _) => ("New, then what you saw longest ago", "Your review schedule stays as it is"),
+            (_, 0) => ("One topic after another", "Then we know where to start. No account needed"),
+            _ => ("Weak topics, then new ones", "We choose each one after your last answer"),
+        };
+        Part[] parts =
+        [
+            Named(QuestionStatus.Missed, "Missed last time", [.. reviews[false]]),
+            Named(QuestionStatus.Due, "To review before you forget", [.. reviews[true]]),
+            new(QuestionStatus.New, all - reviewed, title, detail),
+        ];
+        return new(HeadlineOf(all, wishes.Wish), [.. parts.Where(part => part.Count > 0)], skills.Count == 0);
+    }
+
+    private static string HeadlineOf(int count, Wish wish) => (count, wish) switch
+    {
+        (0, Wish.OnlyDue) => "No reviews are due",
+        (0, _) => "No question matches",
+        _ => $"{DayWords.Count(count, "question")}, about "
+            + DayWords.Count((int)Math.Ceiling(count * MinutesEach), "minute"),
+    };
+
+    private static Part Named(QuestionStatus status, string title, List<Question> questions) => new(
+        status,
+        questions.Count,
+        title,
+        string.Join(" · ", questions.Take(NamedMost).Select(question => question.Title))
+            + (questions.Count > NamedMost ? $" · {questions.Count - NamedMost} more" : ""));
+
+    /// <summary>Questions that come for the same reason.</summary>
+    internal sealed record Part(QuestionStatus Status, int Count, string Title, string Detail);
+}

@@ -1,0 +1,66 @@
+using Microsoft.Playwright;
+
+namespace Interview.EndToEnd.Tests.EveryPage;
+
+/// <summary>What goes wrong on a page for someone who zooms to 400%, or who uses high contrast.</summary>
+internal static class Adapting
+{
+    /// <summary>Bars that stay while the page scrolls, and anything wider than the window.</summary>
+    private const string Covered = """
+        () => [...document.querySelectorAll("body *")]
+          .filter((element) => /fixed|sticky/.test(getComputedStyle(element).position) && element.checkVisibility())
+          .filter((bar) => bar.offsetHeight > 0 && bar.offsetWidth > innerWidth / 2)
+          .filter((bar) => !bar.closest("[role=img], [role=region]")) // the heads of a diagram that scrolls by itself
+          .map((bar) => `${bar.localName}.${bar.classList} covers ${bar.offsetHeight} px`)
+          .concat(document.scrollingElement.scrollWidth > innerWidth ? ["it scrolls sideways"] : [])
+        """;
+
+    /// <summary>
+    /// What's chosen and would look the same if it weren't. Backgrounds don't count: they are dropped.
+    /// </summary>
+    private const string Unmarked = """
+        () => {
+          const marks = ["aria-current", "aria-pressed", "aria-selected", "class"];
+          const look = (element) => [element, ...element.querySelectorAll("*")].map((part) => {
+            const style = getComputedStyle(part);
+            return [style.display, style.outlineStyle, style.borderTopWidth, style.textDecorationLine, style.fontWeight,
+              style.forcedColorAdjust === "none" && style.background].join();
+          }).join();
+          const isDrawn = (input) => getComputedStyle(input).opacity > 0 && input.offsetWidth > 1
+            && getComputedStyle(input).appearance !== "none";
+          const chosen = document.querySelectorAll(
+            "[aria-current]:not([aria-current=false]), [aria-pressed=true], [aria-selected=true], input:checked");
+          return [...chosen].filter((element) => {
+            const isInput = element.matches("input");
+            const shown = isInput ? element.closest("label") ?? element.parentElement : element;
+            if (!shown.checkVisibility() || (isInput && isDrawn(element))) {
+              return false;
+            }
+
+            const [before, values] = [look(shown), marks.map((mark) => element.getAttribute(mark))];
+            isInput ? element.checked = false : marks.slice(0, 3).forEach((mark) => element.removeAttribute(mark));
+            element.classList.remove("active");
+            const isSame = look(shown) === before;
+            marks.forEach((mark, place) => values[place] === null || element.setAttribute(mark, values[place]));
+            isInput && (element.checked = true);
+            return isSame;
+          }).map((element) => `${element.outerHTML.slice(0, 100)} isn't marked`);
+        }
+        """;
+
+    /// <summary>A line for each fault. The page gets its size and colors back.</summary>
+    public static async Task<IReadOnlyList<string>> Faults(IPage page)
+    {
+        var size = page.ViewportSize!;
+        await page.EmulateMediaAsync(new() { ForcedColors = ForcedColors.Active });
+        var unmarked = await page.EvaluateAsync<string[]>(Unmarked);
+        await page.EmulateMediaAsync(new() { ForcedColors = ForcedColors.None });
+        await page.SetViewportSizeAsync(1280 / 4, 1024 / 4);
+        var covered = await page.EvaluateAsync<string[]>(Covered);
+        await page.SetViewportSizeAsync(size.Width, size.Height);
+        return
+        [
+            .. unmarked.Select(fault => $"in high contrast, {fault}"), .. covered.Select(fault => $"at 400%, {fault}"),
+        ];
+    }
+}
