@@ -35,11 +35,15 @@ public sealed class DueReviewTests(AppWithClock app) : IClassFixture<AppWithCloc
         {
             var first = (await browser.Page(list)).QuerySelector("tbody tr")!;
             Assert.Equal($"/questions/{Question}", first.QuerySelector("a")!.GetAttribute("href"));
-            Assert.Equal(["Missed", "Due"], first.QuerySelectorAll(".question-status").Select(one => one.TextContent));
+            Assert.Equal(
+                ["Missed", "Due"], first.QuerySelectorAll(".question-status").Select(one => one.TextContent.Trim()));
         }
 
         var parts = (await browser.Page("/practice")).QuerySelectorAll(".mix li");
         Assert.Equal(["1", "9"], parts.Select(part => part.QuerySelector("b")!.TextContent));
+        Assert.Equal(
+            (await browser.Page("/")).QuerySelector(".day h1")!.TextContent,
+            (await browser.Page("/progress")).QuerySelector(".next-card strong")!.TextContent);
     }
 
     private static async Task<string?> Due(HttpClient browser) =>

@@ -239,7 +239,7 @@ public sealed class ListTests(App app) : IClassFixture<App>
         [
             .. head.Closest("table")!.QuerySelectorAll("tbody tr")
                 .Select(row => Text(row.Children[place]))
-                .Select(text => column == "Level"
+                .Select(text => char.IsLetter(text[0])
                     ? Enumerable.Range(1, 5).Single(level => LevelWords.Title(level) == text)
                     : int.Parse(text, CultureInfo.InvariantCulture)),
         ];

@@ -79,9 +79,7 @@ public sealed class PracticeTests(SmallApp app) : IClassFixture<SmallApp>
         Assert.Equal("1 of 2", page.QuerySelector(".known summary > span")!.TextContent);
         Assert.Equal("1 of 2", page.QuerySelector(".known details div > span")!.TextContent);
         Assert.Contains("2 of 4", page.QuerySelector(".mastery tbody tr")!.TextContent, StringComparison.Ordinal);
-        Assert.Equal(
-            (await browser.Page("/")).QuerySelector("main .day h1")!.TextContent.Trim(),
-            page.QuerySelector(".next-card strong")!.TextContent);
+        Assert.Equal("Read “Quorums”", page.QuerySelector(".next-card strong")!.TextContent);
         Assert.Single(page.QuerySelectorAll("main .primary"));
         Assert.DoesNotContain(
             "by week", page.QuerySelector("main")!.TextContent, StringComparison.Ordinal); // one week is no trend

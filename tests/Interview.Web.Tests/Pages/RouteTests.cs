@@ -106,7 +106,7 @@ public sealed class RouteTests(App app) : IClassFixture<App>
     [Theory]
     [InlineData("/questions/replication/no-such-one", "/questions")]
     [InlineData("/questions/nowhere/nothing", "/questions")]
-    [InlineData("/quiz/no-such-quiz", "/quiz/distributed-systems-30")]
+    [InlineData("/quiz/no-such-quiz", "/practice#quizzes")]
     [InlineData("/scenarios/no-such-scenario", "/scenarios")]
     [InlineData("/docs/no-such-document", "/docs")]
     [InlineData("/designs/no-such-design", "/designs")]

@@ -38,7 +38,7 @@ public sealed class SearchTests : IClassFixture<App>
 
         var notice = Assert.Single(page.QuerySelectorAll("main .callout"));
         Assert.Contains(says, notice.TextContent, StringComparison.Ordinal);
-        Assert.Equal($"{Bank.Questions.Length} questions", page.QuerySelector("h1")!.TextContent);
+        Assert.Equal($"{Bank.Questions.Length:N0} questions", page.QuerySelector("h1")!.TextContent);
     }
 
     [Theory]
@@ -115,7 +115,7 @@ public sealed class SearchTests : IClassFixture<App>
 
         Assert.Equal("/search?q=quorum", search.QuerySelector(".callout[role=status] a")!.GetAttribute("href"));
         Assert.Null(search.QuerySelector(".count"));
-        Assert.Equal($"{Bank.Questions.Length} questions", list.QuerySelector("h1")!.TextContent);
+        Assert.Equal($"{Bank.Questions.Length:N0} questions", list.QuerySelector("h1")!.TextContent);
     }
 
     [Fact]

@@ -71,7 +71,7 @@ public sealed record QuestionList(
     {
         var about = bank.Topics.FirstOrDefault(topic => topic.Slug == query.Topic)?.Title
             ?? bank.Topics.FirstOrDefault(topic => topic.Module.Slug == query.Topic)?.Module.Title;
-        var number = count == 0 ? "No" : $"{count}";
+        var number = count == 0 ? "No" : Numbers.Count(count);
         var noun = (query.Kept == KeptView.Bookmarks ? "bookmarked " : "")
             + (count == 1 ? "question" : "questions")
             + query.Kept switch
@@ -85,7 +85,7 @@ public sealed record QuestionList(
             QuestionStatus.New => " you haven't tried",
             QuestionStatus.Due => " due for review",
             QuestionStatus.Missed => " you missed",
-            QuestionStatus.Solved => " you solved",
+            QuestionStatus.Solved => " you answered correctly",
             _ => "",
         };
         return $"{number} {noun}{(about is null ? "" : $" on {Titles.Within(about)}")}{status}";

@@ -22,6 +22,9 @@ public enum QuestionStatus
 /// <summary>Finds out the status of questions.</summary>
 internal static class QuestionStatuses
 {
+    /// <summary>What a status is called.</summary>
+    public static string Title(QuestionStatus status) => status == QuestionStatus.Solved ? "Correct" : $"{status}";
+
     /// <summary>The statuses that follow from a learner's skill, which is null before the first answer.</summary>
     /// <remarks>A question that was missed stays missed while it's due.</remarks>
     public static ImmutableArray<QuestionStatus> Of(SkillRecord? skill, DateTimeOffset now) =>
