@@ -41,7 +41,7 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
         await Page.GotoAsync("/practice");
         await Page.GetByText("Topics and kinds of questions").PressAsync("Enter");
         await Page.GetByRole(AriaRole.Checkbox, new() { Name = "One answer" }).PressAsync("Space");
-        await Page.WaitForURLAsync("**/practice?*kind=single-choice");
+        await Expect(Page).ToHaveURLAsync("/practice?length=10&wish=Best&kind=single-choice");
         await Page.GetByRole(AriaRole.Button, new() { Name = "Start" }).FocusAsync();
         await Page.Keyboard.PressAsync("Enter");
         var quiz = new QuizPage(Page);

@@ -191,5 +191,6 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
     private Task<IResponse> Sends(string script) => Page.RunAndWaitForResponseAsync(
         () => Page.EvaluateAsync($"() => {{ {script} }}"), "**/assess/evidence");
 
-    private async Task Look(string state) => _findings.AddRange(await Axe.Findings(Page, state));
+    private async Task Look(string state) =>
+        _findings.AddRange([.. await Axe.Findings(Page, state), .. await Adapting.Faults(Page)]);
 }

@@ -48,7 +48,8 @@ public sealed class RoomAccessibilityTests(Chromium chromium, AppProcess app) : 
         Report();
     }
 
-    private async Task Look(string state) => _findings.AddRange(await Axe.Findings(Page, state));
+    private async Task Look(string state) =>
+        _findings.AddRange([.. await Axe.Findings(Page, state), .. await Adapting.Faults(Page)]);
 
     private void Report() => Assert.True(_findings.Count == 0, string.Join('\n', _findings));
 }

@@ -1,6 +1,6 @@
 using Microsoft.Playwright;
 
-namespace Interview.EndToEnd.Tests.EveryPage;
+namespace Interview.EndToEnd.Tests.Browser;
 
 /// <summary>What goes wrong on a page for someone who zooms to 400%, or who uses high contrast.</summary>
 internal static class Adapting
