@@ -62,7 +62,7 @@ for (const [name, element] of [["offline-copy", OfflineCopy], ["saved-pages", Sa
   }
 }
 
-// [data-saves="selector"]: a button that saves every page that those links lead to.
+// [data-saves="address address"]: a button that saves those pages.
 document.addEventListener("click", async ({ target }) => {
   const button = target.closest("[data-saves]");
   if (!button) {
@@ -71,7 +71,7 @@ document.addEventListener("click", async ({ target }) => {
 
   const status = button.parentElement.querySelector("[role=status]");
   status.textContent = "Saving…";
-  const pages = [...document.querySelectorAll(button.dataset.saves)].map(({ href }) => href);
+  const pages = button.dataset.saves.split(" ").map((address) => new URL(address, location.href).href);
   const isSaved = serviceWorker && await save(pages);
   status.textContent = isSaved
     ? "Saved. You can read all guides without a connection."

@@ -237,7 +237,7 @@ class ScenarioStage extends HTMLElement {
 
   #called() {
     const { answer } = this.#scene;
-    return !answer ? "" : !this.#guess ? `The answer: ${answer}.` : this.#guess === answer ? "✓ You called it." : `✕ Not this time. The answer: ${answer}.`;
+    return !answer ? "" : !this.#guess ? `The answer: ${answer}.` : this.#guess === answer ? "✓ Correct." : `✕ Missed. The answer: ${answer}.`;
   }
 
   draw(slider = this.#card === "last" ? this.#stops : this.#at) {

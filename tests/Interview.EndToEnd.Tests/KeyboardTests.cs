@@ -112,7 +112,7 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
         await Page.TabTo("Skip and run", AriaRole.Link);
         await Page.Keyboard.PressAsync("1");
 
-        await Expect(Page.Locator(".predicted")).ToContainTextAsync("You called it");
+        await Expect(Page.Locator(".predicted")).ToContainTextAsync("Correct");
         await Expect(Page.Locator(".predicted")).ToBeFocusedAsync();
     }
 

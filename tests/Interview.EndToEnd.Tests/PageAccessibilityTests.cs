@@ -41,7 +41,7 @@ public sealed class PageAccessibilityTests(Chromium chromium, AppProcess app) : 
     [InlineData("/interview-day")]
     [InlineData("/interview-day/after?problem=date")]
     [InlineData("/practice/offline")]
-    [InlineData("/designs")]
+    [InlineData("/mock")]
     [InlineData("/designs/url-shortener")]
     [InlineData("/designs/consensus")]
     [InlineData("/glossary")]

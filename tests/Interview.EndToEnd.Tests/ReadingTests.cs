@@ -70,9 +70,9 @@ public sealed class ReadingTests(Chromium chromium, AppProcess app) : BrowserTes
         await Page.GotoAsync("/search");
         await Page.GetByRole(AriaRole.Searchbox).FocusAsync();
         await Page.Keyboard.TypeAsync("quroum");
-        await Page.Keyboard.PressAsync("Tab");
-        await Page.Keyboard.TypeAsync("guides");
-        await Page.WaitForURLAsync("**/search?q=quroum&in=guides*");
+        await Page.WaitForURLAsync("**/search?q=quroum");
+        await Page.Locator("#filter-in").GetByText("Guides").PressAsync("Enter");
+        await Expect(Page.Locator("#filter-in [aria-current]")).ToContainTextAsync("Guides");
         var guide = Page.GetByRole(AriaRole.Link, new() { Name = "Quorums", Exact = true });
         await guide.FocusAsync();
         await Page.Keyboard.PressAsync("Enter");

@@ -71,14 +71,15 @@ public sealed class SearchTests(Chromium chromium, AppProcess app) : BrowserTest
         await Expect(Page.GetByRole(AriaRole.Button, new() { Name = "Search", Exact = true })).ToBeHiddenAsync();
         await Page.Locator("main input[name=q]").FillAsync("quorum");
         await Page.WaitForURLAsync("**/search?q=quorum");
-        await Page.Locator("select[name=in]").SelectOptionAsync("guides");
+        await Page.Locator("#filter-in").GetByText("Guides").ClickAsync();
         await Page.WaitForURLAsync("**/search?q=quorum&in=guides");
+        await Expect(Page.Locator("#filter-in [aria-current]")).ToContainTextAsync("Guides");
         await Expect(Page.Locator(".question-list li").First).ToContainTextAsync("Guide");
         var found = await Page.Locator(".count").InnerTextAsync();
 
         await Page.ReloadAsync();
 
         await Expect(Page.Locator(".count")).ToHaveTextAsync(found);
-        await Expect(Page.Locator("select[name=in]")).ToHaveValueAsync("guides");
+        await Expect(Page.Locator("#filter-in [aria-current]")).ToHaveTextAsync($"Guides {found.Split(' ')[0]}");
     }
 }

@@ -30,6 +30,12 @@ public sealed class StageTests(Chromium chromium, AppProcess app) : BrowserTest(
         }
         """;
 
+    /// <summary>The deciding moment's sentence, and all that follow it.</summary>
+    private const string Outcome = """
+        ({ scene: { moments } }) =>
+            moments.slice(moments.findIndex(one => one.isKept !== undefined)).map(one => one.happens)
+        """;
+
     private ILocator Step => Page.Locator(".promise small");
 
     private ILocator Promise => Page.Locator(".promise b");
@@ -58,6 +64,32 @@ public sealed class StageTests(Chromium chromium, AppProcess app) : BrowserTest(
             .ToHaveAccessibleNameAsync(new Regex("Reader: sees old", RegexOptions.None, Regex.InfiniteMatchTimeout));
         await Page.Clock.RunForAsync(12_000);
         await Expect(Page.GetByRole(AriaRole.Link, new() { Name = "Next: Write 2, read 2" })).ToBeVisibleAsync();
+    }
+
+    [Theory]
+    [InlineData("/scenarios/quorum")]
+    [InlineData("/scenarios/lease-and-fence")]
+    [InlineData("/scenarios/retry-storm")]
+    [InlineData("/scenarios/raft-figure8")]
+    public async Task Before_the_guess_nothing_tells_the_answer_not_even_to_a_screen_reader(string address)
+    {
+        await Page.GotoAsync(address);
+        await Expect(Page.Locator(".controls")).ToBeVisibleAsync();
+        await Page.GetByText("The events in words").ClickAsync();
+        for (var steps = 0; steps < 10 && !await Page.Locator(".guess").IsVisibleAsync(); steps++)
+        {
+            await Page.GetByLabel("Next step").ClickAsync();
+        }
+
+        await Expect(Page.Locator(".guess")).ToBeVisibleAsync();
+        var outcome = await Page.Locator("scenario-stage").EvaluateAsync<string[]>(Outcome);
+        var heard = await Page.Locator("body").AriaSnapshotAsync();
+        string[] answers = [.. outcome, "Promise broken", "Promise kept", "Say this in the interview", "Don't say"];
+        Assert.All(answers, answer => Assert.DoesNotContain(answer, heard, StringComparison.Ordinal));
+        await Expect(Page.Locator("[data-breaks], .trace-list [data-kind=violation]:visible")).ToHaveCountAsync(0);
+
+        await Page.GetByLabel("Step", new() { Exact = true }).PressAsync("End");
+        await Expect(Page.Locator(".promise b")).ToContainTextAsync("Promise broken");
     }
 
     [Fact]

@@ -21,7 +21,7 @@ public sealed class WeightTests(Chromium chromium, PublishedAppProcess app)
     [InlineData("/history", 150)]
     [InlineData("/coverage", 150)]
     [InlineData("/code", 150)]
-    [InlineData("/designs", 150)]
+    [InlineData("/mock", 150)]
     [InlineData("/designs/url-shortener", 150)]
     [InlineData("/scenarios/quorum", 210)]
     [InlineData("/scenarios/raft-election", 210)]

@@ -93,6 +93,22 @@ public sealed class MockSessions
                 && await MockSeats.Of(db, person).AnyAsync(row => row.InviteKey == inviteKey, cancel));
     }
 
+    /// <summary>What a link invites a person to: the seat that they have, or else the free one.</summary>
+    public async Task<MockInvitation?> Invitation(Guid? user, string inviteKey, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        if (await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel) is not { } invited)
+        {
+            return null;
+        }
+
+        var isCandidate = invited.CandidateId is null
+            ? user is null || invited.InterviewerId != user
+            : invited.CandidateId == user;
+        return new MockInvitation(
+            invited.Mock, isCandidate ? MockRole.Candidate : MockRole.Interviewer, invited.Level, invited.Minutes);
+    }
+
     /// <summary>The hiring team that holds the interview to which a link invites; null where none does.</summary>
     public async Task<MockHost?> Host(string inviteKey, CancellationToken cancel = default)
     {

@@ -85,11 +85,11 @@ internal static class InterviewApp
             app.UseHsts();
         }
 
-        // These pages are long and hold nothing secret that their compressed length could tell. Neither does the list
-        // of questions, as long as it repeats no query.
+        // These pages are long and hold nothing secret that their compressed length could tell. Neither do the lists
+        // of questions and of mock interviews, as long as they repeat no query.
         app.UseWhen(
             context => LongPages.Any(page => context.Request.Path.StartsWithSegments(page, StringComparison.Ordinal))
-                || (context.Request.Path == "/questions" && !context.Request.QueryString.HasValue),
+                || (context.Request.Path.Value is "/questions" or "/mock" && !context.Request.QueryString.HasValue),
             pages => pages.UseResponseCompression());
         app.UseStatusCodePagesWithReExecute("/not-found", createScopeForStatusCodePages: true);
         app.UseMiddleware<FailurePages>();

@@ -50,7 +50,7 @@ internal sealed partial class ReadingWithoutDatabase(
     private static bool CanBeRead(HttpContext context) =>
         HttpMethods.IsGet(context.Request.Method)
         && !context.Response.HasStarted
-        && (context.Request.Path == "/"
+        && (context.Request.Path.Value is "/" or "/mock"
             || Areas.Any(area => context.Request.Path.StartsWithSegments(area, StringComparison.OrdinalIgnoreCase)));
 
     [LoggerMessage(LogLevel.Warning, "A page is shown without its visitor's data: {Reason}")]

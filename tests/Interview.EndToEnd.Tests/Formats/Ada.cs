@@ -104,6 +104,8 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
         await _page.Locator(".weekday", new() { HasText = "Sunday" }).ClickAsync();
 
         await _page.Locator("button[value=start]").ClickAsync();
+        await Expect(_page.Locator("button[value=stop]")).ToBeVisibleAsync();
+        await _page.Locator(".days .fold-title[role=button]", new() { HasText = "Partitioning" }).ClickAsync();
         foreach (var tick in new[] { "read replication/why", "run quorum", "day Partitioning" })
         {
             await _page.Locator($"button[value='done {tick}']").ClickAsync();

@@ -117,12 +117,12 @@ public sealed class BookmarkTests(App app) : IClassFixture<App>
     {
         using var section = await _browser.Submit(GuidePage, "#keep-guide-replication-quorum", ("read", "on"));
         Assert.Equal(["Quorums"], await Read("/guides/replication"));
-        Assert.Equal(["Quorums"], await Read("/guides"));
+        Assert.Equal(["Quorums"], await Read("/guides?kept=done"));
 
         using var chapter = await _browser.Submit("/guides/replication", ".chapter form", ("read", "on"));
         Assert.Equal("/guides/replication", chapter.Target());
         var sections = (await _browser.Page("/guides/replication")).QuerySelectorAll(".sections-read a").Length;
-        Assert.Equal(sections, (await Read("/guides")).Length);
+        Assert.Equal(sections, (await Read("/guides?kept=done")).Length);
         Assert.Empty(await Kept("/bookmarks"));
     }
 

@@ -31,13 +31,12 @@ public sealed class DesignTests(DesignTests.DesignedApp app) : IClassFixture<Des
     }
 
     [Fact]
-    public async Task A_design_with_only_a_flow_has_a_diagram_of_it_on_its_page_and_its_card_and_in_words()
+    public async Task A_design_with_only_a_flow_has_a_diagram_of_it_on_its_page_and_in_words()
     {
-        var (page, list) = (await _browser.Page(Address), await _browser.Page("/designs"));
+        var page = await _browser.Page(Address);
 
         string[] names = ["Client", "S1", "S2"];
         Assert.Equal(names, page.QuerySelectorAll("growing-diagram .upright .name").Select(name => name.TextContent));
-        Assert.Equal(names, list.QuerySelectorAll(".card .diagram .name").Select(name => name.TextContent));
         Assert.Equal("A write. Client to S1 to S2", page.QuerySelector(".in-words li")!.TextContent);
     }
 
@@ -48,12 +47,26 @@ public sealed class DesignTests(DesignTests.DesignedApp app) : IClassFixture<Des
         Assert.Empty((await _browser.Page(address)).QuerySelectorAll(".diagram text"));
 
     [Fact]
+    public async Task The_old_list_leads_to_the_one_that_says_what_to_take_next_and_offers_to_read_or_try()
+    {
+        using var old = await _browser.GetAsync(
+            new Uri("/designs", UriKind.Relative), TestContext.Current.CancellationToken);
+        var list = await _browser.Page("/mock");
+
+        Assert.EndsWith("/mock", old.Target(), StringComparison.Ordinal);
+        Assert.Equal("/mock/lost-read", list.QuerySelector(".mock-next .primary")!.GetAttribute("href"));
+        Assert.Equal(
+            [Address, "/mock/lost-read"],
+            list.QuerySelectorAll("td > .mock-ways a").Select(link => link.GetAttribute("href")));
+    }
+
+    [Fact]
     public async Task It_opens_no_circuit() =>
         Assert.DoesNotContain("\"type\":\"server\"", await _browser.GetStringAsync(
             new Uri(Address, UriKind.Relative), TestContext.Current.CancellationToken), StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("/designs")]
+    [InlineData("/mock")]
     [InlineData("/scenarios/quorum")]
     [InlineData("/search?q=lost+read")]
     [InlineData("/search?q=stale&in=designs")]

@@ -52,7 +52,7 @@ public sealed class GalleryTests(App app) : IClassFixture<App>
 
         Assert.All(ScenarioCatalog.All, scenario => Assert.Equal(
             scenario is IPlayableScenario,
-            PlateOf(page, scenario.Id).TextContent.Contains("interactive", StringComparison.Ordinal)));
+            PlateOf(page, scenario.Id).TextContent.Contains("Interactive", StringComparison.Ordinal)));
     }
 
     [Theory]

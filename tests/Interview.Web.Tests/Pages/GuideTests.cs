@@ -24,10 +24,28 @@ public sealed class GuideTests(GuideTests.GuidedApp app) : IClassFixture<GuideTe
     [Fact]
     public async Task The_lists_show_that_long_guides_matter_most()
     {
-        foreach (var address in new[] { "/guides", "/guides/load" })
+        foreach (var address in new[] { "/guides?kept=open", "/guides/load" })
         {
             var star = Assert.Single((await _browser.Page(address)).QuerySelectorAll("[aria-label='Matters most']"));
             Assert.Equal("Load balancers", star.PreviousElementSibling!.TextContent);
+        }
+    }
+
+    [Fact]
+    public async Task The_index_names_the_next_guide_and_counts_what_was_read()
+    {
+        Assert.Equal(("Start here", "/guides/replication/quorum"), await Next());
+
+        using var read = await _browser.Submit("/guides/replication/quorum", "article form.keep", ("read", "on"));
+
+        Assert.Equal(("Next topic", "/guides/load/load-balancer"), await Next());
+        var count = (await _browser.Page("/guides")).QuerySelector(".topics [data-read]")!;
+        Assert.StartsWith("1 of 1", count.TextContent.Trim(), StringComparison.Ordinal);
+
+        async Task<(string, string?)> Next()
+        {
+            var card = (await _browser.Page("/guides")).QuerySelector(".next-guide")!;
+            return (card.QuerySelector("p")!.TextContent, card.QuerySelector("a[href]")!.GetAttribute("href"));
         }
     }
 
@@ -128,7 +146,7 @@ public sealed class GuideTests(GuideTests.GuidedApp app) : IClassFixture<GuideTe
     [Fact]
     public async Task The_list_of_sources_says_which_topics_cite_a_work()
     {
-        var work = (await _browser.Page("/sources")).GetElementById("gifford-1979")!;
+        var work = (await _browser.Page("/sources?q=gifford")).GetElementById("gifford-1979")!;
 
         Assert.Equal(
             ["Load balancers", "Quorums"],

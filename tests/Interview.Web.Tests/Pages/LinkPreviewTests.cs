@@ -20,7 +20,7 @@ public sealed class LinkPreviewTests(App app) : IClassFixture<App>
     [InlineData("/practice", "Practice", "/images/preview.png")]
     [InlineData("/guides/replication", "Replication and quorums", "/images/preview.png")]
     [InlineData("/scenarios/quorum", "Can a quorum read miss a write?", "/images/scenarios/quorum.png")]
-    [InlineData("/designs", "Worked designs", "/images/preview.png")]
+    [InlineData("/mock", "Mock interviews", "/images/preview.png")]
     [InlineData("/account/sign-in", "Sign in", "/images/preview.png")]
     [InlineData("/settings", "Interview", "/images/preview.png")]
     public async Task A_link_has_a_title_a_description_and_a_picture(string address, string title, string picture)

@@ -31,7 +31,7 @@ public sealed partial class MarkupTests(App app) : IClassFixture<App>
         { "/guides", 200 },
         { "/guides/replication", 200 },
         { "/guides/replication/lag", 200 },
-        { "/designs", 200 },
+        { "/mock", 200 },
         { "/designs/url-shortener", 200 },
         { "/designs/consensus", 200 },
         { "/glossary", 200 },

@@ -39,7 +39,7 @@ public sealed class RouteTests(App app) : IClassFixture<App>
     [InlineData("/progress", "what you know")]
     [InlineData("/guides", "Guides")]
     [InlineData("/guides/replication", "Replication and quorums")]
-    [InlineData("/designs", "Worked designs")]
+    [InlineData("/mock", "Mock interviews")]
     [InlineData("/designs/url-shortener", "Design a URL shortener")]
     [InlineData("/glossary", "Glossary")]
     [InlineData("/sources", "Sources")]
@@ -109,7 +109,7 @@ public sealed class RouteTests(App app) : IClassFixture<App>
     [InlineData("/quiz/no-such-quiz", "/practice#quizzes")]
     [InlineData("/scenarios/no-such-scenario", "/scenarios")]
     [InlineData("/docs/no-such-document", "/docs")]
-    [InlineData("/designs/no-such-design", "/designs")]
+    [InlineData("/designs/no-such-design", "/mock")]
     [InlineData("/coverage/no-such-module", "/coverage")]
     [InlineData("/quiz/any/0199f4bb-0000-7000-8000-000000000000", "/history")]
     [InlineData("/quiz/any/0199f4bb-0000-7000-8000-000000000000/result", "/history")]
@@ -126,6 +126,43 @@ public sealed class RouteTests(App app) : IClassFixture<App>
         var main = page.QuerySelector("main")!;
         Assert.Equal("Page not found", main.QuerySelector("h1")!.TextContent);
         Assert.Contains(main.QuerySelectorAll("a"), link => link.GetAttribute("href") == wayOn);
+    }
+
+    [Theory]
+    [InlineData("/blog/leader-election.html", "leader election")]
+    [InlineData("/guides/replication/read_repair", "read repair")]
+    [InlineData("/invite/Zk3-x9Qa", "")]
+    public async Task A_missing_page_offers_a_search_for_the_words_of_its_address(string address, string words)
+    {
+        var page = await _browser.Page(address, HttpStatusCode.NotFound);
+
+        Assert.Equal(words, page.QuerySelector("main form[action='/search'] [name=q]")!.GetAttribute("value") ?? "");
+    }
+
+    [Fact]
+    public async Task The_docs_are_grouped_by_reader_and_each_links_to_its_sections()
+    {
+        var (list, page) = (await _browser.Page("/docs"), await _browser.Page("/docs/operating"));
+
+        Assert.Equal("/docs/plan", list.QuerySelector(".readers a")!.GetAttribute("href"));
+        Assert.Equal(
+            app.Services.GetRequiredService<QuestionBank>().Docs.Length, list.QuerySelectorAll(".readers a").Length);
+        Assert.NotEmpty(page.QuerySelectorAll(".doc-contents a"));
+        Assert.Equal(
+            page.QuerySelectorAll("article h2").Select(heading => $"/docs/operating#{heading.Id}"),
+            page.QuerySelectorAll(".doc-contents a").Select(link => link.GetAttribute("href")));
+    }
+
+    [Theory]
+    [InlineData("/glossary?q=QUORU", "#found #quorum", "#found #lease")]
+    [InlineData("/sources?q=gifford", "#gifford-1979", "#found .pager")]
+    [InlineData("/guides?q=quoru", "a[data-item='guide/replication/quorum']", "a[data-item='guide/load/hot-key']")]
+    public async Task A_part_of_a_word_narrows_a_list_down(string address, string found, string other)
+    {
+        var page = await _browser.Page(address);
+
+        Assert.NotNull(page.QuerySelector(found));
+        Assert.Null(page.QuerySelector(other));
     }
 
     [Fact]
@@ -146,7 +183,7 @@ public sealed class RouteTests(App app) : IClassFixture<App>
     [InlineData("/scenarios/quorum")]
     [InlineData("/docs/operating")]
     [InlineData("/docs/authoring")]
-    [InlineData("/designs")]
+    [InlineData("/mock")]
     [InlineData("/designs/news-feed")]
     public async Task No_page_links_to_a_page_that_is_not_there(string address)
     {

@@ -87,6 +87,20 @@ public sealed class SearchTests : IClassFixture<App>
     }
 
     [Fact]
+    public async Task Each_tab_counts_what_it_leads_to_whatever_narrows_down_the_questions()
+    {
+        var page = await _browser.Page("/search?q=quorum&in=questions&level=2");
+
+        var tabs = page.QuerySelectorAll("#filter-in a");
+        Assert.InRange(tabs.Length, 4, 7);
+        foreach (var tab in tabs)
+        {
+            var count = (await _browser.Page(tab.GetAttribute("href")!)).QuerySelector(".count")!.TextContent;
+            Assert.Equal(tab.QuerySelector("small")!.TextContent, count.Trim().Split(' ')[0]);
+        }
+    }
+
+    [Fact]
     public async Task A_guide_a_scenario_a_question_and_a_term_are_found_by_one_word()
     {
         var page = await _browser.Page("/search?q=quroum");

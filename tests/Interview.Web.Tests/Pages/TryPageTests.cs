@@ -172,6 +172,13 @@ public sealed class TryPageTests(App app) : IClassFixture<App>
             (await _browser.Page($"{address}?shared=x")).QuerySelector("#problem")!.TextContent);
     }
 
+    [Theory]
+    [InlineData("/try/history", "Linearizable")]
+    [InlineData("/try/programs", "6 schedules")]
+    [InlineData("/try/log", "4 events, 2 processes")]
+    public async Task A_page_opens_with_an_example_and_its_result(string address, string result) =>
+        Assert.Equal(result, Heading(await _browser.Page(address)));
+
     [Fact]
     public async Task A_form_without_its_token_is_refused()
     {

@@ -40,7 +40,7 @@ public sealed class OnePageTests(App app) : IClassFixture<App>
 
         var page = await _browser.Ask(asked, ".prediction", "said=2%2F3");
 
-        Assert.StartsWith("You called it", page.Words(".predicted"), StringComparison.Ordinal);
+        Assert.StartsWith("Correct", page.Words(".predicted"), StringComparison.Ordinal);
         Assert.NotNull(page.QuerySelector(".fact-table"));
     }
 
@@ -53,7 +53,7 @@ public sealed class OnePageTests(App app) : IClassFixture<App>
 
         page = await _browser.Follow(page, "Open these settings");
 
-        Assert.StartsWith("You called it", page.Words(".predicted"), StringComparison.Ordinal);
+        Assert.StartsWith("Correct", page.Words(".predicted"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -66,7 +66,7 @@ public sealed class OnePageTests(App app) : IClassFixture<App>
         page = await _browser.Ask(page, "form.change", "beside=r&r=3");
         Assert.Equal("differs", page.Words(".compared tbody td:last-child"));
 
-        page = await _browser.Follow(page, "To the first difference", "Forward");
+        page = await _browser.Follow(page, "To the first difference", "Next step");
         Assert.Equal(
             "The runs are the same for 5 steps and differ in step 6. Both stand after 7 steps.", page.Words(Status));
     }

@@ -198,7 +198,10 @@ public sealed class CandidateInterviews
             join candidate in db.Candidates on interview.CandidateId equals candidate.Id
             join assessment in db.Assessments on candidate.AssessmentId equals assessment.Id
             join team in db.Organizations on assessment.OrganizationId equals team.Id
-            select new MockHost(team.Name, assessment.Terms.Title, assessment.Terms.KeepUntil);
+            select new MockHost(team.Name, assessment.Terms.Title, assessment.Terms.KeepUntil)
+            {
+                Candidate = candidate.Name,
+            };
         return await hosts.SingleOrDefaultAsync(cancel);
     }
 

@@ -75,11 +75,15 @@ public sealed class ArrivalOrderScenario : IPlayableScenario
     /// <inheritdoc/>
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
-        new("orders", "Arrival orders", "In how many orders the events can arrive.", "orders"),
-        new("right", "Orders that end right", "After how many of them the store has the newest event.", "orders"),
-        new("right-share", "Share that ends right", "The same as a share of all arrival orders.", string.Empty),
-        new("wrong", "Orders that end wrong", "After how many of them the store has an older event.", "orders"),
-        new("skipping", "Orders that skip an event", "In how many orders the store never shows some event.", "orders"),
+        new("orders", "Arrival orders", "How many different orders the events can arrive in.", "orders"),
+        new("right", "Orders that end right", "How many orders leave the latest event in the store.", "orders"),
+        new(
+            "right-share",
+            "Share that ends right",
+            "The share of orders that leave the latest event in the store.",
+            string.Empty),
+        new("wrong", "Orders that end wrong", "How many orders leave an older event in the store.", "orders"),
+        new("skipping", "Orders that skip an event", "How many orders skip an event entirely.", "orders"),
     ];
 
     /// <inheritdoc/>

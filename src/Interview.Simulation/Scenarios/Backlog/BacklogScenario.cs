@@ -81,13 +81,13 @@ public sealed class BacklogScenario : IScenario
     /// <inheritdoc/>
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
-        new(Growth, "Growth in the burst", "By how much the backlog grows each second of the burst.", "messages/s"),
+        new(Growth, "Growth in the burst", "How much the backlog grows per second during the burst.", "messages/s"),
         new(Peak, "Peak backlog", "The most messages that wait at one time.", "messages"),
         new(Drain, "Time to drain", "From the end of the burst until no message waits.", "seconds"),
         new(OldestAge, "Largest age", "The longest time that an accepted message waits before its work begins.",
             "seconds"),
         new(Refused, "Refused in the burst", "Messages that are turned away during the burst.", "messages"),
-        new(Utilisation, "Utilisation", "The rate of the burst over the capacity.", string.Empty),
+        new(Utilisation, "Utilization", "The burst's rate divided by the capacity.", string.Empty),
         new(
             TimeInSystem,
             "Mean time in the system",

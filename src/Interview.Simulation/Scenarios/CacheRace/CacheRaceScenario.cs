@@ -79,9 +79,9 @@ public sealed class CacheRaceScenario : IPlayableScenario
     /// <inheritdoc/>
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
-        new(Schedules, "Possible orders", "In how many orders the steps of all clients can happen.", "orders"),
+        new(Schedules, "Possible orders", "How many ways the clients' steps can interleave.", "orders"),
         new(Stale, "Old price stays", "How many orders leave the old price in the cache.", "orders"),
-        new(Rejected, "Price rejected", "In how many orders the cache rejects a reader's price.", "orders"),
+        new(Rejected, "Price rejected", "How many orders make the cache reject a reader's price.", "orders"),
         new(StaleFor, "Old price cached for", "How long the old price stays in the cache.", "seconds"),
     ];
 

@@ -49,8 +49,8 @@ public sealed class CircuitBreakerScenario : IScenario
             [NoBreaker, Consecutive, Ratio]),
         new WholeNumber(Rate, "Request rate", "Evenly spaced requests each second.", "requests/s", 1, 1000, 100),
         new WholeNumber(
-            Threshold, "Threshold", "So many failures in a row open the breaker; for a ratio, so many calls, and at "
-                + "least 2, must be in its window before it is judged.", "calls", 1, 20, 5),
+            Threshold, "Threshold", "How many failures in a row open the breaker. For a ratio, how many calls, at "
+                + "least 2, its window needs before it can open.", "calls", 1, 20, 5),
         new WholeNumber(
             Open, "Open time", "How long the breaker refuses every call before it lets a probe through.", "seconds", 1,
             120, 30),
@@ -98,14 +98,14 @@ public sealed class CircuitBreakerScenario : IScenario
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
         new(FailedCalls, "Failed calls", "Calls that reach the dependency and fail, probes included.", "calls"),
-        new(WithoutBreaker, "Failed calls without breaker", "Requests that come during the outage.", "calls"),
+        new(WithoutBreaker, "Failed calls without breaker", "Requests that arrive during the outage.", "calls"),
         new(OpensAt, "Opens at", "The time of the failure that opens the breaker for the first time.", "seconds"),
         new(ClosesAt, "Closes at", "The time of the probe that closes the breaker for good.", "seconds"),
         new(FailedProbes, "Failed probes", "Probes that find the dependency still failing.", "probes"),
         new(RefusedCalls, "Refused calls", "Requests that the breaker refuses, until it closes.", "requests"),
         new(
             Throttle, "Throttled share", "The chance with which a client that throttles itself with K = 2 refuses its "
-                + "next request, of 100 with so many accepted.", string.Empty),
+                + "next request, given how many of its last 100 were accepted.", string.Empty),
     ];
 
     /// <inheritdoc/>

@@ -11,13 +11,13 @@ internal static class ClusterSizeFacts
         "majority", "Majority", "The smallest number of voters that is more than half.", "nodes");
 
     public static readonly FactDefinition Tolerance = new(
-        "tolerance", "Crashes survived", "How many voters may be down while the rest is still a majority.", "nodes");
+        "tolerance", "Crashes survived", "How many voters can be down while a majority is still up.", "nodes");
 
     public static readonly FactDefinition Available = new(
-        "availability", "Availability", "The share of time for which a majority of the voters is up.", string.Empty);
+        "availability", "Availability", "The share of time that a majority is up.", string.Empty);
 
     public static readonly FactDefinition AvailableBelow = new(
-        "availability-below", "With one voter fewer", "The same share for one voter fewer.", string.Empty);
+        "availability-below", "With one voter fewer", "The availability with one voter fewer.", string.Empty);
 
     public static readonly FactDefinition LastVoterHelps = new(
         "last-voter-helps", "The last voter helps", "Whether the last voter raises the availability.", string.Empty);
@@ -28,7 +28,7 @@ internal static class ClusterSizeFacts
     public static readonly FactDefinition Liars = new(
         "byzantine-tolerance",
         "Liars survived",
-        "How many voters may lie, not only stop, while a protocol made for that still agrees.",
+        "How many lying voters a Byzantine fault-tolerant protocol survives.",
         "nodes");
 
     public static readonly FactDefinition ByzantineQuorum = new(

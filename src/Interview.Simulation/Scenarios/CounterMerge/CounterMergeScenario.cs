@@ -65,10 +65,10 @@ public sealed class CounterMergeScenario : IPlayableScenario
     /// <inheritdoc/>
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
-        new("expected", "Expected", "The start and all increments.", string.Empty),
+        new("expected", "Expected", "The initial value plus all increments.", string.Empty),
         new("value", "A shows", "What replica A shows after its merges.", string.Empty),
         new("value-b", "B shows", "What replica B shows after its merges.", string.Empty),
-        new("lost", "Lost on A", "How much of what was added A does not show.", string.Empty),
+        new("lost", "Lost on A", "How much of the total is missing on A.", string.Empty),
         new("too-much", "Counted twice on A", "How much more A shows than was ever added.", string.Empty),
         new(
             "outcomes", "Possible values on A",

@@ -69,9 +69,9 @@ public sealed class CrossShardScenario : IPlayableScenario
     /// <inheritdoc/>
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
-        new("capacity", "Capacity", "How many times the transactions of a single shard all shards can do.", "times"),
+        new("capacity", "Capacity", "The throughput of all shards, as a multiple of one shard's.", "times"),
         new("slots", "Slots a transaction takes", "How many slots a transaction takes, on average.", "slots"),
-        new("efficiency", "Share of the ideal", "The capacity over N, the number of shards.", ""),
+        new("efficiency", "Share of the ideal", "The capacity divided by the number of shards.", ""),
         new("scatter-slow", "Slow queries", "The share of queries that wait for at least one slow shard.", ""),
     ];
 

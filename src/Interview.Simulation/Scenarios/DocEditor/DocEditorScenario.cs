@@ -75,14 +75,14 @@ public sealed class DocEditorScenario : IPlayableScenario
     /// <inheritdoc/>
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
-        new("text", "Text", "The stored text, or where edits are exchanged the one that A sees.", string.Empty),
+        new("text", "Text", "The stored text, or A's text if the two exchange edits.", string.Empty),
         new("text-b", "Text of B", "The text that B sees in the end.", string.Empty),
         new("intended", "Intended text", "The text in which both edits do what they were meant to.", string.Empty),
         new(
             "untransformed", "Untransformed text",
-            "A's text after B's deletion at the index as B sent it, whatever mode is set.", string.Empty),
+            "A's text if B's deletion is applied at its original index.", string.Empty),
         new("shifted-index", "Shifted index", "The index of B's character in the text that has A's X.", string.Empty),
-        new("kept", "Edits kept", "How many of the two edits do on both sides what they were meant to.", "edits"),
+        new("kept", "Edits kept", "How many of the two edits have their intended effect on both sides.", "edits"),
         new("refused", "Edits refused", "How many authors are told that their edit was not accepted.", "edits"),
         new("equal", "Same text", "Whether both authors see the same text.", string.Empty),
     ];

@@ -84,19 +84,19 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
         new(
-            "schedules", "Schedules", "How many orders of the steps of two concurrent deliveries there are.",
+            "schedules", "Schedules", "How many ways two concurrent deliveries can interleave.",
             string.Empty),
-        new("twice", "Twice", "In so many of them the effect is applied twice.", string.Empty),
-        new("once", "Once", "In so many of them the effect is applied once.", string.Empty),
-        new("never", "Never", "In so many of them the effect is not applied.", string.Empty),
-        new("twice-share", "Share of twice", "Schedules that apply the effect twice, among all.", string.Empty),
+        new("twice", "Twice", "How many schedules apply the effect twice.", string.Empty),
+        new("once", "Once", "How many schedules apply the effect once.", string.Empty),
+        new("never", "Never", "How many schedules never apply the effect.", string.Empty),
+        new("twice-share", "Share of duplicates", "The share of schedules that apply the effect twice.", string.Empty),
         new(
             "effects-in-sequence", "Effects in sequence",
             "How often the effect is applied when the second delivery follows the end or crash of the first.",
             "times"),
         new(
             "after-crash", "After the crash",
-            "Whether the redelivery after the crash makes a duplicate, leaves the effect lost, or ends with once.",
+            "Whether the effect ends up duplicated, lost, or applied once after the redelivery.",
             string.Empty),
     ];
 

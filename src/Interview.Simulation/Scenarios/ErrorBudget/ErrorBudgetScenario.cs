@@ -89,16 +89,16 @@ public sealed class ErrorBudgetScenario : IScenario
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
         new(Budget, "Budget", "The minutes of full outage that the window allows.", "minutes"),
-        new(Used, "Used by the incident", "Its length counted by its share of errors.", "minutes"),
+        new(Used, "Used by the incident", "The incident's length times its error rate.", "minutes"),
         new(
-            UsedByDependencies, "Used by dependencies", "The minutes in the window for which one of them is down.",
+            UsedByDependencies, "Used by dependencies", "The minutes in the window when any dependency is down.",
             "minutes"),
-        new(Left, "Left", "What the incident and the dependencies leave; below 0 if it's too little.", "minutes"),
-        new(UsedShare, "Share used", "What the incident uses, of the whole budget.", string.Empty),
+        new(Left, "Left", "The budget that's left. It's negative if you overspent.", "minutes"),
+        new(UsedShare, "Share used", "The share of the budget that the incident uses.", string.Empty),
         new(
-            BurnRate, "Burn rate", "How many times faster than evenly over the window the incident uses the budget.",
+            BurnRate, "Burn rate", "How fast the incident burns the budget. At 1, it lasts exactly the window.",
             string.Empty),
-        new(HoursToEmpty, "Hours to empty", "After how long such an incident would have used the whole budget.",
+        new(HoursToEmpty, "Hours to empty", "How long this incident takes to burn the whole budget.",
             "hours"),
         new(OneDependency, "One dependency", "How often a dependency is up, with all its copies.", string.Empty),
         new(Series, "All dependencies", "How often all of them are up at the same time.", string.Empty),

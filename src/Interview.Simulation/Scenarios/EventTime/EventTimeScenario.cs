@@ -79,7 +79,7 @@ public sealed class EventTimeScenario : IScenario
     /// <inheritdoc/>
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
-        new(Shown, "Shown for 12:00", "What the chart ends up with for 12:00; 600 is right.", "plays"),
+        new(Shown, "Shown for 12:00", "The chart's final count for 12:00. The true count is 600.", "plays"),
         new(Misplaced, "Misplaced", "Plays that are counted in the wrong minute.", "plays"),
         new(Dropped, "Dropped", "Plays that aren't counted.", "plays"),
         new(Results, "Results for 12:00", "How many results the chart gets for 12:00.", "results"),

@@ -70,9 +70,9 @@ public sealed class FailoverLossScenario : IPlayableScenario
     /// <inheritdoc/>
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
-        new("lost", "Acknowledged writes lost", "Acknowledged writes that the new leader has not got.", "writes"),
-        new("behind", "New leader behind", "By how much the new leader is behind the acknowledged writes.", "s"),
-        new("copies", "Copies at the acknowledgement", "How many nodes have a write when it is acknowledged.", "nodes"),
+        new("lost", "Acknowledged writes lost", "Acknowledged writes that the new leader doesn't have.", "writes"),
+        new("behind", "New leader behind", "How far the new leader lags behind the acknowledged writes.", "s"),
+        new("copies", "Copies when acknowledged", "How many nodes have a write when it is acknowledged.", "nodes"),
     ];
 
     /// <inheritdoc/>

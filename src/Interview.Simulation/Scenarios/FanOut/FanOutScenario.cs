@@ -49,8 +49,8 @@ public sealed class FanOutScenario : IScenario
             Hedging, "Hedging", "Whether a second copy of a call is sent when the first is later than 95 of 100 calls.",
             [Off, AfterP95]),
         new WholeNumber(
-            Spare, "Answers that may be missing", "With so many calls slow the request is still answered, without "
-                + "them; at least one answer is always waited for.", "answers", 0, 100, 0),
+            Spare, "Answers that may be missing", "How many slow calls the request can skip. "
+                + "It always waits for at least one answer.", "answers", 0, 100, 0),
     ];
 
     /// <inheritdoc/>

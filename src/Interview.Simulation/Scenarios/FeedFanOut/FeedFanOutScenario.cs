@@ -84,7 +84,7 @@ public sealed class FeedFanOutScenario : IScenario
             "inserts"),
         new(
             CheapestThreshold, "Cheapest threshold",
-            "From how many followers on it's less work to look accounts up than to copy their posts.", "followers"),
+            "The follower count above which fan-out on read is less work than fan-out on write.", "followers"),
     ];
 
     /// <inheritdoc/>

@@ -52,7 +52,7 @@ public sealed class GossipScenario : IScenario
         new OneOf(
             Exchange, "Exchange", "Whether only nodes that know contact others, or those that do not know ask too.",
             [Push, PushPull]),
-        new WholeNumber(Deadline, "Rounds allowed", "After so many rounds all nodes should know.", "rounds", 1, 60, 8),
+        new WholeNumber(Deadline, "Rounds allowed", "How soon all nodes should know.", "rounds", 1, 60, 8),
     ];
 
     /// <inheritdoc/>
@@ -89,9 +89,9 @@ public sealed class GossipScenario : IScenario
         new(ExpectedRounds, "Expected rounds", "The mean number of rounds until all nodes know.", "rounds"),
         new(ChanceInTime, "Chance to be in time", "The chance that all nodes know after the rounds allowed.",
             string.Empty),
-        new(AlmostSure, "Rounds for 99%", "The fewest rounds after which all nodes know in 99 of 100 cases.",
+        new(AlmostSure, "Rounds for 99%", "How many rounds it takes to reach all nodes 99% of the time.",
             "rounds"),
-        new(Contacts, "Contacts a round", "How many others a node contacts in a round, at most.", "contacts"),
+        new(Contacts, "Contacts per round", "How many others a node contacts in a round, at most.", "contacts"),
     ];
 
     /// <inheritdoc/>

@@ -100,9 +100,9 @@ public sealed class HealthChecksScenario : IScenario
             FailedOnAverage, "Failed requests on average", "The same for a crash at a random moment, with checks "
                 + "alone.",
             "requests"),
-        new(Visible, "Errors that clients see", "Failed requests that are not repeated elsewhere.", "requests"),
+        new(Visible, "Errors that clients see", "Failed requests that aren't retried on another server.", "requests"),
         new(
-            ErrorShare, "Share of errors", "Errors that clients see, of all requests in the hour of the crash.",
+            ErrorShare, "Share of errors", "The error rate that clients see in the hour of the crash.",
             string.Empty),
     ];
 

@@ -43,7 +43,7 @@ public sealed class HeartbeatsScenario : IScenario
         new DecimalNumber(
             Loss, "Loss", "The chance that a heartbeat is lost, each independently of the others.", "%", 0, 20, 5),
         new OneOf(
-            Detector, "Detector", "What raises suspicion: so many heartbeats missed in a row, or phi for exponential "
+            Detector, "Detector", "What raises suspicion: several missed heartbeats in a row, or phi for exponential "
             + "intervals.", [Count, Phi]),
         new WholeNumber(
             Missed, "k, heartbeats missed", "So many in a row make a node suspected.", "heartbeats", 1, 10, 3),
@@ -102,7 +102,7 @@ public sealed class HeartbeatsScenario : IScenario
         new(
             BetweenAlarms, "Heartbeats between false alarms", "The mean number of heartbeats of a live node until a "
                 + "false alarm; the count begins again after each.", "heartbeats"),
-        new(AlarmSeconds, "Time between false alarms", "The same as a time.", "seconds"),
+        new(AlarmSeconds, "Time between false alarms", "The mean time between false alarms.", "seconds"),
         new(PauseSuspected, "Pause suspected", "Whether a node that pauses is suspected.", string.Empty),
         new(PhiTime, "Silence until phi", "The silence after which phi reaches its threshold.", "seconds"),
         new(

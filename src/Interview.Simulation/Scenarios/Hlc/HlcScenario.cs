@@ -69,11 +69,11 @@ public sealed class HlcScenario : IScenario
         new("last", "Last event of B", "The hybrid stamp of the last event of B.", string.Empty),
         new(
             "misplaced", "Misplaced effects",
-            "How many pairs of a cause and an effect have no larger physical reading at the effect.", "pairs"),
-        new("lead", "Largest lead", "By how much l is ahead of the physical clock, at most.", "time units"),
+            "How many effects have a physical timestamp no later than their cause's, counted in pairs.", "pairs"),
+        new("lead", "Largest lead", "The most that l runs ahead of the physical clock.", "time units"),
         new(
             "skew", "Skew met",
-            "By how much a reading in the past of an event was ahead of the reading at the event, at most.",
+            "The most that a clock in an event's causal past was ahead of the event's own.",
             "time units"),
         new("count", "Largest c", "The largest logical part of a stamp.", string.Empty),
     ];

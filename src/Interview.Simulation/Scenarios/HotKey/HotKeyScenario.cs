@@ -83,8 +83,12 @@ public sealed class HotKeyScenario : IScenario
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
         new("top-share", "Share of the hot key", "The share of all requests that ask for the most popular key.", ""),
-        new("fair-share", "Fair share", "What each shard would get if all got alike.", ""),
-        new("hottest-share", "Share of the hottest shard", "The share of all requests that it gets.", ""),
+        new("fair-share", "Fair share", "What each shard would get if the load were even.", ""),
+        new(
+            "hottest-share",
+            "Share of the hottest shard",
+            "The share of all requests that the hottest shard gets.",
+            ""),
         new("times-fair", "Hottest over fair", "How many fair shares the hottest shard gets.", "times"),
         new("capacity", "Capacity of a shard", "The share of all requests that one shard can serve.", ""),
         new("gathers", "Sub-keys to read", "How many sub-keys a read of the hot key must gather.", "sub-keys"),

@@ -68,7 +68,7 @@ internal sealed class KvCacheScenario : IScenario
         new(Running, "Largest batch", "The most requests that run at the same time.", "requests"),
         new(Preempted, "Preempted", "How many answers stop in the middle.", "requests"),
         new(Recomputed, "Computed again", "The tokens that are dropped, and go through the prefill again.", "tokens"),
-        new(LongestPause, "Longest pause", "How long an answer stands still.", "seconds"),
+        new(LongestPause, "Longest pause", "The longest that an answer stalls.", "seconds"),
         new(Done, "All done after", "How long it takes until every answer is complete.", "seconds"),
     ];
 

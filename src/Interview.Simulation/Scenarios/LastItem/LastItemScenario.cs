@@ -74,20 +74,20 @@ public sealed class LastItemScenario : IPlayableScenario
     /// <inheritdoc/>
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
-        new("schedules", "Schedules", "How many orders of all steps keep the order of each buyer.", string.Empty),
+        new("schedules", "Schedules", "How many ways the buyers' steps can interleave.", string.Empty),
         new("sold-0", "Schedules that sell none", "How many schedules sell no item.", string.Empty),
         new("sold-1", "Schedules that sell 1", "How many schedules sell one item.", string.Empty),
         new("sold-2", "Schedules that sell 2", "How many schedules sell two items.", string.Empty),
         new("sold-3", "Schedules that sell 3", "How many schedules sell three items.", string.Empty),
-        new("oversold", "Oversold schedules", "In so many more items are sold than there were.", string.Empty),
-        new("oversold-share", "Share of oversold schedules", "Oversold schedules among all.", string.Empty),
-        new("doubled", "Doubled orders", "In so many schedules one order takes two items.", string.Empty),
+        new("oversold", "Oversold schedules", "How many schedules sell more items than were in stock.", string.Empty),
+        new("oversold-share", "Share of oversold schedules", "The share of schedules that oversell.", string.Empty),
+        new("doubled", "Doubled orders", "How many schedules let one order take two items.", string.Empty),
         new(
             "order-takes", "Items for one order",
-            "How many items the order of buyer A takes if no other buyer comes between.", "items"),
+            "How many items buyer A's order takes if no other buyer interferes.", "items"),
         new(
             "told-wrong", "Wrongly turned away",
-            "In so many schedules buyer A has an item, and the reply to its repetition says that there is none.",
+            "How many schedules tell buyer A's retry that it's sold out, although A got an item.",
             string.Empty),
     ];
 
@@ -139,7 +139,7 @@ public sealed class LastItemScenario : IPlayableScenario
             .Fact(
                 "oversold-share",
                 new FractionValue(share),
-                [new FormulaStep("Oversold schedules among all.", $"{oversold} / {space.Total} = {share}")],
+                [new FormulaStep("The share of schedules that oversell.", $"{oversold} / {space.Total} = {share}")],
                 space.Sample(Trials, new Xoshiro256(seed), state => LastItemProgram.Sold(state) > stock))
             .Verdict("not-oversold", oversold.IsZero, Share(oversold, space.Total, "sell more than there were"))
             .Verdict("one-per-order", doubled.IsZero, Share(doubled, space.Total, "take two items for one order"))

@@ -71,13 +71,13 @@ public sealed class LeaseAndFenceScenario : IPlayableScenario
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
         new("stored", "Value at the end", "Whose value is in storage at the end of the run.", string.Empty),
-        new("a-writes", "A writes at", "When the write of A reaches storage.", "s"),
-        new("a-accepted", "A is accepted", "Whether storage carries out the write of A.", string.Empty),
+        new("a-writes", "A writes at", "When A's write reaches storage.", "s"),
+        new("a-accepted", "A is accepted", "Whether storage accepts A's write.", string.Empty),
         new(
-            "lease-ends", "Lease of A ends", "The first moment at which A has no lease, however late it learns so.",
+            "lease-ends", "Lease of A ends", "When A's lease expires, whether or not A knows.",
             "s"),
         new("b-granted", "B is granted at", "When B gets the lease, with token 34.", "s"),
-        new("b-writes", "B writes at", "When the write of B reaches storage: 2 s after its grant.", "s"),
+        new("b-writes", "B writes at", "When B's write reaches storage: 2 s after its grant.", "s"),
         new(
             "lost", "Lost write", "Whose applied write was overwritten by a client that had not read it.",
             string.Empty),

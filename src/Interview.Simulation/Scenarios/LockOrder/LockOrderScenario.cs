@@ -59,12 +59,16 @@ public sealed class LockOrderScenario : IPlayableScenario
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
         new(
-            "executions", "Executions", "How many orders of steps there are that no further step can continue.",
+            "executions", "Executions", "How many ways the two transactions can run until they finish or get stuck.",
             string.Empty),
         new("deadlocks", "Deadlocks", "How many of them end with both transactions waiting.", string.Empty),
         new("completed", "Completed executions", "How many of them end with both committed.", string.Empty),
-        new("aborts", "Executions with an abort", "In how many of them the detector rolls T2 back.", string.Empty),
-        new("deadlock-share", "Share of deadlocks", "Executions that get stuck, among all.", string.Empty),
+        new(
+            "aborts",
+            "Executions with an abort",
+            "How many executions end with the detector rolling T2 back.",
+            string.Empty),
+        new("deadlock-share", "Share of deadlocks", "The share of executions that deadlock.", string.Empty),
     ];
 
     /// <inheritdoc/>

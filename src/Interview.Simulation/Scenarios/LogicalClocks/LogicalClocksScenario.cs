@@ -58,10 +58,14 @@ public sealed class LogicalClocksScenario : IPlayableScenario
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
         new("pairs", "Pairs of events", "How many pairs the events form.", "pairs"),
-        new("ordered", "Ordered pairs", "In how many pairs one event happened before the other.", "pairs"),
-        new("concurrent", "Concurrent pairs", "In how many pairs neither can have influenced the other.", "pairs"),
+        new("ordered", "Ordered pairs", "How many pairs have one event that happened before the other.", "pairs"),
+        new(
+            "concurrent",
+            "Concurrent pairs",
+            "How many pairs have events that can't have influenced each other.",
+            "pairs"),
         new("misleading", "Misleading pairs", "How many concurrent pairs have different Lamport numbers.", "pairs"),
-        new("concurrent-list", "The concurrent pairs", "Every one of them by the names of its events.", string.Empty),
+        new("concurrent-list", "The concurrent pairs", "The concurrent pairs, by name.", string.Empty),
         new("lamport", "Lamport numbers", "The number of each event.", string.Empty),
         new("vectors", "Vector clocks", "The vector of each event, one entry for each process.", string.Empty),
     ];

@@ -27,7 +27,7 @@ internal static class LostUpdateFacts
             .Fact(
                 "right-share",
                 new FractionValue(share),
-                [new FormulaStep("Right schedules among all.", $"{space.Right} / {space.Total} = {share}")],
+                [new FormulaStep("Correct schedules over all.", $"{space.Right} / {space.Total} = {share}")],
                 space.Sample(Trials, random, space.System.KeepsPromise))
             .Fact("mean", new FractionValue(Mean(finals, space.Total)), MeanStep(finals, space.Total));
         for (var value = 1; value <= 4; value++)

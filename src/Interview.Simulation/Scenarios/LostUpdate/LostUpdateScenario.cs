@@ -79,18 +79,22 @@ public sealed class LostUpdateScenario : IPlayableScenario
     /// <inheritdoc/>
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
-        new("schedules", "Schedules", "How many orders of all steps keep the order of each client.", string.Empty),
-        new("right", "Right schedules", "In so many the final value is what was acknowledged.", string.Empty),
-        new("wrong", "Wrong schedules", "In so many an acknowledged increment is lost.", string.Empty),
-        new("right-share", "Share of right schedules", "Right schedules among all.", string.Empty),
+        new("schedules", "Schedules", "How many ways the clients' steps can interleave.", string.Empty),
+        new("right", "Correct schedules", "How many orders end with the correct value.", string.Empty),
+        new("wrong", "Schedules that lose an update", "How many orders lose an acknowledged increment.", string.Empty),
+        new(
+            "right-share",
+            "Share of correct schedules",
+            "The share of orders that end with the correct value.",
+            string.Empty),
         new("mean", "Mean final value", "The mean of the final value over all schedules.", string.Empty),
         new("final-1", "Schedules that end at 1", "How many schedules end with the value 1.", string.Empty),
         new("final-2", "Schedules that end at 2", "How many schedules end with the value 2.", string.Empty),
         new("final-3", "Schedules that end at 3", "How many schedules end with the value 3.", string.Empty),
         new("final-4", "Schedules that end at 4", "How many schedules end with the value 4.", string.Empty),
-        new("refused", "Schedules with a refusal", "In so many some client gets error 40001.", string.Empty),
+        new("refused", "Schedules with a refusal", "How many schedules give a client error 40001.", string.Empty),
         new("most-lost", "Most lost", "The most acknowledged increments that a schedule loses.", "increments"),
-        new("decided-after", "Decided after", "The fewest steps after which no right end is possible.", "steps"),
+        new("decided-after", "Decided after", "The fewest steps after which an update is sure to be lost.", "steps"),
     ];
 
     /// <inheritdoc/>

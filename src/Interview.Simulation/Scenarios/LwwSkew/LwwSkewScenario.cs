@@ -76,7 +76,7 @@ public sealed class LwwSkewScenario : IPlayableScenario
         new("survivor", "Survivor", "Whose write is left after the merge.", string.Empty),
         new("later-kept", "The later write is kept", "Whether B's write, the later one, survives.", string.Empty),
         new(
-            "loss-window", "Loss window", "For how long after A's write a write of B is lost although it is later.",
+            "loss-window", "Loss window", "How long after A's write a later write by B still loses.",
             "seconds"),
         new("stamp-a", "Stamp of A's write", "What A's write is stamped with.", string.Empty),
         new("stamp-b", "Stamp of B's write", "What B's write is stamped with.", string.Empty),

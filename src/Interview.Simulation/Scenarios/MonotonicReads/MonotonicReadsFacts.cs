@@ -13,7 +13,7 @@ internal static class MonotonicReadsFacts
         "drops", "Drops", "How many reads show less than the read just before; at random, on average.", "reads");
 
     public static readonly FactDefinition PairDrop = new(
-        "pair-drop", "Chance of a drop", "The share of the nine pairs of neighbouring reads that go back.",
+        "pair-drop", "Chance of a drop", "The share of the nine pairs of consecutive reads that go backward.",
         string.Empty);
 
     public static readonly FactDefinition CanGoBack = new(

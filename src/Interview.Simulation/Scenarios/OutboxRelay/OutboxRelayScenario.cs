@@ -86,16 +86,16 @@ public sealed class OutboxRelayScenario : IPlayableScenario
     /// <inheritdoc/>
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
-        new(Orders, "Orders of the relays", "In how many orders the steps of all relays can happen.", "orders"),
+        new(Orders, "Orders of the relays", "How many ways the relays' steps can interleave.", "orders"),
         new(
-            WrongOrders, "Events in the wrong order", "In how many of them an event overtakes an earlier one.",
+            WrongOrders, "Events in the wrong order", "How many orders let an event overtake an earlier one.",
             "orders"),
         new(
             CommitOrders, "Orders of the transactions",
-            "In how many orders the transactions and the relay's first look can happen.", "orders"),
-        new(Skipped, "Event never published", "In how many of them an event is never published.", "orders"),
+            "How many ways the transactions and the relay's first poll can interleave.", "orders"),
+        new(Skipped, "Event never published", "How many orders never publish an event.", "orders"),
         new(
-            HeldBack, "Event left for later", "In how many of them the first look leaves a committed event for later.",
+            HeldBack, "Event left for later", "How many orders leave a committed event for the next poll.",
             "orders"),
         new(Messages, "Messages", "How many messages the broker gets for the payment's events.", "messages"),
     ];

@@ -15,7 +15,7 @@ internal static class PartitionFacts
         "served", "Clients served", "The share of the clients that get answers during the split.", string.Empty);
 
     public static readonly FactDefinition Unserved = new(
-        "unserved", "Time without service", "For how long clients go without answers, all added up.", "client-seconds");
+        "unserved", "Time without service", "The total time that clients go without answers.", "client-seconds");
 
     public static readonly FactDefinition Conflicts = new(
         "conflicts", "Conflicts", "How many keys have acknowledged writes on more than one side.", "keys");

@@ -19,10 +19,10 @@ internal static class PaxosFacts
         "majorities", "Majorities", "How many smallest majorities of the acceptors there are.", "majorities");
 
     public static readonly FactDefinition MustAdopt = new(
-        "must-adopt", "Must propose X", "After how many of these majorities proposer 2 must propose X.", "majorities");
+        "must-adopt", "Must propose X", "How many of these majorities force proposer 2 to propose X.", "majorities");
 
     public static readonly FactDefinition Free = new(
-        "free", "Free", "After how many of these majorities proposer 2 may propose its own value.", "majorities");
+        "free", "Free", "How many of these majorities let proposer 2 propose its own value.", "majorities");
 
     public static readonly FactDefinition ChosenBefore = new(
         "chosen-before", "X is chosen", "Whether X is chosen already, by a majority in round 1.", string.Empty);

@@ -12,10 +12,12 @@ internal static class QuorumFacts
         "overlap", "Overlap", "How many replicas, at least, every read set shares with every write set.", "replicas");
 
     public static readonly FactDefinition WriteTolerates = new(
-        "write-tolerates", "Crashes that writes survive", "With so many replicas down a write still works.", "crashes");
+        "write-tolerates", "Crashes that writes survive", "How many replicas can be down while writes still work.",
+        "crashes");
 
     public static readonly FactDefinition ReadTolerates = new(
-        "read-tolerates", "Crashes that reads survive", "With so many replicas down a read still works.", "crashes");
+        "read-tolerates", "Crashes that reads survive", "How many replicas can be down while reads still work.",
+        "crashes");
 
     public static readonly FactDefinition WriteSetsMeet = new(
         "write-sets-meet", "Write sets meet", "Whether every two write sets share a replica.", string.Empty);

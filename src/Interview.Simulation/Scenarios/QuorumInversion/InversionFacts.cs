@@ -22,7 +22,7 @@ internal static class InversionFacts
         string.Empty);
 
     public static readonly FactDefinition Pairs = new(
-        "pairs", "Pairs of read sets", "How many pairs of sets the two reads can ask, each as likely.", "pairs");
+        "pairs", "Pairs of read sets", "How many equally likely pairs of replica sets the two reads can ask.", "pairs");
 
     public static readonly FactDefinition InvertedPairs = new(
         "inverted-pairs",

@@ -20,13 +20,14 @@ internal static class RaftElectionFacts
         string.Empty);
 
     public static readonly FactDefinition Earliest = new(
-        "mean-earliest", "Mean earliest timeout", "When the first follower stands, on average.", "milliseconds");
+        "mean-earliest", "Mean earliest timeout", "When the first follower starts an election, on average.",
+        "milliseconds");
 
     public static readonly FactDefinition Majority = new(
         "majority", "Majority", "The votes that a leader needs.", "votes");
 
     public static readonly FactDefinition Votes = new(
-        "votes", "Votes", "How many votes the candidate can get, its own counted.", "votes");
+        "votes", "Votes", "How many votes the candidate can get, including its own.", "votes");
 
     public static readonly FactDefinition Voters = new(
         "voters", "Voters", "The servers whose logs let them vote for the candidate.", string.Empty);

@@ -16,7 +16,7 @@ internal static class RaftFigure8Facts
         "old-committed", "Called committed", "Whether S1 called the entry of term 2 committed.", string.Empty);
 
     public static readonly FactDefinition Votes = new(
-        "votes", "Votes for S5", "How many votes S5 gets after the crash of S1, its own counted.", "votes");
+        "votes", "Votes for S5", "How many votes S5 gets after S1 crashes, including its own.", "votes");
 
     public static readonly FactDefinition Voters = new(
         "voters", "Voters for S5", "The servers that vote for S5.", string.Empty);

@@ -85,7 +85,11 @@ public sealed class RedlockScenario : IPlayableScenario
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
         new("majority", "Majority", "How many servers must grant the lock.", "servers"),
-        new("tolerates", "Servers that may be down", "With so many down, a lock can still be got.", "servers"),
+        new(
+            "tolerates",
+            "Servers that may be down",
+            "How many servers can be down while a client can still get the lock.",
+            "servers"),
         new("validity", "Validity left", "How long client 1 may trust the lock; 0 or less: not acquired.", "ms"),
         new("acquired", "Client 1 holds the lock", "Whether a majority granted it and time is left.", string.Empty),
         new("first-grants", "Grants to client 1", "How many servers granted the lock to client 1.", "servers"),

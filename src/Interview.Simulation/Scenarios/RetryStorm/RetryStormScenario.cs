@@ -89,7 +89,11 @@ public sealed class RetryStormScenario : IScenario
     [
         new(GoodputAtEnd, "Goodput at the end", "Requests answered in the last step, step 59.", "requests"),
         new(TotalSuccesses, "Total successes", "Requests answered in steps 0 to 59.", "requests"),
-        new(Offered, "Offered load in the storm", "Calls in a step after one that failed requests.", "calls"),
+        new(
+            Offered,
+            "Offered load in the storm",
+            "Calls in the step after requests failed, including retries.",
+            "calls"),
         new(Recovers, "Recovers", "Whether the goodput is back at the load at the end.", string.Empty),
         new(
             Amplification, "Calls for one request", "What one request becomes when every attempt fails and no budget "

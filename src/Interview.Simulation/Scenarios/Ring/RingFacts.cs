@@ -19,7 +19,7 @@ internal static class RingFacts
         "reshuffles", "Old nodes swap keys", "Whether keys move between nodes that both stay.", string.Empty);
 
     private static readonly FactDefinition Donors = new(
-        "donors", "Nodes that give", "From how many nodes sample keys move away.", "nodes");
+        "donors", "Nodes that give", "How many nodes give up sample keys.", "nodes");
 
     public static readonly ImmutableArray<FactDefinition> Definitions =
     [
@@ -29,12 +29,12 @@ internal static class RingFacts
             string.Empty),
         Reshuffles,
         Donors,
-        new("receivers", "Nodes that receive", "To how many nodes sample keys move.", "nodes"),
+        new("receivers", "Nodes that receive", "How many nodes receive sample keys.", "nodes"),
         new("needless", "Moved for nothing", "Sample keys that move between two nodes that both stay.", "keys"),
         new(
             "imbalance", "Imbalance before", "The largest number of sample keys on a node before, over the mean.",
             "times"),
-        new("imbalance-after", "Imbalance after", "The same after the change.", "times"),
+        new("imbalance-after", "Imbalance after", "The same ratio after the change.", "times"),
         new(
             "largest-expected", "Largest share expected",
             "The share of all keys that the fullest node has before the change, on average.", string.Empty),

@@ -83,7 +83,7 @@ public sealed class SagaScenario : IPlayableScenario
             "committed", "Local transactions",
             "How many commit, steps and compensations together, if each compensation succeeds.",
             "transactions"),
-        new("forward", "Steps done", "How many steps commit before the saga turns round.", "steps"),
+        new("forward", "Steps done", "How many steps commit before the saga starts to compensate.", "steps"),
         new("compensations", "Compensations", "How many steps have to be compensated.", "compensations"),
         new(
             "mean-attempts", "Attempts for one compensation", "The mean number of attempts for one compensation.",

@@ -109,10 +109,10 @@ public sealed class StampedeScenario : IPlayableScenario
         new(Waiting, "Requests that wait", "Requests of one key that are answered only when a value is computed.",
             "requests"),
         new(
-            RefreshChance, "Chance of an early refresh", "With which chance one request refreshes under XFetch while "
+            RefreshChance, "Chance of an early refresh", "The chance that one request refreshes under XFetch while "
                 + "the value still lives for the given time.", string.Empty),
         new(
-            EarlyShare, "Refreshed in time", "With which chance XFetch refreshes a key before it expires.",
+            EarlyShare, "Refreshed in time", "The chance that XFetch refreshes a key before it expires.",
             string.Empty),
         new(Spread, "Spread of the expiries", "The time in which the keys expire.", "seconds"),
         new(Expiries, "Expiries each second", "How many keys expire in each second of that time.", "keys/s"),

@@ -75,7 +75,7 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
             "in-doubt", "In doubt",
             "How many participants have voted yes and do not know the decision until the coordinator is back.",
             "participants"),
-        new("outcome", "Outcome", "What becomes of the transaction in the end.", string.Empty),
+        new("outcome", "Outcome", "How the transaction ends.", string.Empty),
         new(
             "voted", "Votes at the crash", "How many participants have voted yes when the coordinator crashes.",
             "participants"),

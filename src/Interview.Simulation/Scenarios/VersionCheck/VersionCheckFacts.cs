@@ -9,16 +9,16 @@ internal static class VersionCheckFacts
 {
     public static readonly ImmutableArray<FactDefinition> Definitions =
     [
-        new("schedules", "Schedules", "How many orders of all reads and writes there are.", string.Empty),
-        new("all-succeed", "All succeed", "In so many schedules every first attempt succeeds.", string.Empty),
-        new("succeed-1", "One succeeds", "In so many schedules one first attempt succeeds.", string.Empty),
-        new("succeed-2", "Two succeed", "In so many schedules two first attempts succeed.", string.Empty),
-        new("succeed-3", "Three succeed", "In so many schedules three first attempts succeed.", string.Empty),
-        new("succeed-4", "Four succeed", "In so many schedules four first attempts succeed.", string.Empty),
+        new("schedules", "Schedules", "How many ways the reads and writes can interleave.", string.Empty),
+        new("all-succeed", "All succeed", "How many schedules let every first attempt succeed.", string.Empty),
+        new("succeed-1", "One succeeds", "How many schedules let one first attempt succeed.", string.Empty),
+        new("succeed-2", "Two succeed", "How many schedules let two first attempts succeed.", string.Empty),
+        new("succeed-3", "Three succeed", "How many schedules let three first attempts succeed.", string.Empty),
+        new("succeed-4", "Four succeed", "How many schedules let four first attempts succeed.", string.Empty),
         new("attempts", "Attempts in lockstep", "How many writes are tried in all, in lockstep.", "attempts"),
         new("successes", "Successes in lockstep", "How many writers have stored their change in the end.", "writers"),
         new("failed", "Failures in lockstep", "How many writers have given up or never succeed.", "writers"),
-        new("rounds", "Rounds in lockstep", "In how many rounds a writer tries.", "rounds"),
+        new("rounds", "Rounds in lockstep", "How many rounds the writers keep trying.", "rounds"),
         new("time", "Time in lockstep", "When the last write is tried: rounds times the think time.", "milliseconds"),
     ];
 

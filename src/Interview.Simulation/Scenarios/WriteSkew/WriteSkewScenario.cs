@@ -68,13 +68,21 @@ public sealed class WriteSkewScenario : IPlayableScenario
     /// <inheritdoc/>
     public ImmutableArray<FactDefinition> Facts { get; } =
     [
-        new("schedules", "Schedules", "How many orders of all steps keep the order of each doctor.", string.Empty),
-        new("violations", "Schedules that break the rule", "In so many no doctor is on call.", string.Empty),
+        new("schedules", "Schedules", "How many ways the doctors' steps can interleave.", string.Empty),
+        new("violations", "Schedules that break the rule", "How many schedules leave no doctor on call.", string.Empty),
         new(
-            "violation-share", "Share that breaks the rule", "Schedules with no doctor on call, among all.",
+            "violation-share", "Share that breaks the rule", "The share of schedules that leave no doctor on call.",
             string.Empty),
-        new("aborted", "Schedules with an abort", "In so many some transaction gets error 40001.", string.Empty),
-        new("waits", "Schedules with a wait", "In so many some transaction waits for a row lock.", string.Empty),
+        new(
+            "aborted",
+            "Schedules with an abort",
+            "How many schedules abort a transaction with error 40001.",
+            string.Empty),
+        new(
+            "waits",
+            "Schedules with a wait",
+            "How many schedules make a transaction wait for a row lock.",
+            string.Empty),
     ];
 
     /// <inheritdoc/>
@@ -105,7 +113,8 @@ public sealed class WriteSkewScenario : IPlayableScenario
                 new FractionValue(share),
                 [
                     new FormulaStep(
-                        "Schedules with no doctor on call, among all.", $"{space.Wrong} / {space.Total} = {share}"),
+                        "The share of schedules that leave no doctor on call.",
+                        $"{space.Wrong} / {space.Total} = {share}"),
                 ],
                 space.Sample(Trials, new Xoshiro256(seed), state => !system.KeepsPromise(state)))
             .Fact("aborted", new WholeValue((int)aborted), Counted("a refusal", $"{aborted}"))

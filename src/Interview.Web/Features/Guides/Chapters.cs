@@ -9,6 +9,10 @@ internal sealed class Chapters(QuestionBank bank)
     /// <summary>All of them in the order of teaching.</summary>
     public ImmutableArray<Chapter> All { get; } = Join(bank);
 
+    /// <summary>The addresses of all chapters and guides.</summary>
+    public IEnumerable<string> Addresses =>
+        All.SelectMany(chapter => chapter.Sections.Select(section => section.Address).Prepend(chapter.Address));
+
     /// <summary>The chapter that has a topic, with its section on it; null for no topic.</summary>
     /// <param name="module">What the topic's slug begins with, or its module's slug, which can differ.</param>
     /// <param name="name">The rest of the topic's slug.</param>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Interview.Data.Bookmarks;
 using Interview.Web.Features.Bookmarks;
 using Interview.Web.Features.Search;
 
@@ -19,19 +18,15 @@ internal sealed record GuideList(KeptView View, ImmutableArray<Chapter> Chapters
     /// <summary>Finds what a reader looks for.</summary>
     /// <param name="all">All chapters.</param>
     /// <param name="view">What narrows them down.</param>
-    /// <param name="kept">What the reader keeps, by item.</param>
-    public static GuideList Of(ImmutableArray<Chapter> all, KeptView view, IReadOnlyDictionary<string, KeptItem> kept)
+    /// <param name="words">What must be in a guide's title or summary; null for anything.</param>
+    /// <param name="reader">Who looks.</param>
+    public static GuideList Of(ImmutableArray<Chapter> all, KeptView view, string? words, Reader reader)
     {
-        return view == KeptView.All
-            ? new GuideList(view, all)
-            : new GuideList(view, [.. all.Select(Fitting).Where(chapter => !chapter.Sections.IsEmpty)]);
+        return new GuideList(view, [.. all.Select(Fitting).Where(chapter => !chapter.Sections.IsEmpty)]);
 
-        Chapter Fitting(Chapter chapter) => chapter with
-        {
-            Sections =
-            [
-                .. chapter.Written.Where(section => KeptList.IsIn(view, kept.GetValueOrDefault(section.Item))),
-            ],
-        };
+        Chapter Fitting(Chapter chapter) => chapter with { Sections = [.. chapter.Written.Where(Fits)] };
+
+        bool Fits(ChapterSection section) => KeptList.IsIn(view, reader.Kept.GetValueOrDefault(section.Item))
+            && TypedWords.AreIn(words, section.Topic.Title, section.Guide!.Summary);
     }
 }

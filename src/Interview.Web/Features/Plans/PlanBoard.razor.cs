@@ -46,6 +46,9 @@ public sealed partial class PlanBoard
     [Inject]
     private IDialogService Dialogs { get; set; } = null!;
 
+    /// <summary>The index of the day to work on; past the last one where all are done.</summary>
+    private int Due => _progress is null ? 0 : _progress.Next?.Number - 1 ?? _plan.Days.Length;
+
     /// <inheritdoc/>
     protected override Task OnInitializedAsync()
     {
@@ -102,6 +105,4 @@ public sealed partial class PlanBoard
             "Calendars that subscribe to the old address stop updating.",
             yesText: "Replace",
             cancelText: "Cancel") == true;
-
-    private bool IsDue(int index) => _progress?.Next is { } next && next.Number == index + 1;
 }

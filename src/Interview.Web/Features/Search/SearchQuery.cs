@@ -40,6 +40,12 @@ public sealed record SearchQuery
     /// <summary>One sentence for each value of the address that means nothing.</summary>
     public ImmutableArray<string> Notices { get; init; } = [];
 
+    /// <summary>Whether it asks for something that only questions have.</summary>
+    public bool IsAboutQuestions => Kind is not null || Level is not null || Status is not null;
+
+    /// <summary>The same words, topic, and marks, on every shelf.</summary>
+    public SearchQuery Widened() => this with { Shelf = null, Kind = null, Level = null, Status = null };
+
     /// <summary>The topics of the module that <see cref="Topic"/> names; their slugs needn't begin with its.</summary>
     private ImmutableArray<string> OfModule { get; init; } = [];
 

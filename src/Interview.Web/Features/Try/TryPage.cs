@@ -84,12 +84,11 @@ public abstract class TryPage<TResult> : DeferredComponent
     private protected static int? Number(string text) =>
         int.TryParse(text, NumberStyles.AllowThousands, CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    /// <summary>Shows what the address asks for.</summary>
+    /// <summary>Shows what the address asks for, or else the first example.</summary>
     protected override Task OnInitializedAsync() =>
         IsSent ? Task.CompletedTask
         : Shared is not null ? ShowShared(Shared)
-        : Examples.FirstOrDefault(one => one.Name == Example) is { } example ? Show(example.Text)
-        : Task.CompletedTask;
+        : Show((Examples.FirstOrDefault(one => one.Name == Example) ?? Examples[0]).Text);
 
     /// <summary>Takes the form: a file if one was chosen, a long link if try.js sent one, or else the text.</summary>
     protected async Task Submit()
@@ -144,7 +143,7 @@ public abstract class TryPage<TResult> : DeferredComponent
         }
         catch (OperationCanceledException)
         {
-            Problem = "Many people are trying things now. Please send it again in a moment.";
+            Problem = "The server is busy. Try again in a moment.";
         }
         catch (FormatException malformed)
         {

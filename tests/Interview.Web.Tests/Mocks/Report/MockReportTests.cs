@@ -62,6 +62,8 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         var id = await Start("candidate");
         var report = Address(id);
         var key = (string)(await Find(id, "invite_key"))!;
+        var invitation = await _partner.Page($"/mock/room/{key}");
+        Assert.Equal("Your role Interviewer", invitation.QuerySelector("main .line")!.TextContent);
         using var joined = await _partner.Submit($"/mock/room/{key}", "main form");
         var interviewer = await Person(id, "interviewer_id");
         await Note(interviewer, id, MockEventKind.Started);

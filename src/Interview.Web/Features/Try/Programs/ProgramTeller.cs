@@ -46,7 +46,7 @@ internal sealed class ProgramTeller
         {
             var (happens, why, isKept) = report switch
             {
-                { Wrong: not null } => ("The promise is broken.", "No way of going on keeps it.", false),
+                { Wrong: not null } => ("The promise is broken.", "No later step can save it.", false),
                 { Counts: not null } => ("The promise holds.", "It holds in every other schedule too.", true),
                 _ => ("This schedule ends here.", "There are too many others to try them all.", (bool?)null),
             };

@@ -1,0 +1,44 @@
+using System.Collections.Immutable;
+using System.Net;
+using System.Text.RegularExpressions;
+using Interview.Questions;
+
+namespace Interview.Web.Features.Docs;
+
+/// <summary>A document whose sections can be linked to.</summary>
+/// <param name="Parts">Its text, with an id on the heading of each section.</param>
+/// <param name="Sections">Those ids and headings, in order.</param>
+internal sealed partial record DocOutline(
+    ImmutableArray<DocumentPart> Parts, ImmutableArray<(string Place, string Heading)> Sections)
+{
+    [GeneratedRegex("<h2>(?<heading>.*?)</h2>", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex Headings { get; }
+
+    [GeneratedRegex("<[^>]*>", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex Tags { get; }
+
+    [GeneratedRegex("[^a-z0-9]+", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex Gaps { get; }
+
+    public static DocOutline Of(Document document)
+    {
+        var sections = new List<(string Place, string Heading)>();
+        ImmutableArray<DocumentPart> parts =
+        [
+            .. document.Parts.Select(part => part is TextPart { Text: var text }
+                ? new TextPart(new RichText(Headings.Replace(text.Html, Named), text.Plain))
+                : part),
+        ];
+        return new DocOutline(parts, [.. sections]);
+
+        // The number keeps an id apart from those of the layout, and from a section with the same heading.
+        string Named(Match match)
+        {
+            var html = match.Groups["heading"].Value;
+            var heading = WebUtility.HtmlDecode(Tags.Replace(html, ""));
+            var place = $"{sections.Count + 1}-{Gaps.Replace(heading.ToLowerInvariant(), "-")}".TrimEnd('-');
+            sections.Add((place, heading));
+            return $"""<h2 id="{place}">{html}</h2>""";
+        }
+    }
+}

@@ -1,0 +1,40 @@
+using System.Collections.Immutable;
+using Interview.Web.Features.Today;
+
+namespace Interview.Web.Features.Guides;
+
+/// <summary>The guide to read next.</summary>
+/// <param name="Section">The guide.</param>
+/// <param name="Why">Why it's this one.</param>
+internal sealed record NextGuide(ChapterSection Section, string Why)
+{
+    /// <summary>What is planned, was missed, was begun, or else the first; null once all are read.</summary>
+    /// <param name="chapters">The chapters to choose from.</param>
+    /// <param name="reader">Who reads.</param>
+    /// <param name="planned">The addresses that the reader's plan has left, in its order.</param>
+    public static NextGuide? Of(ImmutableArray<Chapter> chapters, Reader reader, IEnumerable<string?> planned)
+    {
+        var left = chapters.SelectMany(chapter => chapter.Written).Where(one => !reader.HasRead(one)).ToList();
+        if (planned.Select(address => left.Find(one => one.Address == address)).OfType<ChapterSection>()
+                .FirstOrDefault() is { } next)
+        {
+            return new NextGuide(next, "Next in your plan");
+        }
+
+        if (left.Where(one => reader.Missed(one) > 0).MaxBy(reader.Missed) is { } missed)
+        {
+            return new NextGuide(missed, $"You missed {DayWords.Count(reader.Missed(missed), "question")} on this");
+        }
+
+        if (chapters.FirstOrDefault(one => one.Written.Any(reader.HasRead) && !one.Written.All(reader.HasRead))
+            is { } begun)
+        {
+            return new NextGuide(
+                begun.Written.First(one => !reader.HasRead(one)),
+                $"{begun.Module.Title}: {begun.Written.Count(reader.HasRead)} of {begun.Written.Count()} read");
+        }
+
+        var hasBegun = chapters.Any(chapter => chapter.Written.Any(reader.HasRead));
+        return left is [var first, ..] ? new NextGuide(first, hasBegun ? "Next topic" : "Start here") : null;
+    }
+}
