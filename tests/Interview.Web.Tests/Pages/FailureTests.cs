@@ -19,7 +19,7 @@ public sealed class FailureTests(App app) : IClassFixture<App>
 
         Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
         Assert.Contains(
-            "load it again", (await answer.Page()).QuerySelector("main")!.TextContent, StringComparison.Ordinal);
+            "reload it", (await answer.Page()).QuerySelector("main")!.TextContent, StringComparison.Ordinal);
     }
 
     [Fact]

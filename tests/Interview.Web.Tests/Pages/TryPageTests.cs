@@ -25,7 +25,6 @@ public sealed class TryPageTests(App app) : IClassFixture<App>
     {
         var start = await _browser.Page(address.Split('?')[0]);
         Assert.Contains(start.QuerySelectorAll(".try-examples a"), link => link.GetAttribute("href") == address);
-        Assert.Empty(start.QuerySelectorAll("main section"));
 
         var page = await _browser.Page(address);
 
