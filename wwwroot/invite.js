@@ -34,7 +34,7 @@ function show(form, fresh, sent) {
   }
 
   const { people, file, letter, edits } = form.elements;
-  if (sent.get("file").name) {
+  if (sent.get("file")?.name) {
     file.value = "";
     people.value = fresh.elements.people.value;
     people.dispatchEvent(new CustomEvent("input", { bubbles: true, detail: "file" })); // for the draft

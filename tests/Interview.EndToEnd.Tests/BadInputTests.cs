@@ -40,12 +40,13 @@ public sealed class BadInputTests(Chromium chromium, AppProcess app) : BrowserTe
     {
         await new AccountPages(Page, App).Register();
         var input = new BadInput(Page);
-        foreach (var address in new[] { "/account", "/account/email", "/account/authenticator", "/settings", "/teams" })
+        string[] pages = ["/account", "/account/email", "/account/authenticator", "/settings", "/teams?all=yes"];
+        foreach (var address in pages)
         {
             await input.FillAll(address);
         }
 
-        await Page.GotoAsync("/teams");
+        await Page.GotoAsync("/teams?all=yes");
         await Page.Locator("main .account-list a").First.ClickAsync();
         await Expect(Page.Locator("h1")).ToContainTextAsync(BadInput.Text);
         var team = new Uri(Page.Url).AbsolutePath;

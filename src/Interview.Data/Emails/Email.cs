@@ -9,6 +9,12 @@ public sealed record Email(string Address, string Subject, string Text, Uri? Uns
 {
     /// <summary>Where replies go, or null for the sender.</summary>
     public string? ReplyTo { get; init; }
+
+    /// <summary>The company in whose name it's sent, or null for the site.</summary>
+    public string? Sender { get; init; }
+
+    /// <summary>What the addresses in the text are called; the first is the button. Null where it has none.</summary>
+    public IReadOnlyList<EmailLink>? Links { get; init; }
 }
 
 /// <summary>What to send now.</summary>

@@ -71,6 +71,7 @@ public abstract class LeakTests(Database database)
         Exposures.Of: Viewer
         GivenAssessments.Give: Owner
         GroupAnswers.Of: Curator
+        InvitationCopies.Colleague: Owner
         InvitationCopies.Renew: Curator
         InvitationCopies.Sample: Curator
         JoinRules.Of: Owner

@@ -83,7 +83,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
         await Save(() => _page.GetByLabel("Reduce motion").CheckAsync());
         await Save(() => _page.GetByLabel("Single-key shortcuts").UncheckAsync());
         await Save(() => _page.GetByLabel("Ask how confident I am").CheckAsync());
-        var goal = _page.GetByLabel("Daily goal");
+        var goal = _page.GetByLabel("Questions a day");
         await goal.FillAsync(Text(Choices.DailyQuestions));
         await Save(() => goal.BlurAsync());
         await Save(() => _page.GetByRole(AriaRole.Slider).FillAsync(Text(100 * Choices.DesiredRetention)));

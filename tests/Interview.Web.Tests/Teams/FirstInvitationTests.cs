@@ -47,7 +47,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
     public async Task One_page_leads_from_an_empty_team_to_an_email_and_a_first_page_that_say_the_same()
     {
         var (owner, _, team) = await Team();
-        var start = (await owner.Browser.Page(team)).QuerySelector(".callout a")!.GetAttribute("href")!;
+        var start = (await owner.Browser.Page(team)).QuerySelector(".waiting a")!.GetAttribute("href")!;
 
         using var previewed = await owner.Sends(start, "start", [.. Choices, ("people", Ines), ("step", "preview")]);
         Assert.Empty(await app.Emails());
@@ -57,8 +57,9 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         Assert.Equal(("ines@example.org", "kim@example.org"), (email.Address, email.ReplyTo));
         Assert.StartsWith("Hi Ines Duarte,", email.Text, StringComparison.Ordinal);
         Assert.Equal(
-            (await previewed.Page()).QuerySelector("#mail p")!.TextContent.Split("until")[0],
-            email.Text.Split("until")[0]);
+            string.Join("\n\n", (await previewed.Page()).QuerySelectorAll("#mail p").Select(one => one.TextContent))
+                .Split("before")[0],
+            email.Text.Split("before")[0]);
         var page = await app.CreateClient().Page(LinkIn(email));
         Assert.All(
             [Welcome, "no notes, no search, no AI", "Kim, kim@example.org", "45 minutes"],

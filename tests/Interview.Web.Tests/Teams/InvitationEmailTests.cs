@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using AngleSharp.Html.Parser;
 using Interview.Web.Features.Accounts.Emails;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Api;
@@ -72,6 +73,41 @@ public sealed class InvitationEmailTests(InvitationEmailTests.HandSendingApp app
         var form = await refused.Page();
         Assert.Equal("15", form.QuerySelector("[name=extra]")!.GetAttribute("value"));
         Assert.False(form.QuerySelector("[name=send]")!.HasAttribute("checked"));
+    }
+
+    [Fact]
+    public async Task An_invitation_comes_from_the_company_with_a_button_and_the_same_link_in_plain_text()
+    {
+        var (owner, _, page) = await Assessment();
+
+        using var invited = await owner.Sends(page, "invite", ("people", "Ann <ann@example.org>"), ("send", "on"));
+        await app.SendDue();
+
+        var mail = await app.Smtp.Next();
+        var link = (await invited.Page()).QuerySelector("#invitation-link")!.GetAttribute("value")!;
+        var button = Assert.Single(new HtmlParser().ParseDocument(mail.HtmlBody!).Links);
+        Assert.StartsWith("Payments via ", mail.From.Mailboxes.Single().Name, StringComparison.Ordinal);
+        Assert.Equal(("Open your assessment", link), (button.TextContent, button.GetAttribute("href")));
+        Assert.Contains(link, mail.TextBody, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_colleague_is_invited_by_email_and_a_mistyped_address_makes_no_link()
+    {
+        var (owner, team, _) = await Assessment();
+
+        using var refused = await owner.Sends($"{team}/members", "invite", ("colleague", "kim"), ("role", "Reviewer"));
+        using var invited = await owner.Sends(
+            $"{team}/members", "invite", ("colleague", "kim@example.org"), ("role", "Reviewer"));
+        await app.SendDue();
+
+        var mail = await app.Smtp.Next();
+        var link = new HtmlParser().ParseDocument(mail.HtmlBody!).Links.Single().GetAttribute("href")!;
+        var joining = await app.CreateClient().Page(new Uri(link).AbsolutePath);
+        Assert.Equal("kim@example.org", mail.To.Mailboxes.Single().Address);
+        Assert.Contains("invited as a reviewer", joining.Body!.TextContent, StringComparison.Ordinal);
+        Assert.NotNull((await refused.Page()).QuerySelector("main [role=alert]"));
+        Assert.Single((await invited.Page()).QuerySelectorAll("form[action$='/withdraw']"));
     }
 
     private static async Task<List<string?>> Emails(ApiClient client, string page)

@@ -43,7 +43,7 @@ internal sealed class Member
     /// <summary>Creates a team, and gives the address of its first page.</summary>
     public async Task<string> CreatesTeam()
     {
-        using var created = await Browser.Submit("/teams", "main form", ("name", "Payments"));
+        using var created = await Browser.Submit("/teams?all=yes", "main form", ("name", "Payments"));
         return created.Target()!;
     }
 

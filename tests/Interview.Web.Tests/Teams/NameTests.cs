@@ -16,7 +16,7 @@ public sealed class NameTests(SmallApp app) : IClassFixture<SmallApp>
         var team = await owner.CreatesTeam();
         var candidates = await owner.Assesses(team, await owner.Publishes(team));
 
-        using var created = await owner.Browser.Submit("/teams", "main form", ("name", Bait));
+        using var created = await owner.Browser.Submit("/teams?all=yes", "main form", ("name", Bait));
         using var invited = await owner.Sends(candidates, "invite", ("people", $"{Bait} <name@example.org>"));
 
         Assert.Contains("without a link", await created.Text(), StringComparison.Ordinal);
@@ -34,7 +34,7 @@ public sealed class NameTests(SmallApp app) : IClassFixture<SmallApp>
             await owner.CreatesTeam();
         }
 
-        using var refused = await owner.Browser.Submit("/teams", "main form", ("name", "One more"));
+        using var refused = await owner.Browser.Submit("/teams?all=yes", "main form", ("name", "One more"));
 
         Assert.Contains("You can own up to 10 teams.", await refused.Text(), StringComparison.Ordinal);
     }

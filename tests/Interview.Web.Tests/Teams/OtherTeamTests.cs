@@ -30,7 +30,7 @@ public sealed partial class OtherTeamTests(SmallApp app) : IClassFixture<SmallAp
             ["candidate"] = candidate,
             ["member"] = $"{owner.Id}",
         };
-        var token = (await stranger.Browser.Page("/teams")).QuerySelector($"main [name={Token}]")!;
+        var token = (await stranger.Browser.Page("/teams?all=yes")).QuerySelector($"main [name={Token}]")!;
         var found = new List<string>();
 
         foreach (var (route, method) in Routes())

@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using AngleSharp.Dom;
 using Bunit;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
 using Interview.Questions;
@@ -29,6 +30,8 @@ public sealed class SetEditorTests : BunitContext, IClassFixture<SmallApp>
             .AddSingleton(app.Services.GetRequiredService<QuestionBank>())
             .AddSingleton(app.Services.GetRequiredService<BankSearch>())
             .AddSingleton(app.Services.GetRequiredService<SetTrial>())
+            .AddSingleton(app.Services.GetRequiredService<Assessments>())
+            .AddSingleton(TimeProvider.System)
             .AddMudServices();
         SetRendererInfo(new RendererInfo("Server", isInteractive: true));
     }
@@ -113,6 +116,20 @@ public sealed class SetEditorTests : BunitContext, IClassFixture<SmallApp>
         await Press(one, "Use my change instead");
         one.WaitForAssertion(() => Assert.DoesNotContain("Use my change", one.Markup, StringComparison.Ordinal));
         Assert.Equal("Core", open().Find("[name=section-0]").GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task Publish_gives_way_to_inviting_until_the_set_changes()
+    {
+        var editor = await Open();
+        await Press(editor, "Add a random draw");
+        editor.WaitForAssertion(() => Assert.StartsWith("3 questions", Total(editor), StringComparison.Ordinal));
+
+        await Press(editor, "Publish");
+        editor.WaitForAssertion(() => Assert.Equal("Invite candidates", editor.Find(".primary").TextContent));
+        await Type(editor, "minutes-0", 45);
+
+        editor.WaitForAssertion(() => Assert.Equal("Publish", editor.Find(".primary").TextContent.Trim()));
     }
 
     private static Task Type(IRenderedComponent<SetEditor> editor, string field, object value) =>

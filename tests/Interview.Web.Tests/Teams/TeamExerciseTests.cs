@@ -54,7 +54,7 @@ public sealed class TeamExerciseTests(ExerciseApp app) : IClassFixture<ExerciseA
 
         var (report, _) = await Submit(Code);
 
-        Has(report, "Incorrect", "# 1,000 <adds>", "An update was lost.", "Ann", "0 of 1 points");
+        Has(report, "Missed", "# 1,000 <adds>", "An update was lost.", "Ann", "0 of 1 points");
     }
 
     [Fact]

@@ -19,13 +19,13 @@ public sealed class TeamPageTests(SmallApp app) : IClassFixture<SmallApp>
     {
         var owner = await Member.Register(app);
         var team = await owner.CreatesTeam();
-        Assert.Equal("Next: Create a question set.", await Next(owner, team));
+        Assert.Equal("Create a question set", await Next(owner, team));
 
         var set = await owner.Publishes(team);
-        Assert.Equal("Next: Create an assessment.", await Next(owner, team));
+        Assert.Equal("Create an assessment", await Next(owner, team));
 
         var candidates = await owner.Assesses(team, set);
-        Assert.Equal("Next: Invite candidates.", await Next(owner, team));
+        Assert.Equal("Invite candidates", await Next(owner, team));
 
         using var invited = await owner.Sends(
             candidates, "invite", ("people", "Name;Email\r\nSome Name;name@example.org"), ("extra", "15"));
@@ -35,10 +35,58 @@ public sealed class TeamPageTests(SmallApp app) : IClassFixture<SmallApp>
         Assert.Contains("Hi Some Name,", text, StringComparison.Ordinal);
         Assert.Contains("It takes 45 minutes.", text, StringComparison.Ordinal);
         Assert.Contains(link, text, StringComparison.Ordinal);
-        Assert.Null((await owner.Browser.Page(team)).QuerySelector("main .callout"));
+        Assert.Equal("0 of 1 have started", await Next(owner, team));
 
         var invitation = await app.CreateClient().Page(new Uri(link).AbsolutePath);
         Assert.Contains("Payments", invitation.Body!.TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_member_of_one_team_goes_straight_to_it_and_a_member_of_two_chooses()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+
+        using var opened = await owner.Browser.GetAsync(
+            new Uri("/teams", UriKind.Relative), TestContext.Current.CancellationToken);
+        await owner.CreatesTeam();
+
+        Assert.Equal(team, opened.Target());
+        Assert.Equal(2, (await owner.Browser.Page("/teams")).QuerySelectorAll("main li a").Length);
+    }
+
+    [Fact]
+    public async Task A_published_set_leads_on_to_its_candidates_after_a_reload()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var set = await owner.Publishes(team);
+
+        var next = Assert.Single((await owner.Browser.Page(set)).QuerySelectorAll("main .primary"));
+        var candidates = await owner.Assesses(team, set);
+
+        Assert.Equal("Invite candidates", next.TextContent);
+        Assert.Equal($"{team}/assessments/new?set={set.Split('/')[^1]}&version=1", next.GetAttribute("href"));
+        Assert.Equal(candidates, (await owner.Browser.Page(set)).QuerySelector("main .primary")!.GetAttribute("href"));
+    }
+
+    [Fact]
+    public async Task A_preview_of_the_settings_shows_the_email_and_saves_nothing()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var set = await owner.Publishes(team);
+        var terms = (await owner.Assesses(team, set)).Replace("/candidates", "/terms", StringComparison.Ordinal);
+        (string, string)[] typed = [("title", "Staff"), ("minutes", "75"), ("step", "preview")];
+
+        using var changed = await owner.Sends(terms, "change", typed);
+        using var created = await owner.Sends(
+            $"{team}/assessments/new?set={set.Split('/')[^1]}&version=1", "create", typed);
+
+        Assert.All(await Task.WhenAll(changed.Page(), created.Page()), page => Assert.Contains(
+            "Staff. It takes 75 minutes.", page.QuerySelector("#mail")!.TextContent, StringComparison.Ordinal));
+        var listed = (await owner.Browser.Page(team)).QuerySelectorAll("[aria-labelledby=assessments] b");
+        Assert.StartsWith("Senior engineer", Assert.Single(listed).TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -251,7 +299,7 @@ public sealed class TeamPageTests(SmallApp app) : IClassFixture<SmallApp>
     }
 
     [Fact]
-    public async Task Withdraw_looks_the_same_for_members_keys_and_candidates()
+    public async Task Revoke_looks_the_same_for_members_keys_and_candidates()
     {
         var owner = await Member.Register(app);
         var team = await owner.CreatesTeam();
@@ -263,7 +311,7 @@ public sealed class TeamPageTests(SmallApp app) : IClassFixture<SmallApp>
 
         var pages = await Task.WhenAll(member.Page(), key.Page(), candidate.Page());
         Assert.All(pages, page => Assert.Empty(
-            page.QuerySelectorAll("button").Single(button => button.TextContent == "Withdraw").ClassList));
+            page.QuerySelectorAll("button").Single(button => button.TextContent == "Revoke").ClassList));
     }
 
     [Fact]
@@ -312,7 +360,7 @@ public sealed class TeamPageTests(SmallApp app) : IClassFixture<SmallApp>
         ("__RequestVerificationToken", page.QuerySelector("[name=__RequestVerificationToken]")!.GetAttribute("value")!);
 
     private static async Task<string> Next(Member member, string team) =>
-        (await member.Browser.Page(team)).QuerySelector("main .callout strong")!.TextContent;
+        (await member.Browser.Page(team)).QuerySelector(".waiting h2")!.TextContent;
 
     private static string Link(IHtmlDocument page) =>
         new Uri(page.QuerySelector("#invitation-link")!.GetAttribute("value")!).AbsolutePath;

@@ -24,7 +24,7 @@ public sealed class TeamWordTests
 
     [Fact]
     public void The_same_draw_once_more_is_a_change() => Assert.Equal(
-        ["Added to Core: 1 of replication, level 1."], Changes(Core with { Parts = [One, Two, One] }));
+        ["Added to Core: 1 of replication, junior."], Changes(Core with { Parts = [One, Two, One] }));
 
     [Fact]
     public void Keeping_questions_apart_is_a_change() =>

@@ -114,26 +114,7 @@ public sealed class Organizations
     /// <summary>Makes a link that lets one account join within a week.</summary>
     /// <returns>The secret part of the link, which is told only here.</returns>
     public Task<string?> Invite(Guid user, Guid organization, TeamRole role, CancellationToken cancel = default) =>
-        _door.Write(user, organization, TeamRight.Manage, async work =>
-        {
-            if (!Enum.IsDefined(role))
-            {
-                return null;
-            }
-
-            var key = LinkKey.New();
-            var invitation = new MemberInvitationRow
-            {
-                Id = Guid.CreateVersion7(work.Now),
-                OrganizationId = organization,
-                KeyHash = LinkKey.HashOf(key),
-                Role = role,
-                ExpiresAt = work.Now + InvitationLife,
-            };
-            work.Db.MemberInvitations.Add(invitation);
-            await work.Done(TeamAct.InvitedMember, invitation.Id, $"{role}");
-            return key;
-        }, cancel);
+        _door.Write(user, organization, TeamRight.Manage, work => Invite(work, role, LinkKey.New()), cancel);
 
     /// <summary>The links for new members that still work, the newest last.</summary>
     public Task<IReadOnlyList<MemberInvitation>?> Invitations(
@@ -225,6 +206,27 @@ public sealed class Organizations
                 && await TeamEnds.Leave(work.Db, organization, member)
                 && await work.Done(TeamAct.RemovedMember, member);
         }, cancel);
+
+    /// <summary>Makes a link for a new member in the transaction of an owner; null for a role that isn't one.</summary>
+    internal static async Task<string?> Invite(TeamWork work, TeamRole role, string key)
+    {
+        if (!Enum.IsDefined(role))
+        {
+            return null;
+        }
+
+        var invitation = new MemberInvitationRow
+        {
+            Id = Guid.CreateVersion7(work.Now),
+            OrganizationId = work.Organization,
+            KeyHash = LinkKey.HashOf(key),
+            Role = role,
+            ExpiresAt = work.Now + InvitationLife,
+        };
+        work.Db.MemberInvitations.Add(invitation);
+        await work.Done(TeamAct.InvitedMember, invitation.Id, $"{role}");
+        return key;
+    }
 
     internal static MemberRow NewMember(Guid organization, Guid user, TeamRole role, DateTimeOffset now) =>
         new()

@@ -1,10 +1,11 @@
 using Interview.Data.Emails;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Members;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Messages;
 
-/// <summary>Emails an invitation apart from inviting: to oneself first, or again with a new link.</summary>
+/// <summary>Emails an invitation to oneself first, again with a new link, or to a colleague.</summary>
 public sealed class InvitationCopies
 {
     private readonly TeamDoor _door;
@@ -30,6 +31,35 @@ public sealed class InvitationCopies
             work.Db.Emails.Add(EmailQueue.Row(locked, work.Now, EmailQueue.LifetimeMost, account: user));
             await work.Db.SaveChangesAsync();
             return true;
+        }, cancel);
+    }
+
+    /// <summary>Makes a link for a new member, and emails it. It counts toward the limit of invitations.</summary>
+    /// <param name="user">Who invites.</param>
+    /// <param name="organization">Their organization.</param>
+    /// <param name="role">What the new member will be.</param>
+    /// <param name="write">Writes the email, given the secret part of the link.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    public Task<RenewedLink?> Colleague(
+        Guid user, Guid organization, TeamRole role, Func<string, Email> write, CancellationToken cancel = default)
+    {
+        var key = LinkKey.New();
+        var locked = _emails.Lock(write(key));
+        return _door.Write(user, organization, TeamRight.Manage, async work =>
+        {
+            if (await Organizations.Invite(work, role, key) is null)
+            {
+                return null;
+            }
+
+            if (!await InvitationEmails.Count(work, 1))
+            {
+                return new RenewedLink(key, EmailState.OverLimit);
+            }
+
+            work.Db.Emails.Add(EmailQueue.Row(locked, work.Now, EmailQueue.LifetimeMost, account: user));
+            await work.Db.SaveChangesAsync();
+            return new RenewedLink(key, EmailState.Waiting);
         }, cancel);
     }
 
@@ -59,7 +89,7 @@ public sealed class InvitationCopies
     }
 }
 
-/// <summary>A candidate's new link.</summary>
+/// <summary>A new link.</summary>
 /// <param name="Key">Its secret part, which is told only here.</param>
 /// <param name="Email">What became of the email at first.</param>
 public sealed record RenewedLink(string Key, EmailState Email);

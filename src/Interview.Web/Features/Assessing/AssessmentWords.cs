@@ -46,7 +46,7 @@ internal static class AssessmentWords
         CandidateView.Answers =>
             $"You see your score. After {Times.Moment(offer.Terms.ClosesAt)}, you also see each question with its "
             + "answer, once the team no longer asks it.",
-        _ => $"You see that your answers have arrived. {offer.Organization} tells you the result.",
+        _ => $"You get a confirmation. {offer.Organization} tells you the result.",
     };
 
     /// <summary>How to see more than the page after the end shows; null where that's all.</summary>
@@ -70,7 +70,7 @@ internal static class AssessmentWords
     {
         AssessmentActions.NoPerson => "Enter your name, and an email address like name@example.org.",
         AssessmentActions.NotStarted => "The clock hasn't started. Check the terms and your time, and try again.",
-        AssessmentActions.Full => $"All places are taken. Ask {organization} for a link of your own.",
+        AssessmentActions.Full => $"This assessment is full. Ask {organization} for a link of your own.",
         _ => null,
     };
 

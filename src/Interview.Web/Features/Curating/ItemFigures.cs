@@ -22,8 +22,8 @@ public sealed record ItemFigures(Question Question, ItemStatistics Statistics)
     public string? Review => Statistics switch
     {
         { Count: < ItemStatistics.LeastForDiscrimination } => null,
-        { Facility: >= Easy } => "Almost everyone gets it right",
-        { Discrimination.Index: < 0 } => "Check the key: strong candidates get it wrong",
+        { Facility: >= Easy } => "Almost everyone is correct",
+        { Discrimination.Index: < 0 } => "Check the key: strong candidates miss it",
         { Facility: var facility } when facility <= Guess => "No better than guessing",
         { Discrimination.Index: < Weak } => "Doesn't tell strong from weak",
         _ => null,

@@ -36,7 +36,7 @@ internal sealed class SettingsForm
         var isZone = zone.Length == 0 || LearnerSettings.IsTimeZone(zone);
         var problems = new[]
         {
-            daily is null ? $"Daily goal: enter a whole number from 1 to {most}." : null,
+            daily is null ? $"Questions a day: enter a whole number from 1 to {most}." : null,
             retention is null ? $"Target retention: enter a whole number from {LeastPercent} to {MostPercent}." : null,
             isZone ? null : "Time zone: choose one from the list.",
         };

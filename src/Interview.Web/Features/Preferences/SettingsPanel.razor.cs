@@ -41,6 +41,8 @@ public sealed partial class SettingsPanel(IJSRuntime scripts, ISnackbar snackbar
     /// <inheritdoc/>
     protected override void OnParametersSet() => _settings = Saved;
 
+    private Task Retain(int percent) => Set(_settings with { DesiredRetention = percent / 100.0 });
+
     private async Task Set(LearnerSettings changed)
     {
         var before = _settings;

@@ -53,21 +53,25 @@ internal sealed partial class ReviewEmails(
     private Email Write(Reminder reminder, int due)
     {
         var subject = due == 1 ? "1 review is due" : $"{due} reviews are due";
+        var start = new Uri(site.Address!, "/practice");
         var stop = new Uri(site.Address!, off.AddressFor(reminder.User));
         return new Email(
             reminder.Email,
-            $"{subject} (Interview)",
+            $"{subject} ({EmailLayout.Site})",
             $"""
-            {subject}. Answer now, before you forget:
+            A few minutes today, and you won't have to learn it again.
 
-            {new Uri(site.Address!, "/practice")}
+            {start}
 
-            You get this email once a day at most. To turn it off, open
+            You get this email once a day at most. You can turn it off anytime:
 
             {stop}
 
             """,
-            Unsubscribe: new Uri(stop + EmailsOff.AtOnce));
+            Unsubscribe: new Uri(stop + EmailsOff.AtOnce))
+        {
+            Links = [new("Start reviewing", $"{start}"), new("Turn off these emails", $"{stop}")],
+        };
     }
 
     [LoggerMessage(LogLevel.Warning, "Emails about reviews could not be sent; it is tried again in an hour.")]

@@ -2,16 +2,18 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
+using Interview.Web.Components.Kit;
 
 namespace Interview.Web.Features.Teams;
 
-/// <summary>What a team does next on its way to the first candidate.</summary>
+/// <summary>What a team does next when nothing waits for the reader.</summary>
 /// <param name="Title">What to do.</param>
 /// <param name="Text">How, in a sentence.</param>
 /// <param name="Address">Where; null where it can be done on the team's first page.</param>
-internal sealed record NextStep(string Title, string Text, string? Address = null)
+/// <param name="Button">What the button says.</param>
+internal sealed record NextStep(string Title, string Text, string? Address = null, string Button = "")
 {
-    /// <summary>The next step; null where candidates are invited, or for a member who can't take it.</summary>
+    /// <summary>The next step; null for a member who can't take it.</summary>
     public static NextStep? Of(
         Organization team,
         IReadOnlyList<SetSummary> sets,
@@ -19,25 +21,38 @@ internal sealed record NextStep(string Title, string Text, string? Address = nul
         bool hasReadySets)
     {
         var start = $"/teams/{team.Id}";
-        return !team.Role.Allows(TeamRight.Curate) || assessments.Any(one => one.Candidates > 0) ? null
+        return assessments.FirstOrDefault(one => one.Candidates > 0) is { } running
+            ? new NextStep(
+                $"{Numbers.Count(running.Started)} of {Numbers.Count(running.Candidates)} "
+                + $"{(running.Started == 1 ? "has" : "have")} started",
+                running.Terms.Title,
+                $"{start}/assessments/{running.Id}",
+                "See the results")
+            : !team.Role.Allows(TeamRight.Curate) ? null
             : assessments is [var assessment, ..]
             ? new NextStep(
                 "Invite candidates",
                 "Paste their names and email addresses, and each gets a personal link.",
-                $"{start}/assessments/{assessment.Id}")
+                $"{start}/assessments/{assessment.Id}/candidates",
+                "Add candidates")
             : sets.FirstOrDefault(set => set.Version is not null) is { } ready
             ? new NextStep(
                 "Create an assessment",
                 "Say when it's open and how long it takes.",
-                $"{start}/assessments/new?set={ready.Id}&version={ready.Version}")
+                $"{start}/assessments/new?set={ready.Id}&version={ready.Version}",
+                "Set it up")
             : sets is [var draft, ..]
             ? new NextStep(
-                "Publish your question set", "Add questions or random draws first.", $"{start}/sets/{draft.Id}")
+                "Publish your question set",
+                "Add questions or random draws first.",
+                $"{start}/sets/{draft.Id}",
+                "Open the set")
             : hasReadySets && !team.ReviewsSets
             ? new NextStep(
                 "Invite your first candidates",
                 "Pick a ready set, and paste their addresses. It takes about two minutes.",
-                $"{start}/start")
+                $"{start}/start",
+                "Pick a ready set")
             : new NextStep(
                 "Create a question set", "Give it a title below, such as the role that you're hiring for.");
     }

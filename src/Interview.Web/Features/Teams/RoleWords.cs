@@ -17,6 +17,15 @@ internal static class RoleWords
     public static string One(TeamRole role) =>
         $"{(role == TeamRole.Owner ? "an" : "a")} {Of(role).ToLowerInvariant()}";
 
+    /// <summary>All that a role allows, for someone who doesn't know the other roles.</summary>
+    public static string Can(TeamRole role) => role switch
+    {
+        TeamRole.Owner => "write questions, invite candidates, read reports, and manage the team",
+        TeamRole.Curator => "write questions, invite candidates, mark answers, and read reports",
+        TeamRole.Reviewer => "read reports, approve questions, and mark answers",
+        _ => "read the reports that an owner shares with you",
+    };
+
     /// <summary>What a member with a role can do.</summary>
     public static string Explain(TeamRole role) => role switch
     {

@@ -20,6 +20,7 @@ internal static class TeamServices
             .AddSingleton<Invitations>()
             .AddSingleton<ReadySets>()
             .AddSingleton<Errands>()
+            .AddSingleton<ResultErrands>()
             .AddSingleton<TeamEmails>()
             .AddHostedService<TeamEmailRounds>()
             .AddWebhooks();

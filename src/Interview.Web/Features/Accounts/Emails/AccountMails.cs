@@ -13,8 +13,8 @@ internal sealed class AccountMails(
         Write(
             address,
             "Finish your account",
-            "Someone, probably you, wants to create an account with this address. To choose a password, open",
-            page,
+            "Someone, probably you, wants to create an account with this address. Choose a password to finish.",
+            Link("Choose a password", page),
             "The link works for one day. If it wasn't you, ignore this email: there is no account yet."),
         account: null,
         lifetime);
@@ -24,8 +24,8 @@ internal sealed class AccountMails(
         Write(
             address,
             "You have an account",
-            "Someone, probably you, tried to create an account with this address. You already have one. Sign in at",
-            "/account/sign-in",
+            "Someone, probably you, tried to create an account with this address. You already have one.",
+            Link("Sign in", "/account/sign-in"),
             "If you forgot your password, you can reset it there."),
         account,
         EmailQueue.LifetimeMost);
@@ -35,8 +35,8 @@ internal sealed class AccountMails(
         Write(
             address,
             "Choose a new password",
-            "To choose a new password, open",
-            page,
+            "Someone, probably you, asked to reset the password of your account.",
+            Link("Choose a new password", page),
             "The link works once, within three hours. If you didn't ask for it, ignore this email."),
         account,
         links.Value.TokenLifespan);
@@ -46,8 +46,8 @@ internal sealed class AccountMails(
         Write(
             address,
             "Confirm your address",
-            "To use this address for your account, open",
-            page,
+            "Confirm that you want to use this address for your account.",
+            Link("Confirm address", page),
             "The link works for three hours. If you didn't ask for it, ignore this email."),
         account,
         links.Value.TokenLifespan);
@@ -57,8 +57,8 @@ internal sealed class AccountMails(
         Write(
             before,
             "Your address was changed",
-            "Someone, probably you, changed the email address of your account at",
-            "/account",
+            "Someone, probably you, changed the email address of your account.",
+            Link("Open your account", "/account"),
             "Emails about your account go to the new address from now on. If it wasn't you, reply to this email: "
             + "it reaches the people who run this site."),
         account,
@@ -67,6 +67,8 @@ internal sealed class AccountMails(
     /// <inheritdoc cref="Outbox.Pretend"/>
     public Task Pretend() => outbox.Pretend();
 
-    private Email Write(string address, string subject, string before, string page, string after) => new(
-        address, $"{subject} (Interview)", $"{before}\n\n{site.To(page, context.HttpContext!.Request)}\n\n{after}\n");
+    private static Email Write(string address, string subject, string before, EmailLink link, string after) =>
+        new(address, $"{subject} ({EmailLayout.Site})", $"{before}\n\n{link.Address}\n\n{after}\n") { Links = [link] };
+
+    private EmailLink Link(string label, string page) => new(label, site.To(page, context.HttpContext!.Request));
 }

@@ -103,12 +103,17 @@ internal sealed class Outbox(EmailQueue queue, ILogger<Outbox> log, IDelivery? d
 
     private MimeMessage Message(Guid id, Email email)
     {
+        var site = delivery!.From;
         var mail = new MimeMessage
         {
             Subject = email.Subject,
-            Body = new TextPart("plain") { Text = email.Text },
-            MessageId = $"{id:n}@{delivery!.From.Domain}", // the same for every try, and not this machine's name
-            From = { delivery.From },
+            Body = new MultipartAlternative
+            {
+                new TextPart("plain") { Text = email.Text },
+                new TextPart("html") { Text = EmailLayout.Html(email) },
+            },
+            MessageId = $"{id:n}@{site.Domain}", // the same for every try, and not this machine's name
+            From = { new MailboxAddress(EmailLayout.From(email, site.Name), site.Address) },
             To = { new MailboxAddress("", email.Address) },
         };
         if (MailboxAddress.TryParse(email.ReplyTo ?? "", out var contact))

@@ -14,12 +14,13 @@ internal static partial class CandidateLetters
     public const string NoLink = "(their personal link)";
 
     private const string Link = "{link}";
+    private const string Open = "Open your assessment";
 
     /// <summary>The invitation that follows from the terms, with blanks for what differs or may change.</summary>
     public static string Usual(string team, AssessmentTerms terms) => Paragraphs(
         "Hi {name},",
         $"{team} invites you to an assessment: {terms.Title}. It takes {{minutes}} minutes. "
-        + "You can start any time until {last start}.",
+        + "Start anytime before {last start}.",
         terms.Welcome,
         terms.Help is { } help ? $"You may use: {HelpWords.Rule(help)}" : "",
         terms.ExtraPercentMost > 0
@@ -35,7 +36,8 @@ internal static partial class CandidateLetters
     {
         var text = terms.EmailText.Length == 0 ? Usual(team, terms) : terms.EmailText;
         var whole = text.Contains(Link, StringComparison.Ordinal) ? text : Paragraphs(text, Link);
-        return To(person, terms, $"Your assessment with {team}: {terms.Title}", Blank().Replace(whole, Fill));
+        var subject = $"Your assessment with {team}: {terms.Title}";
+        return To(team, person, terms, subject, Blank().Replace(whole, Fill)) with { Links = [new(Open, link)] };
 
         string Fill(Match blank) => blank.Value switch
         {
@@ -50,12 +52,12 @@ internal static partial class CandidateLetters
     /// <param name="to">The candidate.</param>
     /// <param name="link">Their link; null where it isn't known.</param>
     public static Email Reminder(Addressee to, string? link) => To(
-        to.Person,
-        to.Terms,
+        to,
+        link,
         $"Reminder: your assessment with {to.Team}",
         Paragraphs(
             $"Hi {Greeted(to.Person)},",
-            $"You can still start your assessment with {to.Team} until {LastStart(to.Terms)}: {to.Terms.Title}. "
+            $"You can still start your assessment with {to.Team} before {LastStart(to.Terms)}: {to.Terms.Title}. "
             + $"It takes {to.Terms.Minutes + to.Person.ExtraMinutes} minutes.",
             link is null ? "The link is in your invitation." : $"This link is only for you:\n{link}",
             "This is our only reminder.",
@@ -66,8 +68,8 @@ internal static partial class CandidateLetters
     /// <param name="message">The team's words.</param>
     /// <param name="link">The candidate's link; null where it isn't known.</param>
     public static Email Decision(Addressee to, string message, string? link) => To(
-        to.Person,
-        to.Terms,
+        to,
+        link,
         $"Your application to {to.Team}: {to.Terms.Title}",
         Paragraphs(
             $"Hi {Greeted(to.Person)},",
@@ -83,15 +85,22 @@ internal static partial class CandidateLetters
         _ => person.Name,
     };
 
-    private static Email To(NewCandidate person, AssessmentTerms terms, string subject, string text) =>
-        new(person.Email, subject, $"{text}\n") { ReplyTo = terms.ContactEmail.Length > 0 ? terms.ContactEmail : null };
+    private static Email To(Addressee to, string? link, string subject, string text) =>
+        To(to.Team, to.Person, to.Terms, subject, text) with { Links = link is null ? null : [new(Open, link)] };
+
+    private static Email To(string team, NewCandidate person, AssessmentTerms terms, string subject, string text) =>
+        new(person.Email, subject, $"{text}\n")
+        {
+            Sender = team,
+            ReplyTo = terms.ContactEmail.Length > 0 ? terms.ContactEmail : null,
+        };
 
     private static string Questions(AssessmentTerms terms) =>
         HelpWords.Contact(terms) is { Length: > 0 } contact ? $"Questions? Write to {contact}." : "";
 
     // The reader may be in another time zone than the writer.
     private static string LastStart(AssessmentTerms terms) =>
-        terms.ClosesAt.UtcDateTime.ToString("dddd, MMMM d, yyyy, 'at' HH:mm 'UTC'", CultureInfo.InvariantCulture);
+        terms.ClosesAt.UtcDateTime.ToString("MMMM d, h:mm tt 'UTC'", CultureInfo.InvariantCulture);
 
     private static string Paragraphs(params IEnumerable<string> texts) =>
         string.Join("\n\n", texts.Where(text => text.Length > 0));

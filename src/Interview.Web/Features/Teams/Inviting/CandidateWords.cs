@@ -11,7 +11,7 @@ internal static class CandidateWords
         { Name: null } => "Deleted their data",
         { EndedAt: { } ended } => $"Finished {Times.Moment(ended)}{Extra(candidate)}",
         { StartedAt: { } started } => $"Started {Times.Moment(started)}{Extra(candidate)}",
-        { IsWithdrawn: true } => "Withdrawn",
+        { IsWithdrawn: true } => "Revoked",
         _ => $"Invited{Extra(candidate)}",
     };
 

@@ -53,6 +53,11 @@ public sealed partial class NewAssessmentPage
     private async Task Create()
     {
         _terms = (Sent ?? new()).Read(_terms!);
+        if (Sent?.Step is not null)
+        {
+            return;
+        }
+
         if (TermsForm.Fault(_terms) is null
             && await Assessments.Create(User, Id, _set, _version, _terms) is { } assessment)
         {

@@ -58,8 +58,8 @@ public sealed partial class StartPage
     private string Afterwards =>
         !Invitations.CanSend ? "This site doesn't send emails. You get each link with this text, to send yourself."
         : CandidateReminders.IsEarlyEnough(_terms, Time.GetUtcNow())
-            ? "Those who haven't started get one reminder, two days before the last start."
-        : "The last start is too close for a reminder.";
+            ? "Those who haven't started get one reminder, two days before it closes."
+        : "It closes too soon for a reminder.";
 
     /// <inheritdoc/>
     protected override Task Read()
@@ -83,7 +83,9 @@ public sealed partial class StartPage
             Reminds = true,
         };
         _people = _form.Read(_terms.Minutes);
-        var fault = _terms.ClosesAt <= _terms.OpensAt ? "Choose a last start in the future." : TermsForm.Fault(_terms);
+        var fault = _terms.ClosesAt <= _terms.OpensAt
+            ? "The last day to start has to be in the future."
+            : TermsForm.Fault(_terms);
         if (_form.Step is null)
         {
             _problem = fault ?? _form.Problem(_people) ?? await Send();

@@ -50,6 +50,9 @@ internal sealed class TermsForm
 
     public string? Letter { get; init; }
 
+    /// <summary>Given where the page only asks what candidates would get.</summary>
+    public string? Step { get; init; }
+
     /// <summary>What most teams want.</summary>
     /// <param name="title">The title of the question set.</param>
     /// <param name="minutes">The time that its sections take.</param>
@@ -69,8 +72,8 @@ internal sealed class TermsForm
 
     /// <summary>What to change in terms that were refused.</summary>
     public static string Problem(AssessmentTerms terms) => Fault(terms)
-        ?? "These terms can't be saved. Once a candidate has started, the time limit, what they may use, and what's "
-        + "recorded are locked.";
+        ?? "These settings can't be saved. Once a candidate has started, the time limit, what they may use, and "
+        + "what's recorded are locked.";
 
     /// <summary>What is wrong with what was typed, or null.</summary>
     public static string? Fault(AssessmentTerms terms) => terms switch
@@ -79,8 +82,8 @@ internal sealed class TermsForm
         _ when !EmailedNames.IsPlain(terms.Title) => "Use a title without a link.",
         { Title.Length: > QuestionSets.TitleMost } => $"Use a title of up to {QuestionSets.TitleMost} characters.",
         { Minutes: < 1 or > 24 * 60 } => "Set a time limit from 1 minute to 24 hours.",
-        _ when terms.OpensAt >= terms.ClosesAt => "The last start has to be after the first one.",
-        _ when terms.ClosesAt >= terms.KeepUntil => "Keep the answers until some time after the last start.",
+        _ when terms.OpensAt >= terms.ClosesAt => "The last day to start has to be after it opens.",
+        _ when terms.ClosesAt >= terms.KeepUntil => "Keep the answers until after the last day to start.",
         { ContactName.Length: > 0 and var length } when length > AssessmentTerms.ContactMost
             || !EmailedNames.IsPlain(terms.ContactName) => "Give the contact a short name, without a link.",
         { ContactEmail.Length: > 0 and var length } when length > AssessmentTerms.ContactMost

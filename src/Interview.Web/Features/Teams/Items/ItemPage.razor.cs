@@ -46,6 +46,8 @@ public sealed partial class ItemPage
         _reviewed = earlier is null ? null : await Items.Text(User, Id, item.Question.Id, earlier.ContentHash);
     }
 
+    private static bool IsForward(ItemStep step) => step is ItemStep.SentToReview or ItemStep.Published;
+
     private async Task Take()
     {
         var (step, comment) = (FormText.Choice<ItemStep>(Step), FormText.Lines(Comment));

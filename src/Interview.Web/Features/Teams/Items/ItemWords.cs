@@ -13,6 +13,15 @@ internal static class ItemWords
         _ => "Retired",
     };
 
+    /// <summary>What a state means for the team.</summary>
+    public static string Meaning(ItemState state) => state switch
+    {
+        ItemState.Draft => "Your question sets can use it once a second person approves it.",
+        ItemState.InReview => "A second person has to approve it.",
+        ItemState.Published => "Your question sets can use it.",
+        _ => "New versions of your sets can't use it.",
+    };
+
     /// <summary>What happened.</summary>
     public static string Of(ItemStep step) => step switch
     {

@@ -1,7 +1,11 @@
+using Interview.Data.Emails;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Messages;
 using Interview.Web.Components;
 using Interview.Web.Features.Accounts.Emails;
+using Interview.Web.Features.Accounts.Forms;
+using Interview.Web.Features.Teams.Inviting;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Features.Teams.Members;
@@ -15,10 +19,15 @@ public sealed partial class MembersPage
     private IReadOnlyList<CompanySignIn> _offers = [];
     private TeamRole _role = TeamRole.Curator;
     private string? _link;
+    private string? _emailed;
+    private string? _inviteProblem;
     private string? _problem;
 
     [SupplyParameterFromForm(Name = "role")]
     private string? InvitedRole { get; set; }
+
+    [SupplyParameterFromForm(Name = "colleague")]
+    private string? Colleague { get; set; }
 
     [SupplyParameterFromForm(Name = "name")]
     private string? Name { get; set; }
@@ -28,6 +37,12 @@ public sealed partial class MembersPage
 
     [Inject]
     private Leftovers Leftovers { get; set; } = null!;
+
+    [Inject]
+    private InvitationCopies Copies { get; set; } = null!;
+
+    [Inject]
+    private Outbox Outbox { get; set; } = null!;
 
     [Inject]
     private SiteAddress Site { get; set; } = null!;
@@ -47,10 +62,34 @@ public sealed partial class MembersPage
     private async Task Invite()
     {
         _role = FormText.Choice<TeamRole>(InvitedRole) ?? TeamRole.Viewer;
-        var key = await Teams.Invite(User, Id, _role);
-        _link = key is null ? null : Site.To($"/teams/join/{key}", Context.Request);
+        if (!Outbox.IsOpen || string.IsNullOrWhiteSpace(Colleague))
+        {
+            _link = await Teams.Invite(User, Id, _role) is { } key ? LinkOf(key) : null;
+        }
+        else if (EmailAddress.Read(Colleague) is { } address)
+        {
+            await Email(address);
+        }
+        else
+        {
+            _inviteProblem = EmailAddress.Problem;
+        }
+
         await Read();
     }
+
+    private async Task Email(string address)
+    {
+        if (await Copies.Colleague(User, Id, _role, key => ColleagueLetter.Of(Team!.Name, _role, address, LinkOf(key)))
+            is { } invited)
+        {
+            (_link, _inviteProblem) = (LinkOf(invited.Key), EmailWords.Reason(invited.Email));
+            _emailed = invited.Email == EmailState.Waiting ? address : null;
+            Outbox.Wake();
+        }
+    }
+
+    private string LinkOf(string key) => Site.To($"/teams/join/{key}", Context.Request);
 
     private async Task Rename()
     {

@@ -57,4 +57,16 @@ internal sealed class Errands(
 /// <param name="Text">What to do.</param>
 /// <param name="Title">The title of the subject.</param>
 /// <param name="Address">Where to do it.</param>
-public sealed record Errand(News Kind, Guid Subject, string Text, string Title, string Address);
+public sealed record Errand(News Kind, Guid Subject, string Text, string Title, string Address)
+{
+    /// <summary>What a button says that leads there.</summary>
+    public string Button { get; init; } = Kind switch
+    {
+        News.MarksDue => "Start marking",
+        News.ApprovalDue => "Start the review",
+        News.ChangesWanted => "See their comments",
+        News.Finished => "See the results",
+        News.DeletionAsked => "See the requests",
+        _ => "Write to candidates",
+    };
+}

@@ -52,14 +52,23 @@ internal sealed class TeamEmails(
             return null;
         }
 
-        var start = $"/teams/{team.Id}";
-        var told = lines.Take(LinesMost).Select(line => $"{line.Text}: {line.Title}\n{Link(line.Address)}\n\n");
+        var (start, choice) = (Link($"/teams/{team.Id}"), Link($"/teams/{team.Id}/emails"));
+        var told = lines.Take(LinesMost).ToList();
         return new Email(
             digest.Address,
             $"{team.Name}: {lines[0].Text}{(lines.Count > 1 ? $", and {lines.Count - 1} more" : "")}",
-            string.Concat(told)
-            + (lines.Count > LinesMost ? $"And {lines.Count - LinesMost} more:\n{Link(start)}\n\n" : "")
-            + $"Choose which emails you get from {team.Name}:\n{Link($"{start}/emails")}\n");
+            string.Concat(told.Select(line => $"{line.Text}: {line.Title}\n{Link(line.Address)}\n\n"))
+            + (lines.Count > LinesMost ? $"And {lines.Count - LinesMost} more:\n{start}\n\n" : "")
+            + $"You choose which emails you get from {team.Name}:\n{choice}\n")
+        {
+            Sender = team.Name,
+            Links =
+            [
+                .. told.Select(line => new EmailLink(line.Button, Link(line.Address))),
+                new("See all", start),
+                new("Email settings", choice),
+            ],
+        };
     }
 
     private async Task<IEnumerable<Errand>> AboutCandidates(Digest digest, CancellationToken cancel)

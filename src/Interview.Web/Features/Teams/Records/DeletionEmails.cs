@@ -14,17 +14,21 @@ internal sealed partial class DeletionEmails(
     /// <summary>Writes to an owner.</summary>
     public static Email Write(DeletionWarning warning, string address, Uri site)
     {
-        var date = warning.At.UtcDateTime.ToString("d MMM yyyy, HH:mm", CultureInfo.InvariantCulture);
+        var date = warning.At.UtcDateTime.ToString("MMMM d, yyyy, 'at' h:mm tt 'UTC'", CultureInfo.InvariantCulture);
+        var records = new Uri(site, $"/teams/{warning.Team}/assessments/{warning.Assessment}/records").AbsoluteUri;
+        var whose = $"{RecordWords.Candidates(warning.Candidates)} of the assessment \"{warning.Title}\"";
         return new Email(address, $"Candidates will be deleted soon: {warning.Title}", $"""
-            On {date} UTC, we delete the names and answers of {RecordWords.Candidates(warning.Candidates)}
-            of the assessment "{warning.Title}". That can't be undone.
+            On {date}, we delete the names and answers of {whose}. That can't be undone.
 
-            If you have to keep these records, download them before that, or change the date:
-            {new Uri(site, $"/teams/{warning.Team}/assessments/{warning.Assessment}/records")}
+            If you have to keep these records, download them first, or change the date:
+            {records}
 
             You get this email because you're an owner of the team.
 
-            """);
+            """)
+        {
+            Links = [new("Open the records", records)],
+        };
     }
 
     /// <inheritdoc/>

@@ -54,7 +54,7 @@ internal static class FileLines
         {
             CandidateView.Score => "The score",
             CandidateView.Answers => "The score, and later the answers",
-            _ => "That the answers have arrived",
+            _ => "Only a confirmation",
         }),
         ("Contact", HelpWords.Contact(file.Terms)),
     ];

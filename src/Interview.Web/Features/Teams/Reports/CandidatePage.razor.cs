@@ -4,6 +4,7 @@ using Interview.Practice;
 using Interview.Questions;
 using Interview.Web.Components.Kit;
 using Interview.Web.Features.Mocks.Report;
+using Interview.Web.Features.Preferences;
 using Interview.Web.Features.Teams.Lines;
 using Microsoft.AspNetCore.Components;
 
@@ -41,7 +42,8 @@ public sealed partial class CandidatePage
 
     private ImmutableArray<(string Group, Tally Tally)> Levels =>
     [
-        .. _report!.Levels.OrderBy(level => level.Level).Select(level => ($"Level {level.Level}", level.Tally)),
+        .. _report!.Levels.OrderBy(level => level.Level)
+            .Select(level => (LevelWords.Title(level.Level), level.Tally)),
     ];
 
     /// <summary>The address of this page; those of its buttons begin with it.</summary>

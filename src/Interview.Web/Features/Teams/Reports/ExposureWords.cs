@@ -7,7 +7,7 @@ namespace Interview.Web.Features.Teams.Reports;
 internal static class ExposureWords
 {
     public static string Of(Leak leak) =>
-        $"Starting {Times.Day(Times.DayOf(leak.Since))}, {leak.Later.Correct} of {leak.Later.Answers} got it right, in "
+        $"Starting {Times.Day(Times.DayOf(leak.Since))}, {leak.Later.Correct} of {leak.Later.Answers} were correct, in "
         + $"{Times.Duration(leak.Later.MedianTime)}. Before, it was {leak.Earlier.Correct} of {leak.Earlier.Answers}, "
         + "in "
         + $"{Times.Duration(leak.Earlier.MedianTime)}.";

@@ -9,7 +9,7 @@ internal static class ItemConcern
     /// <summary>The reason as a sentence; null where nothing stands out, or where too few have answered.</summary>
     public static string? Of(ItemReport item) =>
         item.Correction is { IsLeftOut: true } ? null
-        : item.CommonMistake is not null ? "Your strongest candidates picked the same wrong answer. Check the key."
+        : item.CommonMistake is not null ? "Your strongest candidates agree on another answer. Check the key."
         : new ItemFigures(item.Question, item.Statistics).Review is { } review ? $"{review}."
         : null;
 }

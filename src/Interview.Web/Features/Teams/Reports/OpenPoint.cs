@@ -42,7 +42,7 @@ public sealed record OpenPoint(string Title, string Reason, string Page)
                 page),
             _ when exposure?.Leak is { } leak => new($"{title} may have leaked", ExposureWords.Of(leak), page),
             { CommonMistake: not null } =>
-                new($"Check the key of {title}", "Your strongest candidates picked the same wrong answer.", page),
+                new($"Check the key of {title}", "Your strongest candidates agree on another answer.", page),
             _ => ItemConcern.Of(item) is { } concern ? new($"Look at {title}", concern, page) : null,
         };
     }

@@ -46,7 +46,7 @@ public sealed partial class OpenerCards
         _list = await Openers.Of(Context.Member(), TeamId, CandidateId);
 
     private static string Result(PaperItem item) =>
-        item.Score switch { null => "", >= 1 => ", correct", > 0 => ", partly correct", _ => ", incorrect" };
+        item.Score switch { null => "", >= 1 => ", correct", > 0 => ", partly correct", _ => ", missed" };
 
     private bool IsChecked(PaperItem item) =>
         _problem is null ? _list!.Chosen.Any(one => one.Place == item.Place) : Places.Contains(item.Place);

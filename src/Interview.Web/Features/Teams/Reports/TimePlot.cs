@@ -8,12 +8,21 @@ namespace Interview.Web.Features.Teams.Reports;
 /// <summary>Where the time of an attempt went.</summary>
 internal static class TimePlot
 {
-    public static BarPlot Of(ImmutableArray<PaperItem> items) => new(
-        "Time per question, in the order of the assessment",
-        "Question",
-        Axis.With0("Time", "min", items.Select(item => (double?)item.Took.TotalMinutes)),
-        [
-            .. items.Select(item =>
-                new Bar($"Question {item.Place + 1}", item.Took.TotalMinutes, Times.Duration(item.Took))),
-        ]);
+    /// <summary>Up to this, the axis counts seconds: no one says "0.2 minutes".</summary>
+    private static readonly TimeSpan Brief = TimeSpan.FromMinutes(3);
+
+    public static BarPlot Of(ImmutableArray<PaperItem> items)
+    {
+        var (name, unit) = items.All(item => item.Took < Brief)
+            ? ("s", TimeSpan.FromSeconds(1))
+            : ("min", TimeSpan.FromMinutes(1));
+        return new(
+            "Time per question, in the order of the assessment",
+            "Question",
+            Axis.With0("Time", name, items.Select(item => (double?)(item.Took / unit))),
+            [
+                .. items.Select(item =>
+                    new Bar($"Question {item.Place + 1}", item.Took / unit, Times.Duration(item.Took))),
+            ]);
+    }
 }

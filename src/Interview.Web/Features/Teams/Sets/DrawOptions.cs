@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Interview.Data.Teams.Sets;
 using Interview.Questions;
 using Interview.Web.Components.Kit;
+using Interview.Web.Features.Preferences;
 
 namespace Interview.Web.Features.Teams.Sets;
 
@@ -9,7 +10,7 @@ namespace Interview.Web.Features.Teams.Sets;
 internal static class DrawOptions
 {
     public static ImmutableArray<SelectOption> Levels { get; } =
-        [.. Enumerable.Range(1, 5).Select(level => new SelectOption($"{level}", $"{level}"))];
+        [.. Enumerable.Range(1, 5).Select(level => new SelectOption($"{level}", LevelWords.Title(level)))];
 
     public static ImmutableArray<SelectOption> Publicity { get; } =
         [new("", "Avoid public answers"), new("any", "Public answers, too")];

@@ -3,6 +3,7 @@ using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
 using Interview.Questions;
 using Interview.Web.Components.Kit;
+using Interview.Web.Features.Preferences;
 
 namespace Interview.Web.Features.Teams.Sets;
 
@@ -14,7 +15,7 @@ public sealed class PartWords(QuestionBank bank, IEnumerable<TeamItem> items)
     private readonly FrozenDictionary<string, Question> _own =
         items.ToFrozenDictionary(item => item.Question.Id, item => item.Question, StringComparer.Ordinal);
 
-    /// <summary>What a part asks, such as <c>3 of replication, level 2 to 4</c>.</summary>
+    /// <summary>What a part asks, such as <c>3 of replication, mid-level to staff</c>.</summary>
     public string Of(SetPart part) => part switch
     {
         FixedPart { Question: var id } => Find(id)?.Title ?? "A question that is gone",
@@ -35,5 +36,5 @@ public sealed class PartWords(QuestionBank bank, IEnumerable<TeamItem> items)
         ?? slug;
 
     private static string Levels(DrawnPart draw) =>
-        draw.From == draw.To ? $"level {draw.From}" : $"level {draw.From} to {draw.To}";
+        LevelWords.Of(draw.From) + (draw.From == draw.To ? "" : $" to {LevelWords.Of(draw.To)}");
 }

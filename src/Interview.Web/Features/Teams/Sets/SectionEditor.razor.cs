@@ -8,6 +8,9 @@ namespace Interview.Web.Features.Teams.Sets;
 /// <summary>Says what becomes of a section; the editor around it keeps it.</summary>
 public sealed partial class SectionEditor
 {
+    private readonly FollowedRow _followed = new();
+    private ElementReference _add;
+
     /// <summary>The section as it is.</summary>
     [Parameter, EditorRequired]
     public required SetSection Section { get; set; }
@@ -40,9 +43,13 @@ public sealed partial class SectionEditor
     [Parameter]
     public EventCallback<SetSection> Changed { get; set; }
 
-    /// <summary>How far it shall move down.</summary>
+    /// <summary>Where the focus has to go among the sections.</summary>
+    [Parameter, EditorRequired]
+    public required FollowedRow Followed { get; set; }
+
+    /// <summary>Which section shall move, and how far down.</summary>
     [Parameter]
-    public EventCallback<int> Moved { get; set; }
+    public EventCallback<(int Place, int Step)> Moved { get; set; }
 
     /// <summary>It shall go.</summary>
     [Parameter]
@@ -54,6 +61,12 @@ public sealed partial class SectionEditor
     private DrawnPart NewDraw => new(Count: 3, Bank.Topics is [var topic, ..] ? topic.Module.Slug : "", From: 2, To: 4);
 
     private Task Rename(string? title) => Changed.InvokeAsync(Section with { Title = title ?? "" });
+
+    private Task Move((int Place, int Step) move) => Put(Section.Parts.Moved(move.Place, move.Step));
+
+    private Task Remove(int place) => Task.WhenAll(
+        Section.Parts.Length == 1 ? _add.FocusAsync().AsTask() : Task.CompletedTask,
+        Put(Section.Parts.RemoveAt(place)));
 
     private Task Put(ImmutableArray<SetPart> parts) => Changed.InvokeAsync(Section with { Parts = parts });
 }

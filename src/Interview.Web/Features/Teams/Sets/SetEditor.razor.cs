@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
 using Interview.Questions;
@@ -14,11 +15,17 @@ public sealed partial class SetEditor
 {
     private const int UsualMinutes = 30;
 
+    private readonly FollowedRow _followed = new();
     private Guid _user;
     private SetEditing _editing = null!;
     private SetDefinition? _removedFrom;
     private SetCheck? _check;
+    private int? _latest;
     private int? _published;
+    private string? _inviting;
+    private bool _isJustPublished;
+    private ElementReference _invite;
+    private ElementReference _add;
     private bool _isInReview;
     private ImmutableArray<Question> _own = [];
     private PartWords _words = null!;
@@ -41,6 +48,12 @@ public sealed partial class SetEditor
     private TeamItems Items { get; set; } = null!;
 
     [Inject]
+    private Assessments Assessments { get; set; } = null!;
+
+    [Inject]
+    private TimeProvider Time { get; set; } = null!;
+
+    [Inject]
     private QuestionBank Bank { get; set; } = null!;
 
     [Inject]
@@ -52,6 +65,9 @@ public sealed partial class SetEditor
     private string Title => _editing.Draft.Title;
 
     private SetDefinition Draft => _editing.Draft.Definition;
+
+    /// <summary>A new version of the same draws takes the questions that were added since.</summary>
+    private bool HasDraws => Draft.Sections.Any(section => section.Parts.Any(part => part is DrawnPart));
 
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
@@ -65,7 +81,19 @@ public sealed partial class SetEditor
             _editing = new SetEditing(
                 new SetDraft(set.Title, set.Draft.Sections.IsEmpty ? WithSection(set.Draft) : set.Draft),
                 (basis, changed) => Sets.Merge(_user, TeamId, Set, basis, changed));
+            _latest = set.Versions.LastOrDefault()?.Number;
+            await FindPublished();
             _check = await Sets.Check(_user, TeamId, Set);
+        }
+    }
+
+    /// <inheritdoc/>
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (_isJustPublished && _published is not null)
+        {
+            _isJustPublished = false;
+            await _invite.FocusAsync();
         }
     }
 
@@ -87,10 +115,12 @@ public sealed partial class SetEditor
     private Task Change(int place, SetSection section) =>
         Change(Draft with { Sections = Draft.Sections.SetItem(place, section) });
 
-    private Task Move(int place, int step) =>
-        Change(Draft with { Sections = Draft.Sections.Moved(place, step) });
+    private Task Move((int Place, int Step) move) =>
+        Change(Draft with { Sections = Draft.Sections.Moved(move.Place, move.Step) });
 
-    private Task Remove(int place) => Change(Draft with { Sections = Draft.Sections.RemoveAt(place) });
+    private Task Remove(int place) => Task.WhenAll(
+        Draft.Sections.Length == 1 ? _add.FocusAsync().AsTask() : Task.CompletedTask,
+        Change(Draft with { Sections = Draft.Sections.RemoveAt(place) }));
 
     private Task Rename(string? title) => Saved(_editing.Change(_editing.Draft with { Title = title ?? "" }));
 
@@ -102,11 +132,25 @@ public sealed partial class SetEditor
 
     private async Task Saved(Task saving)
     {
-        (_published, _isInReview) = (null, false);
+        _isInReview = false;
         var own = Draft;
         await saving;
         _removedFrom = SetMerge.AreEqual(own, Draft) ? _removedFrom : null; // an undo would take back theirs, too
         _check = await Sets.Check(_user, TeamId, Set) ?? _check;
+        await FindPublished();
+    }
+
+    /// <summary>Finds the version that the draft equals, and where to invite candidates to it.</summary>
+    private async Task FindPublished()
+    {
+        var isSame = _latest is { } latest && await Sets.Compare(_user, TeamId, Set, latest, to: null) is [];
+        var assessments = isSame ? await Assessments.Of(_user, TeamId) : null;
+        var open = assessments?.FirstOrDefault(
+            one => one.Set == Set && one.Version == _latest && one.Terms.ClosesAt > Time.GetUtcNow());
+        _published = isSame ? _latest : null;
+        _inviting = open is null
+            ? $"/teams/{TeamId}/assessments/new?set={Set}&version={_latest}"
+            : $"/teams/{TeamId}/assessments/{open.Id}/candidates";
     }
 
     private async Task Publish()
@@ -114,8 +158,10 @@ public sealed partial class SetEditor
         await _editing.Saving;
         var check = await Sets.Publish(_user, TeamId, Set);
         _check = check ?? _check;
-        _published = check?.Version;
+        _latest = check?.Version ?? _latest;
         _isInReview = check is { Version: null, Faults.IsEmpty: true };
+        await FindPublished();
+        _isJustPublished = check?.Version is not null;
     }
 
     private async Task Try()

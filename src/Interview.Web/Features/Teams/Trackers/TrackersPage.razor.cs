@@ -49,7 +49,7 @@ public sealed partial class TrackersPage
         }
 
         _key = await Connections.Connect(User, Id, tracker, Site, secret);
-        _problem = _key is null ? $"A team can have up to {ApiKeys.Most} API keys. Withdraw one first." : null;
+        _problem = _key is null ? $"A team can have up to {ApiKeys.Most} API keys. Revoke one first." : null;
         await Read();
     }
 }

@@ -1,0 +1,77 @@
+using System.Net;
+using Interview.Data.Emails;
+
+namespace Interview.Web.Features.Accounts.Emails;
+
+/// <summary>How every email of the site looks: its plain text as a card with a button. It loads nothing.</summary>
+/// <remarks>Email programs drop stylesheets, and Outlook lays out only tables.</remarks>
+internal static class EmailLayout
+{
+    /// <summary>The site's name, where a subject or a sender needs it.</summary>
+    public const string Site = "Interview";
+
+    private const string Font = "font:16px/1.55 -apple-system,'Segoe UI',Roboto,Helvetica,Arial,sans-serif";
+    private const string Table = """<table role="presentation" cellpadding="0" cellspacing="0" border="0" """;
+
+    /// <summary>Who an email is from. A company never passes for the site: the address is the site's.</summary>
+    public static string From(Email email, string? site = null)
+    {
+        var name = string.IsNullOrEmpty(site) ? Site : site;
+        return email.Sender is { } company ? $"{company.ReplaceLineEndings(" ")} via {name}" : name;
+    }
+
+    /// <summary>The email as a page.</summary>
+    public static string Html(Email email) => $"""
+        <!doctype html>
+        <html lang="en">
+        <head>
+        <meta charset="utf-8"><meta name="viewport" content="width=device-width">
+        <title>{Encoded(email.Subject)}</title>
+        </head>
+        <body style="margin:0;background:#f8f8f6">
+        {Table}width="100%"><tr><td align="center" style="padding:32px 12px">
+        {Table}width="100%" style="max-width:560px;table-layout:fixed;overflow-wrap:break-word">
+        <tr><td style="{Font};padding:0 4px 14px;color:#161a22;font-weight:700">
+        {Encoded(email.Sender ?? Site)}
+        </td></tr>
+        <tr><td style="{Font};padding:28px 28px 12px;border:1px solid #e2e1db;border-radius:16px;
+        background:#ffffff;color:#161a22">
+        <h1 style="margin:0 0 16px;font-size:22px;line-height:1.25">{Encoded(Heading(email))}</h1>
+        {string.Join('\n', EmailPart.Of(email).Select(Html))}
+        </td></tr>
+        <tr><td style="{Font};padding:14px 4px;color:#565d6b;font-size:13px">{Footer(email)}</td></tr>
+        </table>
+        </td></tr></table>
+        </body>
+        </html>
+        """;
+
+    private static string Heading(Email email) => email.Subject.Replace($" ({Site})", "", StringComparison.Ordinal);
+
+    private static string Html(EmailPart part) => part switch
+    {
+        { Address: { } address, IsButton: true } => $"""
+            {Table}style="margin:4px 0 24px"><tr>
+            <td style="{Font};border-radius:11px;background:#2c50c9">
+            <a{Target(address)} style="display:inline-block;padding:12px 24px;color:#ffffff;font-weight:600;
+            text-decoration:none">{Encoded(part.Text)}</a>
+            </td></tr></table>
+            """,
+        { Address: { } address } => $"""
+            <p style="margin:-12px 0 16px"><a{Target(address)} style="color:#2c50c9">{Encoded(part.Text)}</a></p>
+            """,
+        _ => $"""<p style="margin:0 0 16px">{Encoded(part.Text).ReplaceLineEndings("<br>")}</p>""",
+    };
+
+    private static string Footer(Email email) => email.Links is [{ Address: var address }, ..] && IsWeb(address)
+        ? $"If the button doesn't work, paste this into your browser:<br>{Encoded(address)}"
+        : "";
+
+    /// <summary>The button of a sample leads nowhere.</summary>
+    private static string Target(string address) => IsWeb(address) ? $" href=\"{Encoded(address)}\"" : "";
+
+    private static bool IsWeb(string address) =>
+        Uri.TryCreate(address, UriKind.Absolute, out var uri) && uri.Scheme is "http" or "https";
+
+    private static string Encoded(string text) => WebUtility.HtmlEncode(text);
+}
