@@ -114,7 +114,7 @@ public sealed class AssessmentPageTests(SmallApp app) : IClassFixture<SmallApp>
             link, Form, ("name", "Another Name"), ("email", "another@example.org"));
 
         Assert.Contains("Enter your name", await Alert(nameless), StringComparison.Ordinal);
-        Assert.Contains("All places are taken", await Alert(late), StringComparison.Ordinal);
+        Assert.Contains("This assessment is full", await Alert(late), StringComparison.Ordinal);
         var own = taken.Target()!;
         Assert.NotEqual(link, own);
         using var started = await _browser.Submit(own, Form);

@@ -9,8 +9,8 @@ public sealed class ItemFiguresTests
     [Theory]
     [InlineData(30, 70, 40, null)]
     [InlineData(9, 0, -50, null)]
-    [InlineData(30, 97, -5, "Almost everyone gets it right")]
-    [InlineData(30, 70, -5, "Check the key: strong candidates get it wrong")]
+    [InlineData(30, 97, -5, "Almost everyone is correct")]
+    [InlineData(30, 70, -5, "Check the key: strong candidates miss it")]
     [InlineData(30, 50, 40, "No better than guessing")]
     [InlineData(30, 70, 10, "Doesn't tell strong from weak")]
     public void A_question_to_review_says_why_once_ten_people_have_answered(

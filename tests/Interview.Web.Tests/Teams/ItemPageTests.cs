@@ -49,7 +49,7 @@ public sealed class ItemPageTests(SmallApp app) : IClassFixture<SmallApp>
 
         Assert.Equal(item, published.Target());
         var page = await author.Browser.Page(item);
-        Assert.Equal("Published", page.QuerySelector("main .facts span")!.TextContent);
+        Assert.Equal("Published", page.QuerySelector("#state")!.TextContent);
         Assert.Equal("Clear.", page.QuerySelector(".item-history blockquote")!.TextContent);
     }
 

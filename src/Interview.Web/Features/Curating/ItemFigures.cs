@@ -1,5 +1,6 @@
 using Interview.Practice.Statistics;
 using Interview.Questions;
+using Interview.Questions.Kinds.Open;
 using Interview.Web.Components.Kit;
 
 namespace Interview.Web.Features.Curating;
@@ -33,6 +34,9 @@ public sealed record ItemFigures(Question Question, ItemStatistics Statistics)
     public string Right => Statistics switch
     {
         { Facility: null } => "–",
+        { Count: < ItemStatistics.LeastForDiscrimination, Facility: { } facility }
+            when Question is OpenQuestion { Rubric.Length: > 0 and var each } =>
+            $"{Numbers.Text(facility * Statistics.Count * each / 100, "0.#")} of {Statistics.Count * each} points",
         { Count: < ItemStatistics.LeastForDiscrimination, Facility: { } facility } =>
             $"{Numbers.Text(facility * Statistics.Count / 100)} of {Statistics.Count}",
         { Facility: { } facility } => Percent(facility),
