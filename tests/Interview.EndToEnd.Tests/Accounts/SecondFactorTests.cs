@@ -54,7 +54,7 @@ public sealed class SecondFactorTests(Chromium chromium, AppProcess app) : Brows
         await account.Register();
         await account.Press("Add a passkey");
         await page.GetByRole(AriaRole.Button, new() { Name = "Remove the passkey of" }).ClickAsync();
-        await Expect(page.GetByText("there is no password to steal")).ToBeVisibleAsync();
+        await Expect(page.GetByText("no password to steal")).ToBeVisibleAsync();
         await account.SignOut();
 
         await page.GotoAsync("/account/sign-in");
