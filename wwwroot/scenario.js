@@ -119,6 +119,7 @@ class ScenarioPage extends HTMLElement {
     box.querySelector(".now-row").setAttribute("height", event < 0 ? 0 : 24);
     box.querySelector(".ahead").setAttribute("transform", `translate(0 ${y + 12})`);
     if (y < box.scrollTop + 24 || y > box.scrollTop + box.clientHeight - 96) box.scrollTop = y - box.clientHeight / 2;
+    box.querySelectorAll(".sentences > g").forEach((row, index) => row.classList.toggle("after", index > event));
     this.querySelectorAll(".events .trace-list li").forEach((item, index) => {
       item.classList.toggle("after", index > event);
       item.ariaCurrent = index === event ? "step" : null;

@@ -70,7 +70,7 @@ public sealed class StageTests(Chromium chromium, AppProcess app) : BrowserTest(
     [InlineData("/scenarios/quorum")]
     [InlineData("/scenarios/lease-and-fence")]
     [InlineData("/scenarios/retry-storm")]
-    [InlineData("/scenarios/raft-figure8")]
+    [InlineData("/scenarios/pbs")]
     public async Task Before_the_guess_nothing_tells_the_answer_not_even_to_a_screen_reader(string address)
     {
         await Page.GotoAsync(address);
