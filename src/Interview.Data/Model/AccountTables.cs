@@ -43,5 +43,12 @@ internal static class AccountTables
             passkeys.HasIndex(passkey => passkey.UserId);
             passkeys.OwnsOne(passkey => passkey.Data, data => data.ToJson("data"));
         });
+        DescribeActs(model);
     }
+
+    private static void DescribeActs(ModelBuilder model) => model.Entity<UserActRow>(acts =>
+    {
+        acts.Property(act => act.Act).HasConversion<string>();
+        acts.HasIndex(act => new { act.Subject, act.Id });
+    });
 }

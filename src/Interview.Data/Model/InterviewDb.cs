@@ -38,6 +38,8 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
 
     public DbSet<SignInRow> SignIns => Set<SignInRow>();
 
+    public DbSet<UserActRow> UserActs => Set<UserActRow>();
+
     public DbSet<QuestionRatingRow> QuestionRatings => Set<QuestionRatingRow>();
 
     public DbSet<OrganizationRow> Organizations => Set<OrganizationRow>();
