@@ -100,6 +100,10 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
 
     public DbSet<MockVersionRow> MockVersions => Set<MockVersionRow>();
 
+    public DbSet<NodeRow> Nodes => Set<NodeRow>();
+
+    public DbSet<AnnouncementRow> Announcements => Set<AnnouncementRow>();
+
     /// <summary>The keys that protect cookies: a restart or another server logs no one out.</summary>
     public DbSet<DataProtectionKey> DataProtectionKeys => Set<DataProtectionKey>();
 
