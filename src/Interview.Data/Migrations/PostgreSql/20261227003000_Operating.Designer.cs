@@ -95,6 +95,28 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.ToTable("accounts");
                 });
 
+            modelBuilder.Entity("Interview.Data.Model.AnnouncementRow", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("uuid")
+                        .HasColumnName("id");
+
+                    b.Property<DateTimeOffset>("EndsAt")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("ends_at");
+
+                    b.Property<string>("Text")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("text");
+
+                    b.HasKey("Id")
+                        .HasName("pk_announcements");
+
+                    b.ToTable("announcements");
+                });
+
             modelBuilder.Entity("Interview.Data.Model.ApiAnswerRow", b =>
                 {
                     b.Property<Guid>("By")
@@ -1310,6 +1332,33 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasName("pk_mock_versions");
 
                     b.ToTable("mock_versions", (string)null);
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.NodeRow", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("uuid")
+                        .HasColumnName("id");
+
+                    b.Property<string>("Figures")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("figures");
+
+                    b.Property<string>("Name")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("name");
+
+                    b.Property<DateTimeOffset>("SeenAt")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("seen_at");
+
+                    b.HasKey("Id")
+                        .HasName("pk_nodes");
+
+                    b.ToTable("nodes");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.NoticeRow", b =>
