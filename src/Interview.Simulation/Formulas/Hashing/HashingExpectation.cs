@@ -27,8 +27,8 @@ public static class HashingExpectation
         var moved = Fraction.Of(cycle - stay, cycle);
         return new(moved,
         [
-            new("The two remainders repeat together after so many hashes.", $"lcm({from}, {to}) = {cycle}"),
-            new("Among those, so many have the same remainder both times.", $"min({from}, {to}) = {stay}"),
+            new("How many hashes it takes until both remainders repeat.", $"lcm({from}, {to}) = {cycle}"),
+            new("How many of those have the same remainder both times.", $"min({from}, {to}) = {stay}"),
             new("All others move.", $"1 - {stay} / {cycle} = {moved}"),
         ]);
     }

@@ -68,7 +68,7 @@ public sealed record Lease(int TtlMs, long GrantedAtMs)
                 "The server's clock may be fast: the lease then ends after this real time.",
                 $"{ttlMs} / (1 + {Figure.Of(clockError, 6)}) = {Figure.Of(real, 3)}"),
             new(
-                "The holder's clock may be slow: it shows only so much of that time.",
+                "The holder's clock may be slow: it shows only part of that time.",
                 $"{Figure.Of(real, 3)} * (1 - {Figure.Of(clockError, 6)}) = {Figure.Of(term, 3)}"),
         ]);
     }

@@ -96,7 +96,7 @@ public static class QuorumStaleness
                 "A read may miss each single version with this chance.",
                 $"{Figure.Of(missed, 6)}^(1/{versions}) = {Figure.Of(each, 6)}"),
             new(
-                "The bound for quorums that miss each other so often.",
+                "The bound for quorums that miss each other this often.",
                 $"(1 - sqrt({Figure.Of(each, 6)})) / sqrt({replicas}) = {Figure.Of(load, 6)}"),
         ]);
     }

@@ -36,7 +36,7 @@ public sealed record FixedWindow : IRateLimiter
         var windows = ((spanMs - 2 + WindowMs) / WindowMs) + 1;
         return new(windows * Limit,
         [
-            new("The stretch can touch so many windows, each of which lets its whole limit through.",
+            new("The span can touch this many windows, and each admits its whole limit.",
                 $"{windows} x {Limit} = {windows * Limit}"),
         ]);
     }

@@ -36,7 +36,7 @@ public sealed record SlidingLog : IRateLimiter
         var windows = (spanMs + WindowMs - 1) / WindowMs;
         return new(windows * Limit,
         [
-            new("So many windows cover the stretch, each with the limit.", $"{windows} x {Limit} = {windows * Limit}"),
+            new("This many windows cover the span, each with the limit.", $"{windows} x {Limit} = {windows * Limit}"),
         ]);
     }
 

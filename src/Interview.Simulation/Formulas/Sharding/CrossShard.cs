@@ -29,7 +29,7 @@ public static class CrossShard
                     : "The slots that a transaction takes, on average.",
                 $"1 + {Figure.Of(share, 6)} = {Figure.Of(1 + share, 6)}"),
             new(
-                "So many times one shard's transactions fit into the slots of all shards.",
+                "How many times one shard's transactions fit into the slots of all shards.",
                 $"{shards} / {Figure.Of(1 + share, 6)} = {Figure.Of(capacity, 4)}"),
         ]);
     }

@@ -108,7 +108,7 @@ internal sealed class HealthChecksModel
                 ?
                 [
                     failures,
-                    new("So many requests to it come in.", $"{Checks.Threshold} / ({Rate} x {_share.Value}) s"),
+                    new("Enough requests reach it.", $"{Checks.Threshold} / ({Rate} x {_share.Value}) s"),
                 ]
                 : Checks.LongestSeconds.Steps);
         run.Fact(HealthChecksScenario.MeanDetection, Number.Shown(mean.Value, 1), mean.Steps);

@@ -101,7 +101,7 @@ internal sealed class HeartbeatsModel
 
     private ImmutableArray<FormulaStep> DetectionSteps() => IsPhi
         ? PhiSilence.Steps
-        : [new("So many intervals pass without a heartbeat.", $"{Missed} x {Text(Interval)} s = {Text(Detection)} s")];
+        : [new("Enough intervals pass with no heartbeat.", $"{Missed} x {Text(Interval)} s = {Text(Detection)} s")];
 
     private string InARow => LostForAlarm == 1 ? "a heartbeat is" : $"{LostForAlarm} heartbeats in a row are";
 

@@ -46,7 +46,7 @@ public sealed class HeartbeatsScenario : IScenario
             Detector, "Detector", "What raises suspicion: several missed heartbeats in a row, or phi for exponential "
             + "intervals.", [Count, Phi]),
         new WholeNumber(
-            Missed, "k, heartbeats missed", "So many in a row make a node suspected.", "heartbeats", 1, 10, 3),
+            Missed, "k, heartbeats missed", "How many in a row before a node is suspected.", "heartbeats", 1, 10, 3),
         new WholeNumber(Threshold, "Phi threshold", "Phi at which a node is suspected.", "", 1, 16, 8),
         new DecimalNumber(
             Pause, "Pause", "How long a live node stops, right after a heartbeat.", "seconds", 0, 120, 2),

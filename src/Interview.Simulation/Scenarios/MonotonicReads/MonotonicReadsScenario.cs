@@ -33,7 +33,7 @@ public sealed class MonotonicReadsScenario : IPlayableScenario
     [
         new WholeNumber(LagOfA, "Lag of replica A", "How old the count is that A shows.", "seconds", 0, 10, 0),
         new WholeNumber(LagOfB, "Lag of replica B", "How old the count is that B shows.", "seconds", 0, 10, 5),
-        new WholeNumber(Every, "Time between reads", "The client reads again after so long.", "seconds", 1, 10, 1),
+        new WholeNumber(Every, "Time between reads", "How long until the client's next read.", "seconds", 1, 10, 1),
         new OneOf(
             Routing,
             "Routing",

@@ -31,7 +31,7 @@ public sealed class ReadYourWritesScenario : IPlayableScenario
     public ImmutableArray<Parameter> Parameters { get; } =
     [
         new WholeNumber(
-            Lag, "Lag of the replicas", "The write shows on the replicas so long after it showed on the leader.",
+            Lag, "Lag of the replicas", "How long a write takes to get from the leader to the replicas.",
             "seconds", 0, 60, 12),
         new OneOf(
             Strategy,
@@ -40,7 +40,7 @@ public sealed class ReadYourWritesScenario : IPlayableScenario
             + "a replica that has reached the position of the write, otherwise the leader; always the leader.",
             [AnyReplica, LeaderWindow, StickyReplica, PositionToken, LeaderAlways]),
         new WholeNumber(
-            Window, "Window", "With the leader for a while: so long after the write, reads go to the leader.",
+            Window, "Window", "With the leader for a while: how long reads go to the leader after a write.",
             "seconds", 0, 60, 10),
     ];
 

@@ -41,7 +41,7 @@ internal sealed class SagaFacts(Settings settings, SagaRuns runs)
             .Fact(
                 "total-attempts",
                 Number.Shown(total, Digits),
-                Step("So many for each compensation.", $"{back} x {MeanAttempts} = {total}"))
+                Step("Attempts for all compensations together.", $"{back} x {MeanAttempts} = {total}"))
             .Fact("clean-chance", Number.Shown(CleanChance, Digits), [CleanStep()], Sample(seed))
             .Fact("outcome", new WordValue(runs.Outcome))
             .Fact("dirty-read", new YesNoValue(runs.IsMisled));

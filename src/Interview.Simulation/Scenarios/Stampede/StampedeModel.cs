@@ -98,7 +98,7 @@ internal sealed class StampedeModel
             Number.Shown(StoreLoad, 2),
             new FormulaStep(
                 _spread.Seconds.Value == 0
-                    ? "All keys expire together, and each is recomputed so often."
+                    ? "All keys expire together, and each is recomputed this many times."
                     : "The most keys that overlap in 99 of 100 cases, times the recomputations of each.",
                 $"{Figure.Of(KeysAtOnce)} x {Figure.Of(Recomputes)} = {Figure.Of(StoreLoad)}"));
         run.Verdict(StampedeScenario.OneRecompute, IsOne, OneReason());
