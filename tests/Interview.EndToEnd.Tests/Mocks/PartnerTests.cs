@@ -59,7 +59,7 @@ public sealed class PartnerTests(Chromium chromium, AppProcess app) : BrowserTes
 
         await interviewer.Button("Start the clock").ClickAsync();
 
-        await Expect(candidate.Lines).ToContainTextAsync("what you need to know.");
+        await Expect(candidate.Lines).ToContainTextAsync("Go ahead and ask me anything.");
         return candidate;
     }
 }

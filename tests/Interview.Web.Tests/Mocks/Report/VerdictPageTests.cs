@@ -144,7 +144,8 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
         using var otherTab = await browser.Send($"{room}/review", ("value", "0"));
 
         var page = await browser.Page($"{room}/report");
-        Assert.Equal("The model didn't answer, so this is by the rules.", Text(page.QuerySelector(".model-note p")));
+        Assert.Equal(
+            "The model didn't answer, so this review is rule-based.", Text(page.QuerySelector(".model-note p")));
         Assert.Equal((1, "Half"), (requests, Score(page, "#mark-1-0")));
         var line = Weak.Value.Round.Lines.First(one => one.Words == Saves).Number;
         (server.Status, server.Says) = (200, $$"""

@@ -30,7 +30,7 @@ public sealed class RoomTests(App app) : IClassFixture<App>
         Assert.Equal(Mock.Title, page.QuerySelector("h1")!.TextContent);
         Assert.Equal("Clarify", page.QuerySelector("[aria-current=step] span")!.TextContent);
         Assert.NotNull(page.QuerySelector("round-clock[running]"));
-        Assert.Contains("Ask me what you need to know.", page.LastLine(), StringComparison.Ordinal);
+        Assert.Contains("Go ahead and ask me anything.", page.LastLine(), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -63,7 +63,7 @@ internal static class Agenda
     public static NewMockEvent? OpenPoint(Round round, Move move)
     {
         var lead = move == Move.LastPoint
-            ? round.Fresh("One thing first. ", "One more before you go on. ", "Before we move on: ")
+            ? round.Fresh("One thing first. ", "One more before you move on. ", "Before we move on: ")
             : "";
         return OpenPoints(round).Select(point => new Cue(move, $"{Findings.PlaceOf(point)}").Say(lead + point.Ask))
             .FirstOrDefault();

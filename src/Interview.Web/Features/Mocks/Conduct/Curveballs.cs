@@ -53,7 +53,7 @@ internal static class Curveballs
         var ask = runs.Of(round.Mock.PromptAt(place)!.Run!)?.IsKept == true
             ? round.Fresh("What would you do about it?", "What would you change?")
             : round.Fresh(
-                "How would you fix it?", "What's your fix?", "How do you repair that?", "What do you change?");
+                "How would you fix it?", "What's your fix?", "How do you fix that?", "What do you change?");
         return [new(MockRole.Interviewer, MockEventKind.Answered, $"{place}"), new Cue(Move.Run, number).Say(ask)];
     }
 
@@ -67,7 +67,7 @@ internal static class Curveballs
         { Move: Move.Run, Number: var number } =>
             Tried(round, number, [said], runs, "I ran it with that, and it holds.") ?? Way(round, number),
         { Move: Move.Price } when Replies.IsStuck(said) =>
-            [new Cue(Move.GoOn).Say(round.Fresh("Have an answer to that one before the real thing.", "Let's go on."))],
+            [new Cue(Move.GoOn).Say(round.Fresh("Have an answer to that one before the real thing.", "Moving on."))],
         { Move: Move.Price } => [Replies.Ack(round)],
         _ => null,
     };

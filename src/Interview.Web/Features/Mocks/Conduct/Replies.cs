@@ -59,7 +59,7 @@ internal static class Replies
         return smaller is not null ? [smaller] :
         [
             new Cue(Move.GoOn).Say(
-                round.Fresh("No problem. Let's go on.", "That's fine. We'll leave it there.", "Let's skip that one.")),
+                round.Fresh("No problem. Moving on.", "That's fine. We'll leave it there.", "Let's skip that one.")),
             .. GoOn(round),
         ];
     }

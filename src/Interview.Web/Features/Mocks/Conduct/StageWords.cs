@@ -21,7 +21,7 @@ internal static class StageWords
     /// <summary>The task of a stage; null where its first question says it.</summary>
     public static string? Task(string stage) => stage switch
     {
-        MockPlan.Clarify => "Ask me what you need to know.",
+        MockPlan.Clarify => "Go ahead and ask me anything.",
         MockPlan.Sizing => "How big is it? Estimate the numbers that decide your design.",
         MockPlan.HighLevelDesign => "Draw the main parts. Then walk me through one write and one read.",
         MockPlan.Answer => "Take it from the top. Use the whiteboard where it helps.",

@@ -16,7 +16,7 @@ internal static class SeniorRules
                  where other.Part == Part.Index || !d.Readers(other).Contains(service)
                  select new[] { database, other },
             "You've written to {0}, and you crash before you get to {1}. What now?",
-            "How do {0} and {1} stay in step?",
+            "How do {0} and {1} stay in sync?",
             "Who repairs it?",
             "outbox, cdc, change stream, transaction, replay"),
         new("cold-cache",
@@ -59,7 +59,7 @@ internal static class SeniorRules
         new("shared-tables",
             d => d.All(Part.Database).Where(box => d.Callers(box, Part.Service).Count() >= 3)
                 .Select(database => new[] { database }),
-            "Several services use {0}. Who may change a table?",
+            "Several services use {0}. Who gets to change a table?",
             "One service runs a slow query on {0}. Who else notices?",
             "Would you split it?",
             "owns, own database/tables, owner of, schema"),
