@@ -11,7 +11,7 @@ const keepaliveMost = 60000; // bytes that a browser still sends for a page that
 const prefix = "draft ";
 
 const troubles = {
-  slow: "Not saved yet. We keep trying.",
+  slow: "Not saved yet. We'll keep trying.",
   large: "Not saved: this is too long. Shorten it, or copy it somewhere safe.",
   refused: "Not saved: you can't change this here anymore. This browser keeps your text.",
 };
@@ -360,12 +360,12 @@ class AllSaved extends HTMLElement {
   async connectedCallback() {
     const unsent = draftsAt(this.getAttribute("of"));
     if (unsent.some((draft) => draft.isOnItsWay)) {
-      this.textContent = "We're still sending your last words. Keep this page open.";
+      this.textContent = "We're still sending your latest changes. Keep this page open.";
       await Promise.all(unsent.map((draft) => draft.settle()));
     }
 
     this.textContent = unsent.some((draft) => draft.isUnsaved)
-      ? "Your last words in this browser didn't reach us."
+      ? "Your latest changes in this browser didn't reach us."
       : "We saved everything, so you can close this page.";
   }
 }

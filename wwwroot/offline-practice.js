@@ -29,7 +29,7 @@ class OfflinePractice extends HTMLElement {
     const parts = [...new FormData(form).values()];
     const status = form.querySelector("[role=status]");
     if (parts.length === 0 || parts.includes("")) {
-      status.textContent = "Answer all of it first.";
+      status.textContent = "Answer every part first.";
       return;
     }
 

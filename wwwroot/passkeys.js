@@ -16,7 +16,7 @@ export async function fill(form) {
   } catch (reason) {
     status.textContent = reason.name === "NotAllowedError"
       ? "No passkey was used."
-      : "This browser cannot use a passkey here.";
+      : "This browser can't use a passkey here.";
   }
 }
 

@@ -36,9 +36,9 @@ public sealed class CrashTests(Chromium chromium) : BrowserTest(chromium, new Ap
         Visitor.ExpectLostServer();
 
         await App.Kill();
-        await Expect(Page.GetByText("The connection is lost.")).ToBeVisibleAsync();
+        await Expect(Page.GetByText("Connection lost.")).ToBeVisibleAsync();
         await quiz.Primary.PressAsync("Enter"); // reaches no server, and must not leave the page for an error
-        await Expect(Page.GetByText("The connection is lost.")).ToBeVisibleAsync();
+        await Expect(Page.GetByText("Connection lost.")).ToBeVisibleAsync();
         Assert.True(await Page.EvaluateAsync<bool>("window.isOld"));
         await App.Start();
 

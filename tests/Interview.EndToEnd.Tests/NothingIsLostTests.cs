@@ -50,11 +50,11 @@ public sealed class NothingIsLostTests(Chromium chromium, AppProcess app) : Brow
         Visitor.ExpectLostServer();
 
         line.Cut();
-        await Expect(Page.GetByText("The connection is lost.")).ToBeVisibleAsync();
+        await Expect(Page.GetByText("Connection lost.")).ToBeVisibleAsync();
         await quiz.Inputs.Nth(2).CheckAsync(new() { Force = true }); // reaches nobody
         await Expect(note).ToHaveTextAsync("Saving…");
         line.Mend();
-        await Expect(Page.GetByText("The connection is lost.")).ToBeHiddenAsync();
+        await Expect(Page.GetByText("Connection lost.")).ToBeHiddenAsync();
 
         await Expect(quiz.Inputs.Nth(0)).ToBeCheckedAsync();
         await quiz.IsAt(1);

@@ -64,7 +64,7 @@ public sealed class RoomCrashTests(Chromium chromium) : BrowserTest(chromium, ne
         await App.Kill();
         await room.Notes.FillAsync(After);
 
-        await Expect(room.NotesState).ToHaveTextAsync("Not saved yet. We keep trying.");
+        await Expect(room.NotesState).ToHaveTextAsync("Not saved yet. We'll keep trying.");
         return room;
     }
 }

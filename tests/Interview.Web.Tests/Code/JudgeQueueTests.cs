@@ -41,7 +41,7 @@ public sealed class JudgeQueueTests : IDisposable
     }
 
     [Theory]
-    [InlineData("same", null, JudgeQueue.PlacesOfPerson, "We're still trying the code that you sent before.")]
+    [InlineData("same", null, JudgeQueue.PlacesOfPerson, "We're still trying the code you sent earlier.")]
     [InlineData(null, "203.0.113.7", JudgeQueue.PlacesOfNetwork, "Many people are waiting")]
     public async Task Neither_one_person_nor_one_network_can_fill_it(
         string? person, string? network, int places, string problem)

@@ -123,7 +123,7 @@ public sealed class DrillInputTests : BunitContext
         input.Find("#set-pause").Change(15);
 
         Assert.Equal(DrillSamples.Lease(15), _value);
-        Assert.Equal("Your settings are ready to be checked.", input.Find(".status").TextContent);
+        Assert.Equal("Your settings are ready to check.", input.Find(".status").TextContent);
     }
 
     [Fact]

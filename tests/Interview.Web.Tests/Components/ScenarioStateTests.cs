@@ -120,7 +120,7 @@ public sealed class ScenarioStateTests
         var state = Read($"n=3&w=1&r=1&run=yes&beside={beside}");
 
         Assert.Null(state.Beside);
-        Assert.StartsWith("No run can stand beside this one", state.Notices[0], StringComparison.Ordinal);
+        Assert.StartsWith("This run can't be compared", state.Notices[0], StringComparison.Ordinal);
     }
 
     [Fact]

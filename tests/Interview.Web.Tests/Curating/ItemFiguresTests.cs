@@ -9,7 +9,7 @@ public sealed class ItemFiguresTests
     [Theory]
     [InlineData(30, 70, 40, null)]
     [InlineData(9, 0, -50, null)]
-    [InlineData(30, 97, -5, "Almost everyone is correct")]
+    [InlineData(30, 97, -5, "Almost everyone answers correctly")]
     [InlineData(30, 70, -5, "Check the key: strong candidates miss it")]
     [InlineData(30, 50, 40, "No better than guessing")]
     [InlineData(30, 70, 10, "Doesn't tell strong from weak")]

@@ -211,11 +211,11 @@ public sealed class ImportTests(SmallApp app) : IClassFixture<SmallApp>
     public async Task Limits_are_said()
     {
         using var large = await _browser.Upload("quiz.gift", new byte[(QuestionImports.MegabytesMost << 20) + 1]);
-        Assert.Equal("This file has more than 10 MB. Split it, and import a part.", await Problem(large));
+        Assert.Equal("This file is over 10 MB. Split it into smaller files.", await Problem(large));
 
         var questions = Enumerable.Range(0, OwnQuestions.Most + 1).Select(number => $"Is {number} even? {{T}}\n\n");
         using var many = await _browser.Upload("quiz.gift", Encoding.UTF8.GetBytes(string.Concat(questions)));
-        Assert.Equal("This file has more than 2,000 questions. Split it, and import a part.", await Problem(many));
+        Assert.Equal("This file has more than 2,000 questions. Split it into smaller files.", await Problem(many));
     }
 
     private static async Task<byte[]?> Picture(HttpClient browser, IHtmlDocument page)

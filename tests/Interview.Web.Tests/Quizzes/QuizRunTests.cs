@@ -79,7 +79,7 @@ public sealed class QuizRunTests(SmallApp app) : IClassFixture<SmallApp>
         await app.Query("DROP TRIGGER refusal");
         await check;
 
-        Assert.Equal(("Not saved yet. We keep trying.", true), (meanwhile?.Text, run.IsRevealed));
+        Assert.Equal(("Not saved yet. We'll keep trying.", true), (meanwhile?.Text, run.IsRevealed));
     }
 
     [Fact]

@@ -68,7 +68,8 @@ public sealed class OnePageTests(App app) : IClassFixture<App>
 
         page = await _browser.Follow(page, "To the first difference", "Next step");
         Assert.Equal(
-            "The runs are the same for 5 steps and differ in step 6. Both stand after 7 steps.", page.Words(Status));
+            "The runs are the same for 5 steps and differ in step 6. Both are shown after 7 steps.",
+            page.Words(Status));
     }
 
     [Theory]

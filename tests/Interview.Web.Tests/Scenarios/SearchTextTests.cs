@@ -15,7 +15,7 @@ public sealed class SearchTextTests
     [InlineData(PropertyKind.Never, Outcome.Violated, 0, null, SearchEnd.Decided,
         "Broken. In 0 steps, the fewest possible; 1,157 states searched.")]
     [InlineData(PropertyKind.Eventually, Outcome.Violated, 5, 2, SearchEnd.Exhausted,
-        "Broken. After 2 steps a run can go round forever without it; 1,157 states searched.")]
+        "Broken. After 2 steps a run can loop forever without it; 1,157 states searched.")]
     [InlineData(PropertyKind.Eventually, Outcome.Violated, 5, null, SearchEnd.Decided,
         "Broken. In 5 steps a run ends without it, and in no fewer; 1,157 states searched.")]
     [InlineData(PropertyKind.Reachable, Outcome.Witness, 5, null, SearchEnd.Decided,
@@ -23,11 +23,11 @@ public sealed class SearchTextTests
     [InlineData(PropertyKind.Reachable, Outcome.Violated, null, null, SearchEnd.Exhausted,
         "Impossible. No state shows it: proved for these settings; all 1,157 states searched.")]
     [InlineData(PropertyKind.Eventually, Outcome.Holds, null, null, SearchEnd.Exhausted,
-        "Holds. In every run it comes: proved for these settings; 1,157 states before it.")]
+        "Holds. In every run it happens: proved for these settings; 1,157 states before it.")]
     [InlineData(PropertyKind.Always, Outcome.Unknown, null, null, SearchEnd.Budget,
         "Unknown. The bound of 1,157 states is reached, and among them nothing breaks it.")]
     [InlineData(PropertyKind.Always, Outcome.Unknown, null, null, SearchEnd.Cancelled,
-        "Unknown. Stopped when its 10 seconds were over, after 1,157 states; among them nothing breaks it.")]
+        "Unknown. Stopped at the 10-second limit, after 1,157 states; among them nothing breaks it.")]
     [InlineData(PropertyKind.Eventually, Outcome.Unknown, null, null, SearchEnd.DepthBound,
         "Unknown. Runs of more than 9 steps were not tried; 1,157 states searched.")]
     public void A_finding_is_said_with_what_it_stands_on(
@@ -50,10 +50,10 @@ public sealed class SearchTextTests
     [InlineData(PropertyKind.Always, Outcome.Violated, 18, SearchEnd.Decided,
         "Broken. In 6 more steps from step 12, the fewest from there; 1,157 states searched.")]
     [InlineData(PropertyKind.Reachable, Outcome.Violated, null, SearchEnd.Exhausted,
-        "Impossible. No state that can follow on step 12 shows it: proved for these settings; all 1,157 states "
+        "Impossible. No state that can follow step 12 shows it: proved for these settings; all 1,157 states "
         + "searched.")]
     [InlineData(PropertyKind.Eventually, Outcome.Holds, null, SearchEnd.Exhausted,
-        "Holds. In every run that can follow on step 12 it comes: proved for these settings; 1,157 states before it.")]
+        "Holds. In every run that can follow step 12 it happens: proved for these settings; 1,157 states before it.")]
     [InlineData(PropertyKind.Always, Outcome.Unknown, null, SearchEnd.DepthBound,
         "Unknown. Up to 9 more steps from step 12 nothing breaks it; 1,157 states searched. Longer runs were not "
         + "tried.")]
@@ -85,14 +85,14 @@ public sealed class SearchTextTests
     public void Runs_that_can_go_round_have_no_number() => Assert.Equal(
         new SearchAnswer(
             "warning", "No number",
-            "Some run comes back to a state that it had and can go round forever; 7 states visited."),
+            "A run returns to an earlier state and can loop forever; 7 states visited."),
         SearchText.AnswerOf(new RunCount(Totals: null, CountEnd.Endless, 7)));
 
     [Theory]
     [InlineData(CountEnd.Endless,
-        "No number. Some run comes back to a state that it had and can go round forever; 12 states visited.")]
+        "No number. A run returns to an earlier state and can loop forever; 12 states visited.")]
     [InlineData(CountEnd.Budget, "Unknown. The bound of 12 states is reached.")]
-    [InlineData(CountEnd.Cancelled, "Unknown. Stopped when its 10 seconds were over, after 12 states.")]
+    [InlineData(CountEnd.Cancelled, "Unknown. Stopped at the 10-second limit, after 12 states.")]
     public void A_count_that_has_no_result_says_why(CountEnd end, string said)
     {
         var answer = SearchText.AnswerOf(new RunCount(Totals: null, end, 12));

@@ -20,7 +20,7 @@ public sealed class TeamWordTests
 
     [Fact]
     public void Another_order_is_a_change() =>
-        Assert.Equal(["Core: the questions are in another order."], Changes(Core with { Parts = [Two, One] }));
+        Assert.Equal(["Core: the questions were reordered."], Changes(Core with { Parts = [Two, One] }));
 
     [Fact]
     public void The_same_draw_once_more_is_a_change() => Assert.Equal(

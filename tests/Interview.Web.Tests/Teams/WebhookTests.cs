@@ -68,7 +68,7 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
         var plain = await client.Send(new DueDelivery(Guid.NewGuid(), receiver.Address, "whsec_AAAA", "{}"), Cancel);
         var refused = await client.Send(new DueDelivery(Guid.NewGuid(), secure, "whsec_AAAA", "{}"), Cancel);
 
-        Assert.Equal(new DeliveryOutcome(HasArrived: false, "This address isn't allowed any more"), plain);
+        Assert.Equal(new DeliveryOutcome(HasArrived: false, "This address isn't allowed anymore"), plain);
         Assert.Equal(new DeliveryOutcome(HasArrived: false, "Couldn't connect"), refused);
         Assert.True(receiver.IsEmpty);
     }

@@ -112,7 +112,7 @@ public sealed class HistoryChecksTests
 
         Assert.Equal(Outcome.Unknown, report.Linearizable.Outcome);
         Assert.Equal(
-            "The search ended undecided, as its time was up.", VerdictWords.Unfinished(report.Linearizable));
+            "The search ran out of time without a verdict.", VerdictWords.Unfinished(report.Linearizable));
     }
 
     private static HistoryReport Check(string text) => HistoryChecks.Of(text, "0", CancellationToken.None);

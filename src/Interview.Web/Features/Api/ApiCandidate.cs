@@ -16,7 +16,7 @@ internal sealed record ApiCandidate(
     CandidateState State,
     DateTimeOffset? StartedAt,
     DateTimeOffset? FinishedAt,
-    [property: Description("What has become of the email with their link.")] EmailStatus EmailStatus,
+    [property: Description("The status of the email with their link.")] EmailStatus EmailStatus,
     [property: Description("Why they get no email; null unless emailStatus is failed.")] string? EmailProblem,
     [property: Description("Your own ID for the candidate, or null.")] string? ExternalId,
     [property: Description("Whether it's a colleague who tries the questions. They have no result.")] bool IsColleague)

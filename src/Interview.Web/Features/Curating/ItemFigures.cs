@@ -23,7 +23,7 @@ public sealed record ItemFigures(Question Question, ItemStatistics Statistics)
     public string? Review => Statistics switch
     {
         { Count: < ItemStatistics.LeastForDiscrimination } => null,
-        { Facility: >= Easy } => "Almost everyone is correct",
+        { Facility: >= Easy } => "Almost everyone answers correctly",
         { Discrimination.Index: < 0 } => "Check the key: strong candidates miss it",
         { Facility: var facility } when facility <= Guess => "No better than guessing",
         { Discrimination.Index: < Weak } => "Doesn't tell strong from weak",

@@ -11,7 +11,7 @@ internal static class ReasonWords
     {
         Reason.Missed missed => $"You missed it {Times.Ago(now - missed.At)}. Let's try it again.",
         Reason.Due due => $"Due for review: you answered it {Times.Ago(now - due.LastAt)}.",
-        Reason.WeakTopic weak => $"More on a topic in which you've missed some: {Title(weak.Topic, bank)}.",
+        Reason.WeakTopic weak => $"More on a topic where you've missed some: {Title(weak.Topic, bank)}.",
         Reason.NewTopic next => $"A new topic: {Title(next.Topic, bank)}.",
         Reason.NewQuestion => "New to you.",
         Reason.LongAgo past => $"Nothing is due or new. You last saw this one {Times.Ago(now - past.LastAt)}.",

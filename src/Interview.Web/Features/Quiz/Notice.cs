@@ -11,10 +11,10 @@ namespace Interview.Web.Features.Quiz;
 /// <param name="IsWarning">Whether the learner has to do something.</param>
 public sealed record Notice(string Text, bool IsWarning)
 {
-    public static Notice NotYetSaved { get; } = Warning("Not saved yet. We keep trying.");
+    public static Notice NotYetSaved { get; } = Warning("Not saved yet. We'll keep trying.");
 
     public static Notice TickPoints { get; } =
-        new("We checked what your words suggest. Correct it: you know what you said.", IsWarning: false);
+        new("We checked the points you seem to have made. Change any that don't fit.", IsWarning: false);
 
     public static Notice EarlierStands { get; } = Warning("An empty answer isn't saved. Your earlier one stands.");
 

@@ -92,7 +92,7 @@ internal sealed class ScenarioAddress(
         }
         catch (ArgumentOutOfRangeException impossible)
         {
-            _notices = _notices.Add($"The run of the link is not possible. {FirstLine(impossible.Message)}");
+            _notices = _notices.Add($"The run in this link isn't possible. {FirstLine(impossible.Message)}");
             return state;
         }
     }
@@ -110,7 +110,7 @@ internal sealed class ScenarioAddress(
             return state with { At = at };
         }
 
-        _notices = _notices.Add($"at was “{Cut(text)}”, which is no step from 0 to {length}; the end is shown.");
+        _notices = _notices.Add($"at was “{Cut(text)}”, which isn't a step from 0 to {length}; the end is shown.");
         return state;
     }
 
@@ -129,7 +129,7 @@ internal sealed class ScenarioAddress(
         var compared = state.ComparedWith(change[0], value);
         if (compared.Beside is null)
         {
-            _notices = _notices.Add($"No run can stand beside this one with “{Cut(text)}”: it must be another setting, "
+            _notices = _notices.Add($"This run can't be compared with “{Cut(text)}”: it must be another setting, "
                 + "such as w_2.").AddRange(compared.Notices);
         }
 
@@ -161,7 +161,7 @@ internal sealed class ScenarioAddress(
             return seed;
         }
 
-        _notices = _notices.Add($"seed was “{Cut(text)}”, which is no whole number from 0; {Usual} is used.");
+        _notices = _notices.Add($"seed was “{Cut(text)}”, which isn't a whole number, 0 or more; {Usual} is used.");
         return Usual;
     }
 

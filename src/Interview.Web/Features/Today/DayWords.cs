@@ -59,7 +59,7 @@ internal sealed class DayWords(QuestionBank bank, SpokenQuestions spoken)
         {
             <= DueReviews.LastDays => "One last pass over what you've missed or might forget.",
             <= DueReviews.LastWeeks =>
-                "You've missed them before. What you answered correctly waits for the last days.",
+                "You've missed them before. The ones you know come back in the final days.",
             _ => "They're due: answer them before you forget.",
         },
         Activity.StillOpen => Why(day, item.Gap!),

@@ -47,7 +47,7 @@ public sealed class ChartTests : ReadPage
         var said = chart.Find("svg.plot").GetAttribute("aria-label");
         Assert.Equal(
             "Capacity: 150 messages. Outage: 50 s to 75 s. Old rises from 0 messages at 0 s to 200 messages at 100 s. "
-            + "New starts with 0 messages, is highest with 50 messages at 50 s and ends with 0 messages at 100 s. "
+            + "New starts at 0 messages, peaks at 50 messages at 50 s, and ends at 0 messages at 100 s. "
             + "Crash: 25 s.",
             said);
         Assert.Equal(said, chart.Find(".picture-text").TextContent);

@@ -18,7 +18,7 @@ public sealed class PlotPictureTests : ReadPage
         "Time since the burst began (s), backlog (messages)", "60 6000")]
     [InlineData("backlog", "", "Messages in the queue",
         "Time since the burst began (s), backlog (messages)", "180 0")]
-    [InlineData("backlog", "", "How long a message waits that arrives now",
+    [InlineData("backlog", "", "How long a new message waits",
         "Time since the burst began (s), wait (s)", "60 60")]
     [InlineData("backlog", "bounded=on&bound=500", "Messages in the queue",
         "Time since the burst began (s), backlog (messages)", "5 500")]
@@ -28,7 +28,7 @@ public sealed class PlotPictureTests : ReadPage
     [InlineData("retry-storm", "budget=10-percent", "Requests answered", "Step, goodput (requests)", "59 80")]
     [InlineData("circuit-breaker", "breaker=consecutive", "The dependency, and the phases of the breaker",
         "State, From (s), To (s)", "half-open 30.05 30.05")]
-    [InlineData("circuit-breaker", "breaker=consecutive", "Calls that fail, and requests refused at once",
+    [InlineData("circuit-breaker", "breaker=consecutive", "Calls that fail, and requests rejected immediately",
         "Outcome, Requests", "calls that fail 6")]
     [InlineData("circuit-breaker", "breaker=consecutive&outage=300&open=1",
         "The dependency, and the phases of the breaker", "State, From (s), To (s)", "half-open, 300 times 1.05 300.05")]
@@ -54,12 +54,12 @@ public sealed class PlotPictureTests : ReadPage
         "11 6 11 6")]
     [InlineData("multi-leader", "", "Writes to one key that conflict, at 1/s in each region",
         "Delay between the regions (ms), in conflict (%), lost to LWW (%)", "100 18.13 9.516")]
-    [InlineData("gossip", "nodes=3", "Nodes that know the rumour", "Round, this run (%), on average (%)",
+    [InlineData("gossip", "nodes=3", "Nodes that know the rumor", "Round, this run (%), on average (%)",
         "1 66.67 66.67")]
     [InlineData("heartbeats", "", "Suspicion of a silent node", "Time since the last heartbeat (s), phi", "18.42 8")]
-    [InlineData("heartbeats", "", "Heartbeats between false alarms of a detector that counts",
+    [InlineData("heartbeats", "", "Heartbeats between false alarms, when counting missed ones",
         "Missed in a row (heartbeats), on average (heartbeats)", "3 8420")]
-    [InlineData("heartbeats", "loss=1", "Heartbeats between false alarms of a detector that counts",
+    [InlineData("heartbeats", "loss=1", "Heartbeats between false alarms, when counting missed ones",
         "Missed in a row (heartbeats), on average (heartbeats)", "3 1,010,100")]
     [InlineData("fan-out", "", "Requests that meet a slow call",
         "Servers that a request asks (servers), wait for all (%), hedged (%)", "100 63.4 0.9951")]
@@ -73,18 +73,18 @@ public sealed class PlotPictureTests : ReadPage
         "Algorithm, Admitted (requests)", "fixed window 200")]
     [InlineData("rate-limit", "", "Admitted of 100 requests at 0:59 and 100 more at 1:00",
         "Algorithm, Admitted (requests)", "token bucket 101")]
-    [InlineData("rate-limit", "", "The most that passes in any stretch of time",
-        "Length of the stretch (s), fixed window (requests), sliding (requests), token bucket (requests)",
+    [InlineData("rate-limit", "", "The most requests admitted in any interval",
+        "Interval length (s), fixed window (requests), sliding (requests), token bucket (requests)",
         "2 200 100 103")]
     [InlineData("health-checks", "", "Requests that have failed", "Time since the crash (s), failed (requests)",
         "30 6000")]
     [InlineData("health-checks", "", "Requests that fail", "Time since the crash (s), error share (%)", "0 20")]
     [InlineData("pbs", "spreads=on", "Reads that are fresh",
-        "Read after the acknowledgement (ms), newest (%)", "100 75.47")]
+        "Read after the acknowledgment (ms), newest (%)", "100 75.47")]
     [InlineData("pbs", "spreads=on", "Reads that are fresh",
-        "Read after the acknowledgement (ms), newest (%)", "300 96.68")]
+        "Read after the acknowledgment (ms), newest (%)", "300 96.68")]
     [InlineData("pbs", "k=2", "Reads that are fresh",
-        "Read after the acknowledgement (ms), newest (%), 2 newest (%)", "0 33.33 55.56")]
+        "Read after the acknowledgment (ms), newest (%), 2 newest (%)", "0 33.33 55.56")]
     public void A_run_is_charted_with_its_numbers(
         string scenario, string settings, string title, string headings, string row)
     {
@@ -96,7 +96,7 @@ public sealed class PlotPictureTests : ReadPage
     }
 
     [Theory]
-    [InlineData("backlog", "What arrives, and what can be worked off")]
+    [InlineData("backlog", "Arrival rate and processing capacity")]
     [InlineData("retry-storm", "Capacity")]
     [InlineData("circuit-breaker", "The dependency")]
     [InlineData("monotonic-reads", "The count as the replicas show it")]

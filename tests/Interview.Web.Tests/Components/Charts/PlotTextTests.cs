@@ -36,8 +36,8 @@ public sealed class PlotTextTests
         Assert.Equal(text, new Axis("Value", unit, 0, 1).Text(value));
 
     [Theory]
-    [InlineData("0 5 2", "Queue starts with 0 jobs, is highest with 5 jobs at 10 s and ends with 2 jobs at 20 s.")]
-    [InlineData("4 1 2", "Queue starts with 4 jobs, is lowest with 1 job at 10 s and ends with 2 jobs at 20 s.")]
+    [InlineData("0 5 2", "Queue starts at 0 jobs, peaks at 5 jobs at 10 s, and ends at 2 jobs at 20 s.")]
+    [InlineData("4 1 2", "Queue starts at 4 jobs, dips to 1 job at 10 s, and ends at 2 jobs at 20 s.")]
     [InlineData("0 1 2", "Queue rises from 0 jobs at 0 s to 2 jobs at 20 s.")]
     [InlineData("5 0 0", "Queue falls from 5 jobs at 0 s to 0 jobs at 10 s and stays there.")]
     [InlineData("3 3 3", "Queue is 3 jobs throughout.")]

@@ -12,7 +12,7 @@ public sealed class LeasePictureTests : ReadPage
     private const int B = 2;
     private const int Storage = 3;
     private const long Second = 1_000_000;
-    private const string Danger = "From 10 s to 17 s both A and B believe to have it: this is the danger.";
+    private const string Danger = "From 10 s to 17 s both A and B think they hold it: this is the danger.";
 
     // A pauses from 2 s to 17 s, its lease of 10 s ends at 10 s, B is granted it then and writes 2 s later.
     [Theory]
@@ -27,8 +27,8 @@ public sealed class LeasePictureTests : ReadPage
         var picture = Show(Pictured.Run("lease-and-fence", settings));
 
         Assert.Equal(
-            "By the lock service A has the lease from 0 s to 10 s and B from then on. "
-            + $"A stands still from 2 s to 17 s and does not know it. {Danger} {writes}",
+            "According to the lock service, A has the lease from 0 s to 10 s and B from then on. "
+            + $"A is paused from 2 s to 17 s and does not know it. {Danger} {writes}",
             picture.Find(".picture-text").TextContent);
     }
 
@@ -39,8 +39,8 @@ public sealed class LeasePictureTests : ReadPage
         var picture = Show(Pictured.Run("lease-and-fence"));
 
         Assert.Equal(
-            ["A has it, token 33: 108 + 255", "B has it, token 34: 363 + 254", "believes to have the lease: 108 + 433",
-             "waits: 108 + 255", "believes to have the lease: 363 + 254"],
+            ["A has it, token 33: 108 + 255", "B has it, token 34: 363 + 254", "thinks it holds the lease: 108 + 433",
+             "waits: 108 + 255", "thinks it holds the lease: 363 + 254"],
             from bar in picture.FindAll(".bar")
             let drawn = bar.QuerySelector("rect")!
             select $"{bar.QuerySelector("title")!.TextContent}: {drawn.GetAttribute("x")} + "
@@ -59,7 +59,7 @@ public sealed class LeasePictureTests : ReadPage
         var picture = Show(Pictured.Run("lease-and-fence", events: 5));
 
         Assert.Equal(
-            "By the lock service A has the lease, and B waits.", picture.Find(".picture-text").TextContent);
+            "According to the lock service, A has the lease, and B waits.", picture.Find(".picture-text").TextContent);
         Assert.Empty(picture.FindAll(".danger"));
         Assert.Single(picture.FindAll(".now"));
     }
@@ -82,8 +82,9 @@ public sealed class LeasePictureTests : ReadPage
         var picture = Show(Pictured.Run("lease-and-fence") with { Trace = trace.Build() });
 
         Assert.Equal(
-            "By the lock service A has the lease from 0 s to 10 s and B from then on. A stands still from 2 s to 17 s "
-            + "and does not know it. From 10 s to 11 s both A and B believe to have it: this is the danger. "
+            "According to the lock service, A has the lease from 0 s to 10 s and B from then on. "
+            + "A is paused from 2 s to 17 s and does not know it. "
+            + "From 10 s to 11 s both A and B think they hold it: this is the danger. "
             + "At 11 s B crashes. At 17 s, storage accepts the write of A with token 33.",
             picture.Find(".picture-text").TextContent);
         Assert.Single(picture.FindAll(".danger"));
@@ -99,7 +100,7 @@ public sealed class LeasePictureTests : ReadPage
         var picture = Show(Pictured.Run("lease-and-fence") with { Trace = trace.Build() });
 
         Assert.Equal(
-            "By the lock service A has the lease, and B waits. At 2 s the write of A is lost.",
+            "According to the lock service, A has the lease, and B waits. At 2 s the write of A is lost.",
             picture.Find(".picture-text").TextContent);
         Assert.Equal(
             ["writes", "the write of A is lost"], picture.FindAll(".label text").Select(label => label.TextContent));

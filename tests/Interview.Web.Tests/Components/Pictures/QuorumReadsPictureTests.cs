@@ -40,7 +40,7 @@ public sealed class QuorumReadsPictureTests : ReadPage
         var picture = Show(Pictured.Steered("quorum-inversion"));
 
         Assert.Equal(
-            "The new value is on S1. Reader 1 has asked nobody yet. Reader 2 has asked nobody yet.",
+            "The new value is on S1. Reader 1 hasn't asked any replica yet. Reader 2 hasn't asked any replica yet.",
             picture.Find(".picture-text").TextContent);
     }
 

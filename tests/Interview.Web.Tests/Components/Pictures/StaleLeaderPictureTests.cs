@@ -14,7 +14,7 @@ public sealed class StaleLeaderPictureTests : ReadPage
     [InlineData(
         "read=lease-slow-clock&clock-rate=0.5", "The lease of S1 lasts until 0.3 s of true time. ", "gets no answer")]
     [InlineData(
-        "read=lease-slow-clock", "The lease of S1 never ends, as its clock stands still. ", "gets the old value")]
+        "read=lease-slow-clock", "The lease of S1 never ends, because its clock has stopped. ", "gets the old value")]
     public void Two_leaders_overlap_and_the_reader_gets_what_the_old_one_says(
         string settings, string lease, string answer)
     {
@@ -22,7 +22,7 @@ public sealed class StaleLeaderPictureTests : ReadPage
             it => it.Add(shown => shown.View, Pictured.Run("stale-leader", settings)));
 
         Assert.StartsWith(
-            "S1 leads term 1 and is cut off at 0 s. S2 leads term 2 from 0.3 s on. From 0.3 s to 10 s both believe to "
+            "S1 leads term 1 and is cut off at 0 s. S2 leads term 2 from 0.3 s on. From 0.3 s to 10 s both think they "
             + $"lead: this is the danger. {lease}At 1 s the new value is acknowledged. S1 ",
             picture.Find(".picture-text").TextContent,
             StringComparison.Ordinal);

@@ -35,9 +35,9 @@ internal sealed class SeriesText
             return (rises, falls) switch
             {
                 _ when peak.Value == low.Value => $"{_name} is {Y(first.Value)} throughout.",
-                (true, _) => $"{_name} starts with {Y(first.Value)}, is highest with {Point(peak)} and ends with "
+                (true, _) => $"{_name} starts at {Y(first.Value)}, peaks at {Point(peak)}, and ends at "
                     + $"{Point(last)}.",
-                (_, true) => $"{_name} starts with {Y(first.Value)}, is lowest with {Point(low)} and ends with "
+                (_, true) => $"{_name} starts at {Y(first.Value)}, dips to {Point(low)}, and ends at "
                     + $"{Point(last)}.",
                 _ => Slope(first, last),
             };

@@ -10,7 +10,7 @@ internal static class RunDraftWords
     public static string Status(RunDraft draft) => (draft.IsBuilding, draft.Playback) switch
     {
         (false, _) => "",
-        (_, null) => draft.IsSet ? "Your settings are ready to be checked." : "Change a setting to answer.",
+        (_, null) => draft.IsSet ? "Your settings are ready to check." : "Change a setting to answer.",
         (_, { Length: 0 }) => "Nothing has happened yet.",
         (_, { } run) => $"Step {run.Step}: {draft.Steps[^1]}. {Standing(draft)}",
     };

@@ -14,7 +14,7 @@ internal static class TransactionWords
     {
         OperationEnd.Returned => "committed",
         OperationEnd.Failed => "rolled back",
-        _ => "nobody knows",
+        _ => "outcome unknown",
     };
 
     private static string Step(ListStep step) => step switch

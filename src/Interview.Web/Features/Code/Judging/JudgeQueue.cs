@@ -13,7 +13,7 @@ internal sealed class JudgeQueue(int threads) : IDisposable
     public const int PlacesOfPerson = 2;
 
     private const string IsFull = "Many people are waiting for a verdict right now. Try again in a few seconds.";
-    private const string IsTaken = "We're still trying the code that you sent before. Try again in a few seconds.";
+    private const string IsTaken = "We're still trying the code you sent earlier. Try again in a few seconds.";
 
     private readonly SemaphoreSlim _turns = new(threads);
     private readonly List<Asker> _askers = [];

@@ -87,7 +87,7 @@ internal sealed class QuestionImports(
             catch (OperationCanceledException) when (count.IsExceeded)
             {
                 return ImportPreview.Nothing(
-                    file, $"This file has more than {OwnQuestions.Most:N0} questions. Split it, and import a part.");
+                    file, $"This file has more than {OwnQuestions.Most:N0} questions. Split it into smaller files.");
             }
         }
 
@@ -153,12 +153,12 @@ internal sealed class QuestionImports(
 
             if (bytes.Length > PictureMegabytesMost << 20)
             {
-                return $"It has more than {PictureMegabytesMost} MB.";
+                return $"It's larger than {PictureMegabytesMost} MB.";
             }
 
             total += bytes.Length;
             return total > OwnPictures.MegabytesMost << 20
-                ? $"Your pictures can take up to {OwnPictures.MegabytesMost} MB together."
+                ? $"Your pictures can take up to {OwnPictures.MegabytesMost} MB in total."
                 : null;
         };
     }

@@ -7,14 +7,14 @@ internal static class CompareText
     public static string Difference(RunComparison both) => both.FirstDifference switch
     {
         null => "Both runs are the same, event by event.",
-        1 => "The runs differ from their first step on.",
+        1 => "The runs differ from the first step.",
         var step => $"The runs are the same for {Steps(step.Value - 1)} and differ in step {step}.",
     };
 
     /// <summary>Where they stand.</summary>
     public static string Moment(RunComparison both, int step) => step == both.Length
-        ? $"Both stand at their end, after {Ends(both)}."
-        : $"Both stand after {Steps(step)}.";
+        ? $"Both have ended, after {Ends(both)}."
+        : $"Both are shown after {Steps(step)}.";
 
     /// <summary>How many figures were left out of the table.</summary>
     public static string Same(int figures) => figures switch

@@ -12,14 +12,14 @@ public sealed record EventMark(string Name, string Word, string Shape)
     private static readonly FrozenDictionary<TraceEventKind, EventMark> All =
         new Dictionary<TraceEventKind, EventMark>
         {
-            [TraceEventKind.Local] = new("local", "a step of its own", Circle(3)),
+            [TraceEventKind.Local] = new("local", "a local step", Circle(3)),
             [TraceEventKind.Send] = new("send", "sends a message", Circle(4)),
             [TraceEventKind.Receive] = new("receive", "gets a message", Circle(4.5)),
             [TraceEventKind.Timer] = new("timer", "a timer fires", $"{Circle(6)}m0-4v4h3"),
             [TraceEventKind.Crash] = new("crash", "crashes", "m-5-5l10 10m0-10l-10 10"),
             [TraceEventKind.Restart] = new("restart", "is back after a crash", "m-5.5 4.5h11l-5.5-10z"),
             [TraceEventKind.Pause] = new("pause", "pauses", "m-3-5v10m6-10v10"),
-            [TraceEventKind.Resume] = new("resume", "goes on after a pause", "m-4-5.5v11l9-5.5z"),
+            [TraceEventKind.Resume] = new("resume", "resumes after a pause", "m-4-5.5v11l9-5.5z"),
             [TraceEventKind.Partition] = new("cut", "links are cut", "m-7 3l3-6l4 6l3-6l4 6"),
             [TraceEventKind.Heal] = new("heal", "links work again", "m-7 0h14"),
             [TraceEventKind.Invoke] = new("invoke", "begins an operation", "m-5-4h10l-5 8z"),

@@ -31,7 +31,7 @@ internal static class SearchText
         {
             (0, _) => ("", ", the fewest possible"),
             (_, true) => ("", ""),
-            _ => ($" that can follow on step {from}", ", the fewest from there"),
+            _ => ($" that can follow step {from}", ", the fewest from there"),
         };
         var answer = (found.Outcome, kind) switch
         {
@@ -45,7 +45,7 @@ internal static class SearchText
             (Outcome.Witness, _) => new("remark", "Possible", $"{Steps(found, from)}{fewest}; {states}"),
             (Outcome.Holds, PropertyKind.Eventually) => new(
                 "right", "Holds",
-                $"In every run{following} it comes: proved for these settings; {Count(found.States)} before it."),
+                $"In every run{following} it happens: proved for these settings; {Count(found.States)} before it."),
             (Outcome.Holds, _) => new(
                 "right", "Holds",
                 $"In all {Count(found.States)}{following}: proved for these settings. {Odds(found.Extent)}"),
@@ -63,7 +63,7 @@ internal static class SearchText
         },
         CountEnd.Endless => new(
             "warning", "No number",
-            $"Some run comes back to a state that it had and can go round forever; {Count(count.States)} visited."),
+            $"A run returns to an earlier state and can loop forever; {Count(count.States)} visited."),
         CountEnd.Budget => new("warning", "Unknown", $"The bound of {Count(count.States)} is reached."),
         _ => new("warning", "Unknown", $"{Stopped} after {Count(count.States)}."),
     };
@@ -97,7 +97,7 @@ internal static class SearchText
         + (from == 0 ? "" : $" from step {from}");
 
     private static string EndOf(Finding found, int from) => found.LoopStart is { } start
-        ? $"After {start} steps a run can go round forever without it;"
+        ? $"After {start} steps a run can loop forever without it;"
         : $"{Steps(found, from)} a run ends without it, and in no fewer;";
 
     private static string Unknown(PropertyKind kind, SearchExtent extent, int from, SearchBounds bounds)
@@ -116,7 +116,7 @@ internal static class SearchText
     }
 
     private static string Stopped => string.Create(
-        CultureInfo.InvariantCulture, $"Stopped when its {SearchBounds.Time.TotalSeconds} seconds were over,");
+        CultureInfo.InvariantCulture, $"Stopped at the {SearchBounds.Time.TotalSeconds}-second limit,");
 
     /// <summary>States are told apart by a digest, so a proof is as sure as no two of them have the same one.</summary>
     private static string Odds(SearchExtent extent)

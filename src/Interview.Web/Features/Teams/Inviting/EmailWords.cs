@@ -27,7 +27,7 @@ internal static class EmailWords
     {
         null => null,
         EmailState.Waiting => "Email on its way",
-        EmailState.Delayed => "Email delayed. We keep trying.",
+        EmailState.Delayed => "Email delayed. We'll keep trying.",
         EmailState.Sent => "Email sent",
         _ => $"Got no email. {Reason(state)}",
     };

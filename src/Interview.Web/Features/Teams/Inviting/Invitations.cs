@@ -72,7 +72,7 @@ internal sealed class Invitations(
             && await copies.Sample(user, team.Id, email with { Address = address, Subject = $"Test: {email.Subject}" });
         outbox.Wake();
         return isSent
-            ? $"It's on its way to {address}. No candidate got anything."
+            ? $"It's on its way to {address}. Nothing went to candidates."
             : $"Not sent. You need a confirmed address, and can send {InvitationEmails.SamplesPerDay} tests a day.";
     }
 

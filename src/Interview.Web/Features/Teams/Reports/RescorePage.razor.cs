@@ -48,7 +48,7 @@ public sealed partial class RescorePage
     private string Refusal => this switch
     {
         { Leave: "out" } => "This question can't be left out: it already is, or it's the only one that counts.",
-        { By: null, Undo: null } => "Nothing would change. Choose at least one answer, and not the same ones as now.",
+        { By: null, Undo: null } => "Nothing would change. Choose at least one answer, different from the current key.",
         _ => "There's nothing to re-score here. The question may have changed in the meantime.",
     };
 

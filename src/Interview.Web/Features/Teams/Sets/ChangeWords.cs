@@ -10,8 +10,8 @@ internal static class ChangeWords
     {
         PartChange part => Of(part, words),
         SectionChange section => Of(section),
-        OrderChange { Section: { } title } => $"{title}: the questions are in another order.",
-        OrderChange => "The sections are in another order.",
+        OrderChange { Section: { } title } => $"{title}: the questions were reordered.",
+        OrderChange => "The sections were reordered.",
         ApartChange apart => $"{(apart.IsApart ? "Never asked together" : "Can be asked together again")}: "
             + $"{string.Join(", ", apart.Questions.Select(id => words.Of(new FixedPart(id))))}.",
         _ => "",

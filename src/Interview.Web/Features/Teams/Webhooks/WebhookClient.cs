@@ -50,7 +50,7 @@ internal sealed class WebhookClient : IDisposable
     {
         if (_addresses.Read(request.RequestUri?.AbsoluteUri) is null)
         {
-            return new DeliveryOutcome(HasArrived: false, "This address isn't allowed any more");
+            return new DeliveryOutcome(HasArrived: false, "This address isn't allowed anymore");
         }
 
         try

@@ -32,13 +32,13 @@ internal static class VerdictWords
     {
         Outcome.Legal => "Linearizable",
         Outcome.Illegal => "Not linearizable",
-        _ => "Unknown whether it is linearizable",
+        _ => "Linearizability unknown",
     };
 
     /// <summary>What the verdict on the whole means.</summary>
     public static string Meaning(HistoryReport report) => report.Linearizable.Outcome switch
     {
-        Outcome.Legal => "Each operation can have taken effect at one moment between its call and its return: the "
+        Outcome.Legal => "Each operation could have taken effect at one moment between its call and its return: the "
             + "numbers are an order that explains every answer.",
         Outcome.Illegal => "No order of the operations respects their times and explains every answer."
             + (!report.Cores.Any() && report.Linearizable.BlockingOperation is { } stuck
@@ -50,7 +50,7 @@ internal static class VerdictWords
     /// <summary>That a search ended before it could tell.</summary>
     public static string Unfinished(ConsistencyResult result) => result.States > 0
         ? string.Create(CultureInfo.InvariantCulture, $"The search ended after {result.States:N0} states, undecided.")
-        : "The search ended undecided, as its time was up.";
+        : "The search ran out of time without a verdict.";
 
     /// <summary>What the signs in the picture mean; null where it has none.</summary>
     public static string? Legend(HistoryReport report)
@@ -111,21 +111,21 @@ internal static class VerdictWords
         Outcome.Legal when report.Linearizable.Outcome == Outcome.Legal =>
             "Every linearizable history is sequentially consistent.",
         Outcome.Legal when report.Sequential.Order.Length > ListedMax =>
-            "One order keeps that of each client and explains every answer, but not the real times.",
-        Outcome.Legal => "One order keeps that of each client and explains every answer, but not the real times: "
+            "One order keeps each client's order and explains every answer, but not the real times.",
+        Outcome.Legal => "One order keeps each client's order and explains every answer, but not the real times: "
             + Row(report, report.Sequential.Order),
-        Outcome.Illegal => "No order that keeps that of each client explains every answer."
-            + (report.Sequential.Core is { } core ? $" Together impossible: {Row(report, core.Operations)}" : ""),
+        Outcome.Illegal => "No order that keeps each client's order explains every answer."
+            + (report.Sequential.Core is { } core ? $" These can't all hold: {Row(report, core.Operations)}" : ""),
         _ => Unfinished(report.Sequential),
     };
 
     /// <summary>The name of a session guarantee and what it asks.</summary>
     public static (string Name, string Asks) Of(SessionGuarantee guarantee) => guarantee switch
     {
-        SessionGuarantee.ReadYourWrites => ("Read your writes", "A read sees every earlier write of its client."),
+        SessionGuarantee.ReadYourWrites => ("Read your writes", "A read sees all of its client's earlier writes."),
         SessionGuarantee.MonotonicReads =>
-            ("Monotonic reads", "A read sees all that an earlier one of its client saw."),
-        SessionGuarantee.MonotonicWrites => ("Monotonic writes", "The writes of a client take effect in their order."),
+            ("Monotonic reads", "A read sees everything its client's earlier reads saw."),
+        SessionGuarantee.MonotonicWrites => ("Monotonic writes", "A client's writes take effect in order."),
         _ => ("Writes follow reads", "A write takes effect after the writes that its client had read."),
     };
 

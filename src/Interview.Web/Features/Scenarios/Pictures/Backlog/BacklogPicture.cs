@@ -36,7 +36,7 @@ public sealed class BacklogPicture : PlotPicture
             MicrosecondsAUnit = Second,
         };
         yield return new LinePlot(
-            "How long a message waits that arrives now", time,
+            "How long a new message waits", time,
             Axis.With0("Wait", "s", [.. wait.Values, curve.TargetSeconds]), curve.Seconds, [wait])
         {
             Across = [new("allowed", curve.TargetSeconds)],
@@ -52,7 +52,7 @@ public sealed class BacklogPicture : PlotPicture
             : [(0, fluid.BurstRate), (fluid.BurstSeconds, fluid.LaterRate)];
         var arrivals = Series.Of("arrival rate", rates.Select(rate => rate.Rate), Join.Steps);
         return new(
-            "What arrives, and what can be worked off", new Axis(Time, "s", 0, until),
+            "Arrival rate and processing capacity", new Axis(Time, "s", 0, until),
             Axis.With0("Rate", "messages/s", [.. arrivals.Values, fluid.Capacity]),
             [.. rates.Select(rate => rate.At)], [arrivals])
         {

@@ -54,11 +54,11 @@ public sealed class CircuitBreakerPicture : PlotPicture
         (string Name, int Count)[] counts =
         [
             ("without a breaker", timeline.Requests), ("calls that fail", timeline.Failed),
-            ("refused at once", timeline.Refused),
+            ("rejected immediately", timeline.Refused),
         ];
         var axis = Axis.With0("Requests", "requests", counts.Select(count => (double?)count.Count));
         return new(
-            "Calls that fail, and requests refused at once", "Outcome", axis,
+            "Calls that fail, and requests rejected immediately", "Outcome", axis,
             [.. counts.Select(count => new Bar(count.Name, count.Count, PlotNumber.Text(count.Count)))]);
     }
 

@@ -21,6 +21,6 @@ internal static class CommitText
         return state.Length == 0
             ? "Nothing has happened yet."
             : $"At the moment shown, {trace.Label(trace.Now())}: {state}. "
-                + (doubts.IsEmpty ? "Nobody has been in doubt." : string.Join(' ', doubts));
+                + (doubts.IsEmpty ? "No participant has been in doubt." : string.Join(' ', doubts));
     }
 }

@@ -9,7 +9,7 @@ internal static class ConsistencyText
         $"What has happened so far keeps {Names(judgement, true)}, and breaks {Names(judgement, false)}.",
         .. judgement.Breaches.Select(breach => $"{char.ToUpperInvariant(breach[0])}{breach[1..]}"),
         "A line leads down from a model to one that it implies; two models without such a path cannot be compared.",
-        "Whether a store is eventually consistent no run that ends can show.",
+        "No finite run can show whether a store is eventually consistent.",
     ]);
 
     public static string Word(bool? isKept) => isKept switch

@@ -19,7 +19,7 @@ public sealed class GossipPicture : PlotPicture
             : known[^1] == curve.Nodes ? 100
             : null;
         yield return new LinePlot(
-            "Nodes that know the rumour", new Axis("Round", string.Empty, 0, last), Axis.OfPercent("Nodes that know"),
+            "Nodes that know the rumor", new Axis("Round", string.Empty, 0, last), Axis.OfPercent("Nodes that know"),
             [.. Enumerable.Range(0, last + 1).Select(round => (double)round)],
             [
                 new("this run", [.. Enumerable.Range(0, last + 1).Select(Share)]) { Join = Join.Marked },

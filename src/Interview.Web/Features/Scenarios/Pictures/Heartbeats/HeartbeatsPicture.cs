@@ -49,7 +49,7 @@ public sealed class HeartbeatsPicture : PlotPicture
     }
 
     private static LinePlot Alarms(DetectorCurve curve, double[] between) => new(
-        "Heartbeats between false alarms of a detector that counts",
+        "Heartbeats between false alarms, when counting missed ones",
         new Axis("Missed in a row", "heartbeats", 1, DetectorCurve.MostMissed),
         Axis.OfDecades("Between false alarms", "heartbeats", between.Select(mean => (double?)mean)),
         [.. Enumerable.Range(1, between.Length).Select(missed => (double)missed)],

@@ -20,21 +20,21 @@ internal static class LeaseText
     {
         if (!run.HasStarted)
         {
-            yield return "Nobody has asked for the lease yet.";
+            yield return "No client has asked for the lease yet.";
             yield break;
         }
 
         yield return run.GrantOfB is { } grant
-            ? $"By the lock service A has the lease from 0 s to {Seconds(grant)} and B from then on."
-            : "By the lock service A has the lease, and B waits.";
+            ? $"According to the lock service, A has the lease from 0 s to {Seconds(grant)} and B from then on."
+            : "According to the lock service, A has the lease, and B waits.";
         if (run.PauseOfA is { } pause && pause < run.BeliefOfAEnds)
         {
-            yield return $"A stands still from {Seconds(pause)} to {Seconds(run.BeliefOfAEnds)} and does not know it.";
+            yield return $"A is paused from {Seconds(pause)} to {Seconds(run.BeliefOfAEnds)} and does not know it.";
         }
 
         if (run.Two is { } two)
         {
-            yield return $"From {Seconds(two.From)} to {Seconds(two.To)} both A and B believe to have it: this is the "
+            yield return $"From {Seconds(two.From)} to {Seconds(two.To)} both A and B think they hold it: this is the "
                 + "danger.";
         }
 

@@ -22,7 +22,7 @@ internal sealed class LeaseTimeline(LeaseEvents run)
                 Marks = [.. run.Steps.Select(Mark), .. run.Lost.Select(Mark)],
             },
         ],
-        run.Two is { } two ? [Bar(two.From, two.To, Tone.Bad, "two clients believe to have the lease")] : []);
+        run.Two is { } two ? [Bar(two.From, two.To, Tone.Bad, "two clients think they hold the lease")] : []);
 
     private TimelineRow Locks()
     {
@@ -69,7 +69,7 @@ internal sealed class LeaseTimeline(LeaseEvents run)
 
         if (run.ActOfA is { } act)
         {
-            yield return new TimelineMark(act * 1000, Tone.Active, IsPaused ? "runs on and writes" : "writes");
+            yield return new TimelineMark(act * 1000, Tone.Active, IsPaused ? "resumes and writes" : "writes");
         }
 
         if (run.CrashOfA is { } crash)
@@ -101,7 +101,7 @@ internal sealed class LeaseTimeline(LeaseEvents run)
     };
 
     private static TimelineBar Belief(long fromMs, long toMs) =>
-        Bar(fromMs, toMs, Tone.Doubt, "believes to have the lease");
+        Bar(fromMs, toMs, Tone.Doubt, "thinks it holds the lease");
 
     private static TimelineBar Bar(long fromMs, long toMs, Tone tone, string text) =>
         new(fromMs * 1000, toMs * 1000, tone, text);

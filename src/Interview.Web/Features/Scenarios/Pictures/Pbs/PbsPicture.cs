@@ -15,7 +15,7 @@ public sealed class PbsPicture : PlotPicture
             ? []
             : [Series.OfShares($"{curve.Versions} newest", curve.WithinK)];
         yield return new LinePlot(
-            "Reads that are fresh", new Axis("Read after the acknowledgement", "ms", 0, curve.Ms[^1]),
+            "Reads that are fresh", new Axis("Read after the acknowledgment", "ms", 0, curve.Ms[^1]),
             Axis.OfPercent("Chance"), curve.Ms, [Series.OfShares("newest", curve.Newest), .. within])
         {
             Upright = curve.ReadMs is { } set ? [new("your setting", set)] : [],

@@ -26,7 +26,7 @@ internal static class QuorumReadsText
         var name = $"{char.ToUpperInvariant(read.Name[0])}{read.Name[1..]}";
         return (read.Asked.IsEmpty, read.Returned) switch
         {
-            (true, _) => $"{name} has asked nobody yet.",
+            (true, _) => $"{name} hasn't asked any replica yet.",
             (_, null) => $"{name} has asked {asked}.",
             (_, { } isNew) => $"{name} asked {asked} and returned the {(isNew ? "new" : "old")} value.",
         };

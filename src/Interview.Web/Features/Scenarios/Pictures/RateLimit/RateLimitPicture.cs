@@ -23,7 +23,7 @@ public sealed class RateLimitPicture : PlotPicture
                     Name(one), one.Before + one.After, PlotNumber.Text(one.Before + one.After), one.IsChosen)),
             ])
         {
-            Across = [new("limit of a minute", comparison.Limit)],
+            Across = [new("limit per minute", comparison.Limit)],
         };
         yield return Bounds(comparison);
     }
@@ -39,7 +39,7 @@ public sealed class RateLimitPicture : PlotPicture
         ];
         var seconds = AdmittedRequests.SpanSeconds;
         return new(
-            "The most that passes in any stretch of time", new Axis("Length of the stretch", "s", 0, seconds[^1]),
+            "The most requests admitted in any interval", new Axis("Interval length", "s", 0, seconds[^1]),
             Axis.With0("Requests admitted", "requests", most.SelectMany(one => one.Values)),
             [.. seconds.Select(second => (double)second)], [.. most])
         {

@@ -11,7 +11,7 @@ internal static class RingText
     public static string Of(Settings settings, ImmutableArray<KeyPlacement> ways, bool hasRun)
     {
         var before = ways[0].SharesBefore;
-        var nodes = $"By {ways[0].Name}, of {before.Length} nodes the fullest has {Percent(before.Max())} of all keys "
+        var nodes = $"With {ways[0].Name}, the fullest of {before.Length} nodes has {Percent(before.Max())} of keys, "
             + $"and the emptiest {Percent(before.Min())}.";
         if (!hasRun)
         {

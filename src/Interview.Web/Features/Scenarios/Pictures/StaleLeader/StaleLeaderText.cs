@@ -20,14 +20,14 @@ internal static class StaleLeaderText
 
         if (run.Two is { } two)
         {
-            yield return $"From {Seconds(two.From)} to {Seconds(two.To)} both believe to lead: this is the danger.";
+            yield return $"From {Seconds(two.From)} to {Seconds(two.To)} both think they lead: this is the danger.";
         }
 
         if (model.UsesLease && run.CutAt is not null)
         {
             yield return model.LeaseEndsAt is { } end
                 ? $"The lease of S1 lasts until {Seconds(1000 * end)} of true time."
-                : "The lease of S1 never ends, as its clock stands still.";
+                : "The lease of S1 never ends, because its clock has stopped.";
         }
 
         foreach (var (at, sender) in run.Losses)

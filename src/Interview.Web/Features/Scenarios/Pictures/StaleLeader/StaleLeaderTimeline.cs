@@ -49,11 +49,11 @@ internal sealed class StaleLeaderTimeline(StaleLeaderModel model, StaleLeaderEve
             },
             new TimelineRow("reader", "asks S1") { Marks = run.Answer is { } answer ? [Read(answer)] : [] },
         ],
-        run.Two is { } two ? [new TimelineBar(two.From, two.To, Tone.Bad, "two servers believe to lead")] : []);
+        run.Two is { } two ? [new TimelineBar(two.From, two.To, Tone.Bad, "two servers think they lead")] : []);
 
     private TimelineBar Belief() => run.CutAt is null
         ? new(0, BeliefEnds, Tone.Active, "leads term 1")
-        : new(0, BeliefEnds, Tone.Doubt, "believes to lead term 1");
+        : new(0, BeliefEnds, Tone.Doubt, "thinks it leads term 1");
 
     private IEnumerable<TimelineMark> Writes()
     {

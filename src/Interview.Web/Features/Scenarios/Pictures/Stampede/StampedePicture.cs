@@ -40,7 +40,7 @@ public sealed class StampedePicture : PlotPicture
             Counts("XFetch", curve.Early),
         ];
         var values = series.SelectMany(one => one.Values);
-        const string Title = "Computations begun";
+        const string Title = "Computations started";
         return new(
             "Computations of one key for one expiry",
             new Axis("Time since the expiry", "s", curve.Seconds[0], curve.Seconds[^1]),
