@@ -89,7 +89,9 @@ public static class DataServices
         .AddService<BestScores>()
         .AddService<MetQuestions>()
         .AddService<MockSessions>()
-        .AddService<OperatingData>();
+        .AddService<OperatingData>()
+        .AddService<SiteStates>()
+        .AddService<Announcements>();
 
     private static void AddCode(IServiceCollection services) => services
         .AddService<CodeAttempts>()

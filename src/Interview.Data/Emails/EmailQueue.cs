@@ -103,6 +103,13 @@ public sealed class EmailQueue
         return await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DueAt, dueAt));
     }, cancel);
 
+    /// <summary>The emails that failed a try. One on its first try has a lease, longer than the first wait.</summary>
+    internal static IQueryable<EmailRow> Delayed(InterviewDb db, DateTimeOffset now)
+    {
+        var again = now.AddMinutes(WaitsMinutes[0]);
+        return db.Emails.Where(row => row.Tries > 1 || (row.Tries == 1 && row.DueAt <= again));
+    }
+
     /// <summary>Deletes the invitations that wait for those who took part in a browser.</summary>
     internal static Task Forget(InterviewDb db, Guid browser) => db.Emails
         .Where(row => db.Candidates.Any(one => one.Id == row.CandidateId && one.BrowserId == browser))

@@ -15,6 +15,7 @@ internal static class AccountTables
                 .OnDelete(DeleteBehavior.Restrict);
             accounts.Property(account => account.ConcurrencyStamp).IsConcurrencyToken();
             accounts.HasIndex(account => account.NormalizedEmail).IsUnique();
+            accounts.HasIndex(account => account.IsOperator).HasFilter("is_operator");
             accounts.Ignore(account => account.UserName).Ignore(account => account.NormalizedUserName)
                 .Ignore(account => account.PhoneNumber).Ignore(account => account.PhoneNumberConfirmed);
         });

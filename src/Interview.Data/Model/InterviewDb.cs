@@ -132,6 +132,9 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
     /// <summary>When the last backup was made; null where none is known.</summary>
     public abstract Task<DateTimeOffset?> LastBackup(CancellationToken cancel);
 
+    /// <summary>The time on the database's server; null where the database has no clock of its own.</summary>
+    public virtual Task<DateTimeOffset?> ServerTime(CancellationToken cancel) => Task.FromResult<DateTimeOffset?>(null);
+
     /// <summary>A time as its column holds it, for statements written by hand.</summary>
     public abstract object AsStored(DateTimeOffset time);
 

@@ -53,6 +53,10 @@ internal sealed class PostgreSqlDb(DbContextOptions<PostgreSqlDb> options) : Int
         .SingleAsync(cancel);
 
     /// <inheritdoc/>
+    public override Task<DateTimeOffset?> ServerTime(CancellationToken cancel) =>
+        Database.SqlQueryRaw<DateTimeOffset?>("""SELECT clock_timestamp() AS "Value" """).SingleAsync(cancel);
+
+    /// <inheritdoc/>
     public override object AsStored(DateTimeOffset time) => time;
 
     /// <inheritdoc/>

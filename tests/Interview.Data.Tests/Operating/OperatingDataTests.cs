@@ -36,6 +36,10 @@ public abstract class OperatingDataTests(Database database)
         await using var db = database.Context();
         var migrations = db.Database.GetMigrations().ToList();
         Assert.Equal((migrations.Count, migrations[^1]), (figures.Migrations, figures.LastMigration));
+        var states = database.Services.GetRequiredService<SiteStates>();
+        Assert.Equal(0, (await states.Read(Learner.Cancel)).LateWebhooks);
+        database.Clock.Advance(TimeSpan.FromMinutes(5));
+        Assert.Equal(1, (await states.Read(Learner.Cancel)).LateWebhooks);
     }
 
     /// <summary>One delivery is tried again, and one was given up.</summary>

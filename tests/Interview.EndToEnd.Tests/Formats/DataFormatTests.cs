@@ -1,5 +1,6 @@
 using Interview.Data;
 using Interview.Data.Learning;
+using Interview.Data.Operating;
 using Interview.EndToEnd.Tests.Accounts;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
@@ -61,5 +62,9 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
             .BuildServiceProvider();
         await services.GetRequiredService<QuestionRatings>().Rebuild(TestContext.Current.CancellationToken);
         await new Company(services).UseAll();
+        await services.GetRequiredService<SiteStates>()
+            .Report(Guid.NewGuid(), "node-1:8080", "{}", TestContext.Current.CancellationToken);
+        await services.GetRequiredService<Announcements>().Set(
+            new("We upgrade at 6 p.m.", DateTimeOffset.UtcNow.AddDays(1)), TestContext.Current.CancellationToken);
     }
 }

@@ -1,0 +1,91 @@
+using System.Collections.Immutable;
+using Interview.Data.Accounts;
+using Interview.Data.Emails;
+using Interview.Data.Model;
+using Interview.Data.Writing;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Operating;
+
+/// <summary>How nodes learn of each other and of the site. It reads little, so they can ask all the time.</summary>
+public sealed class SiteStates
+{
+    /// <summary>How often a node reports.</summary>
+    public static readonly TimeSpan ReportEvery = TimeSpan.FromSeconds(10);
+
+    /// <summary>A node that has crashed stays in the list for so long.</summary>
+    private static readonly TimeSpan KeptFor = TimeSpan.FromHours(1);
+
+    private static readonly TimeSpan WebhookIsLateAfter = TimeSpan.FromMinutes(5);
+
+    private readonly ITransactions _transactions;
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+    private readonly SignIns _signIns;
+    private readonly TimeProvider _time;
+
+    internal SiteStates(
+        ITransactions transactions, IDbContextFactory<InterviewDb> contexts, SignIns signIns, TimeProvider time)
+    {
+        (_transactions, _contexts, _signIns, _time) = (transactions, contexts, signIns, time);
+    }
+
+    /// <summary>Reads the state now.</summary>
+    public async Task<SiteState> Read(CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var before = _time.Now();
+        var now = await db.ServerTime(cancel) ?? before;
+        var after = _time.GetUtcNow();
+        var (oldest, late) = (now - KeptFor, after - WebhookIsLateAfter);
+        var nodes = await db.Nodes.Where(row => row.SeenAt > oldest).OrderBy(row => row.Name).ToListAsync(cancel);
+        return new SiteState
+        {
+            // The database read its clock at some point between the two readings here, however slow it was.
+            ClockAhead = before > now ? before - now : TimeSpan.FromTicks(Math.Min(0, (after - now).Ticks)),
+            Nodes = nodes.ConvertAll(row => new NodeReport(row.Id, row.Name, now - row.SeenAt, row.Figures)),
+            Announcement = await db.Announcements.OrderByDescending(row => row.Id)
+                .Select(row => new Announcement(row.Text, row.EndsAt)).FirstOrDefaultAsync(cancel),
+            DelayedEmails = await EmailQueue.Delayed(db, after).CountAsync(cancel),
+            LateWebhooks = await db.Deliveries.CountAsync(row => row.DueAt != null && row.CreatedAt <= late, cancel),
+            LastBackup = await db.LastBackup(cancel),
+        };
+    }
+
+    /// <summary>Where operators are signed in now.</summary>
+    /// <param name="named">The normalized addresses of those whom the settings name; only confirmed ones count.</param>
+    /// <param name="cancel">Stops it.</param>
+    public async Task<ImmutableHashSet<Guid>> OperatorSignIns(
+        IReadOnlyList<string> named, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var allowed = db.Accounts.Where(account => account.BlockedAt == null);
+        var operators = await allowed.Where(account => account.IsOperator).Select(account => account.Id)
+            .Union(allowed.Where(account => account.EmailConfirmed && named.Contains(account.NormalizedEmail!))
+                .Select(account => account.Id))
+            .ToListAsync(cancel);
+        var found = ImmutableHashSet<Guid>.Empty;
+        foreach (var account in operators)
+        {
+            found = found.Union((await _signIns.Of(account, cancel)).Select(signIn => signIn.Id));
+        }
+
+        return found;
+    }
+
+    /// <summary>Keeps what a node says about itself, and forgets the process that had its name before.</summary>
+    public Task Report(Guid node, string name, string figures, CancellationToken cancel = default) =>
+        _transactions.Run(async db =>
+        {
+            var now = await db.ServerTime(CancellationToken.None) ?? _time.Now();
+            var (oldest, missed) = (now - KeptFor, now - (2 * ReportEvery));
+            await db.Nodes
+                .Where(row => row.Id == node || row.SeenAt <= oldest || (row.Name == name && row.SeenAt <= missed))
+                .ExecuteDeleteAsync();
+            db.Nodes.Add(new NodeRow { Id = node, Name = name, SeenAt = now, Figures = figures });
+            return await db.SaveChangesAsync();
+        }, cancel);
+
+    /// <summary>Takes a node off the list, because it was told to stop.</summary>
+    public Task Leave(Guid node, CancellationToken cancel = default) =>
+        _transactions.Run(db => db.Nodes.Where(row => row.Id == node).ExecuteDeleteAsync(), cancel);
+}
