@@ -85,6 +85,10 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.HasKey("Id")
                         .HasName("pk_accounts");
 
+                    b.HasIndex("IsOperator")
+                        .HasDatabaseName("ix_accounts_is_operator")
+                        .HasFilter("is_operator");
+
                     b.HasIndex("NormalizedEmail")
                         .IsUnique()
                         .HasDatabaseName("ix_accounts_normalized_email");

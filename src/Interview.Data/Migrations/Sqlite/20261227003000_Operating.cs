@@ -73,6 +73,12 @@ namespace Interview.Data.Migrations.Sqlite
                 });
 
             migrationBuilder.CreateIndex(
+                name: "ix_accounts_is_operator",
+                table: "accounts",
+                column: "is_operator",
+                filter: "is_operator");
+
+            migrationBuilder.CreateIndex(
                 name: "ix_user_acts_subject_id",
                 table: "user_acts",
                 columns: new[] { "subject", "id" });
@@ -89,6 +95,10 @@ namespace Interview.Data.Migrations.Sqlite
 
             migrationBuilder.DropTable(
                 name: "user_acts");
+
+            migrationBuilder.DropIndex(
+                name: "ix_accounts_is_operator",
+                table: "accounts");
 
             migrationBuilder.DropColumn(
                 name: "blocked_at",
