@@ -41,13 +41,13 @@ public abstract class SiteStateTests(Database database)
     [Fact]
     public async Task There_is_one_announcement_until_it_is_removed()
     {
-        var end = Clock.Now.AddHours(3).ToOffset(TimeSpan.FromHours(2));
+        var end = new DateTimeOffset(Clock.Now.Date.AddDays(2), TimeSpan.FromHours(2));
 
         Assert.Null(await Announcements.Set(new("First", end), Learner.Cancel));
         Assert.Null(await Announcements.Set(new(" Down\0at six\n", end), Learner.Cancel));
         Assert.NotNull(await Announcements.Set(new(" ", end), Learner.Cancel));
         Assert.NotNull(await Announcements.Set(new(new string('x', 301), end), Learner.Cancel));
-        Assert.NotNull(await Announcements.Set(new("Over", Clock.Now), Learner.Cancel));
+        Assert.NotNull(await Announcements.Set(new("Over", Clock.Now.AddSeconds(-1)), Learner.Cancel));
         Assert.NotNull(await Announcements.Set(new("Forever", end.AddDays(90)), Learner.Cancel));
 
         Assert.Equal(new Announcement("Down at six", end), (await Read()).Announcement);
