@@ -30,7 +30,7 @@ public sealed class LookTests(Chromium chromium, FilledApp app) : TourTest(chrom
 
     protected override bool HasServiceWorker => true;
 
-    /// <remarks>One test has all three, since loading the pages is what takes its time.</remarks>
+    /// <summary>One test has all three, since loading the pages is what takes its time.</summary>
     [Fact]
     public async Task Every_page_looks_the_same_after_a_link_as_after_a_load_and_adapts_to_zoom_and_high_contrast()
     {

@@ -46,7 +46,7 @@ public sealed class AnswerInputTests : ReadPage
     {
         var input = this.Show(Number, []);
 
-        Assert.Equal("A number, in s", input.Find("label span").TextContent);
+        Assert.Equal("A number (s)", input.Find("label span").TextContent);
         Assert.Equal("text", input.Find("input").GetAttribute("type"));
     }
 

@@ -34,7 +34,7 @@ internal sealed record PracticePreview(string Headline, ImmutableArray<PracticeP
         var (title, detail) = (wishes.Wish, skills.Count) switch
         {
             (Wish.Cram, _) => ("New, then what you saw longest ago", "Your review schedule stays as it is"),
-            (_, 0) => ("New to you", "Then we know where to start. No account needed"),
+            (_, 0) => ("New to you", "Your answers show us where to start"),
             _ => ("Weak topics, then new ones", "We choose each one after your last answer"),
         };
         Part[] parts =

@@ -27,5 +27,6 @@ internal static class QuestionOptions
     /// <summary>How a learner can stand with a question, and with how many they do, if that's counted.</summary>
     public static IEnumerable<FilterOption> Statuses(IReadOnlyDictionary<QuestionStatus, int>? counts = null) =>
         Enum.GetValues<QuestionStatus>().Select(status =>
-            new FilterOption(SearchQuery.Name(status), QuestionStatuses.Title(status), counts?.GetValueOrDefault(status)));
+            new FilterOption(
+                SearchQuery.Name(status), QuestionStatuses.Title(status), counts?.GetValueOrDefault(status)));
 }
