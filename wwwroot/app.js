@@ -19,7 +19,7 @@ function configureSignalR(builder) {
   builder.build = () => {
     const connection = build();
     needsCircuit = true;
-    connection.onclose(() => hasBeenLive || reloadOnceItAnswers());
+    connection.onclose(() => hasBeenLive || setTimeout(reloadOnceItAnswers, 1000));
     return connection;
   };
 }
@@ -51,12 +51,12 @@ const observer = new MutationObserver(() => {
 });
 observer.observe(dialog, { attributeFilter: ["class"] });
 
-// A server that is being stopped still takes a connection, and is gone a moment later.
+// Where another node is ready, it takes the page right away. A server that is being stopped still takes a connection, and
+// is gone a moment later.
 async function reloadOnceItAnswers() {
-  let isThere = false;
-  while (!isThere || isLeaving()) {
+  const isThere = () => fetch("/healthz/ready", { cache: "no-store" }).then((answer) => answer.ok, () => false);
+  while (!await isThere() || isLeaving()) {
     await new Promise((resolve) => setTimeout(resolve, 1000));
-    isThere = await fetch("/healthz/ready", { cache: "no-store" }).then((answer) => answer.ok, () => false);
   }
 
   location.reload();
@@ -70,7 +70,7 @@ const failing = new MutationObserver(async () => {
   const answer = await fetch("_blazor", { cache: "no-store" }).catch(() => null);
   failure.toggleAttribute("data-full", answer?.status === 429);
   if (answer?.status === 503) {
-    reloadOnceItAnswers();
+    setTimeout(reloadOnceItAnswers, 1000);
   }
 });
 failing.observe(failure, { attributeFilter: ["style"] });

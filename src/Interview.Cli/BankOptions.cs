@@ -23,6 +23,12 @@ internal sealed class BankOptions(Defaults defaults)
         HelpName = "DIR",
     };
 
+    private readonly Option<string?> _extra = new("--extra")
+    {
+        Description = "A second folder that adds to the content folder.",
+        HelpName = "DIR",
+    };
+
     private readonly Option<bool> _json = new("--json") { Description = "Write JSON." };
 
     /// <summary>A command that reads a bank, or says in one line that the folder is missing.</summary>
@@ -31,7 +37,7 @@ internal sealed class BankOptions(Defaults defaults)
     /// <param name="run">Works on the bank and gives the exit code.</param>
     public Command Command(string name, string description, Func<QuestionBank, ParseResult, int> run)
     {
-        var command = new Command(name, description) { _content, _json };
+        var command = new Command(name, description) { _content, _extra, _json };
         command.SetAction(arguments =>
         {
             if (defaults.Note is { } note && arguments.GetResult(_content) is { Implicit: true })
@@ -41,7 +47,7 @@ internal sealed class BankOptions(Defaults defaults)
 
             try
             {
-                return run(QuestionBank.Load(arguments.GetRequiredValue(_content)), arguments);
+                return run(QuestionBank.Load(Folders(arguments), manual: null), arguments);
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {
@@ -52,8 +58,9 @@ internal sealed class BankOptions(Defaults defaults)
         return command;
     }
 
-    /// <summary>The content folder.</summary>
-    public string Content(ParseResult arguments) => arguments.GetRequiredValue(_content);
+    /// <summary>The content folder, and the one that adds to it.</summary>
+    public string[] Folders(ParseResult arguments) =>
+        [arguments.GetRequiredValue(_content), .. arguments.GetValue(_extra) is { } extra ? new[] { extra } : []];
 
     /// <summary>Whether JSON is wanted.</summary>
     public bool WantsJson(ParseResult arguments) => arguments.GetValue(_json);

@@ -36,7 +36,7 @@ internal static class ExportCommand
 
             using var content = new MemoryStream();
             var export = Exporting.Write(
-                name, questions, content, address => Picture(options.Content(arguments), address));
+                name, questions, content, address => Picture(options.Folders(arguments), address));
             File.WriteAllBytes(path, content.ToArray());
             Report(arguments.InvocationConfiguration.Output, export, options.WantsJson(arguments));
             return export.Losses.IsEmpty ? ExitCode.Done : ExitCode.DoneWithLosses;
@@ -55,8 +55,10 @@ internal static class ExportCommand
             topic is null || $"{question.Topic}/".StartsWith($"{topic}/", StringComparison.Ordinal))];
     }
 
-    private static byte[]? Picture(string content, string address) =>
-        PictureFile.PathOf(content, address) is { } path && File.Exists(path) ? File.ReadAllBytes(path) : null;
+    private static byte[]? Picture(string[] folders, string address) =>
+        folders.Select(folder => PictureFile.PathOf(folder, address)).LastOrDefault(File.Exists) is { } path
+            ? File.ReadAllBytes(path)
+            : null;
 
     private static void Report(TextWriter output, Export export, bool asJson)
     {

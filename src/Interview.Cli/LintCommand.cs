@@ -14,7 +14,7 @@ internal static class LintCommand
         var command = options.Command("lint", "Lists every fault of the bank; refuted checks too.", (bank, arguments) =>
         {
             var output = arguments.InvocationConfiguration.Output;
-            var advice = Wording.Advice(options.Content(arguments));
+            var advice = Wording.Advice(options.Folders(arguments)[^1]);
             var isStrict = arguments.GetValue(strict);
             var faults = AnswerProof.Lint(bank).AddRange(isStrict ? advice : []);
             if (options.WantsJson(arguments))

@@ -214,7 +214,8 @@ public static class DataServices
 
     private static void AddDatabase(IServiceCollection services, DatabaseOptions options)
     {
-        services.AddService<PendingWrites>().AddService<LiveChanges>();
+        services.AddService<PendingWrites>().AddService<LiveChanges>().AddLogging();
+        services.AddSingleton(provider => ActivatorUtilities.CreateInstance<DatabaseUpgrade>(provider, options));
         if (options.Provider == DatabaseProvider.Sqlite)
         {
             var file = SqliteFile.Of(options);
@@ -224,8 +225,7 @@ public static class DataServices
             services.AddSingleton<ITransactions>(provider =>
                 Observed(provider.GetRequiredService<GroupedTransactions>(), provider));
             services.AddHostedService(provider => provider.GetRequiredService<GroupedTransactions>());
-            services.AddSingleton<Preparation>(provider =>
-                new SqlitePreparation(provider.GetRequiredService<IDbContextFactory<InterviewDb>>(), file));
+            services.AddSingleton<Preparation>(all => ActivatorUtilities.CreateInstance<SqlitePreparation>(all, file));
         }
         else
         {
@@ -235,7 +235,7 @@ public static class DataServices
             services.AddSingleton<ITransactions>(provider => Observed(
                 new RetriedTransactions(provider.GetRequiredService<IDbContextFactory<InterviewDb>>()), provider));
             services.AddSingleton<Preparation>(provider =>
-                new PostgreSqlPreparation(provider.GetRequiredService<IDbContextFactory<InterviewDb>>(), server));
+                ActivatorUtilities.CreateInstance<PostgreSqlPreparation>(provider, server));
             services.AddHostedService(provider => new PostgreSqlChanges(
                 server,
                 provider.GetRequiredService<LiveChanges>(),

@@ -7,6 +7,15 @@ namespace Interview.Data;
 /// <param name="ConnectionString">How to reach it: configuration <c>ConnectionStrings:Interview</c>.</param>
 public sealed record DatabaseOptions(DatabaseProvider Provider, string ConnectionString)
 {
+    /// <summary>Stands for a <see cref="BackupFolder"/> where operators make their own backups.</summary>
+    public const string NoBackup = "None";
+
+    /// <summary>
+    /// Where a backup goes before an upgrade: configuration <c>Database:BackupFolder</c>. Without it, that of a SQLite
+    /// file goes beside the file, and PostgreSQL gets none.
+    /// </summary>
+    public string? BackupFolder { get; init; }
+
     /// <summary>
     /// Where a relative path of a SQLite file starts. It is the app's own folder unless it is set, so that the database
     /// is the same wherever the app is started from.

@@ -115,10 +115,29 @@ public sealed class QuestionBank : IQuestionSource
     /// <summary>Reads a content folder.</summary>
     /// <param name="folder">The path of the folder.</param>
     /// <exception cref="DirectoryNotFoundException">The folder is missing.</exception>
-    public static QuestionBank Load(string folder) =>
-        Directory.Exists(folder)
-            ? new QuestionBank(BankReader.Read(folder))
-            : throw new DirectoryNotFoundException($"There is no content folder \"{folder}\".");
+    public static QuestionBank Load(string folder) => Load([folder], manual: null);
+
+    /// <summary>Reads a content folder, and others that add to it.</summary>
+    /// <remarks>
+    /// A file replaces that with the same path in an earlier folder. Topics, sources, misconceptions, terms, and claims
+    /// are added by name.
+    /// </remarks>
+    /// <param name="folders">The paths of the folders, the bank itself first.</param>
+    /// <param name="manual">A content folder whose <c>docs/</c> stand in for those that the others lack, or
+    /// null.</param>
+    /// <exception cref="ArgumentOutOfRangeException">There is no folder.</exception>
+    /// <exception cref="DirectoryNotFoundException">One of the folders is missing.</exception>
+    public static QuestionBank Load(IReadOnlyList<string> folders, string? manual)
+    {
+        ArgumentOutOfRangeException.ThrowIfZero(folders.Count);
+        if (folders.FirstOrDefault(folder => !Directory.Exists(folder)) is { } missing)
+        {
+            throw new DirectoryNotFoundException($"There is no content folder \"{missing}\".");
+        }
+
+        var content = BankReader.Read(new ContentFolders(folders));
+        return new QuestionBank(manual is null ? content : BankReader.WithManual(content, manual));
+    }
 
     /// <summary>The question with a given id, or null.</summary>
     /// <param name="id">An id such as <c>replication/quorum-overlap</c>.</param>

@@ -5,9 +5,14 @@ using Npgsql;
 namespace Interview.Data.Startup;
 
 /// <inheritdoc/>
-internal sealed class PostgreSqlPreparation(IDbContextFactory<InterviewDb> contexts, PostgreSqlServer server)
-    : Preparation(contexts)
+internal sealed class PostgreSqlPreparation(
+    IDbContextFactory<InterviewDb> contexts, DatabaseUpgrade upgrade, PostgreSqlServer server)
+    : Preparation(contexts, upgrade)
 {
+    private const int MostTries = 200;
+
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+
     /// <inheritdoc/>
     public override string ToString() => server.ToString();
 
@@ -18,6 +23,30 @@ internal sealed class PostgreSqlPreparation(IDbContextFactory<InterviewDb> conte
         db.Database.SetCommandTimeout(TimeSpan.Zero); // a large table takes its time
         await db.Database.OpenConnectionAsync(cancel);
         await db.Database.ExecuteSqlRawAsync("SELECT pg_advisory_lock(hashtext('interview migrations'))", cancel);
+    }
+
+    /// <summary>Migrates while other nodes go on serving.</summary>
+    /// <remarks>
+    /// A migration that waits for a table, such as behind a backup, makes every query of it wait, too. So it soon gives
+    /// way, and tries again. Each one is a transaction.
+    /// </remarks>
+    protected override async Task Migrate(InterviewDb db, CancellationToken cancel)
+    {
+        await db.Database.ExecuteSqlRawAsync("SET lock_timeout = '500ms'", cancel);
+        for (var tries = 1; ; tries++)
+        {
+            try
+            {
+                await db.Database.MigrateAsync(cancel);
+                break;
+            }
+            catch (Exception reason) when (tries < MostTries && HasGivenWay(reason))
+            {
+                await Task.Delay(Pause, cancel);
+            }
+        }
+
+        await db.Database.ExecuteSqlRawAsync("RESET lock_timeout", cancel);
     }
 
     /// <inheritdoc/>
@@ -36,7 +65,13 @@ internal sealed class PostgreSqlPreparation(IDbContextFactory<InterviewDb> conte
         PostgresErrorCodes.DuplicateTable or PostgresErrorCodes.DuplicateColumn =>
             $"The database {server} cannot be upgraded: {((PostgresException)reason).MessageText}. "
             + $"Another node may be upgrading it. {PostgreSqlServer.PoolerAdvice}",
+        PostgresErrorCodes.LockNotAvailable =>
+            $"The database {server} cannot be upgraded: a long transaction holds one of its tables. "
+            + "Start again after it.",
         null => $"PostgreSQL at {server.Address} cannot be reached: {reason.Message}",
         _ => $"The database {server} cannot be used: {((PostgresException)reason).MessageText}",
     };
+
+    private static bool HasGivenWay(Exception reason) => (reason.GetBaseException() as PostgresException)?.SqlState
+        is PostgresErrorCodes.LockNotAvailable or PostgresErrorCodes.DeadlockDetected;
 }

@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Startup;
 
 /// <summary>Opens the database at the start and brings it up to date, or says in a line why it cannot.</summary>
-internal abstract class Preparation(IDbContextFactory<InterviewDb> contexts)
+internal abstract class Preparation(IDbContextFactory<InterviewDb> contexts, DatabaseUpgrade upgrade)
 {
     /// <summary>Prepares the database.</summary>
     /// <param name="questions">Gives the questions of stored answers; only called at an upgrade.</param>
@@ -20,8 +20,11 @@ internal abstract class Preparation(IDbContextFactory<InterviewDb> contexts)
             await Open(db, cancel);
             try
             {
-                RefuseNewer($"{this}", await db.Database.GetAppliedMigrationsAsync(cancel), db);
-                await db.Database.MigrateAsync(cancel);
+                var applied = (await db.Database.GetAppliedMigrationsAsync(cancel)).ToList();
+                RefuseNewer($"{this}", applied, db);
+                await (applied is [.., var from] && db.Database.GetMigrations().Last() is var to && from != to
+                    ? upgrade.Run(from, to, () => Migrate(db, cancel), cancel)
+                    : db.Database.MigrateAsync(cancel));
                 await MisreadAnswers.Repair(db, questions, cancel);
             }
             finally
@@ -61,6 +64,9 @@ internal abstract class Preparation(IDbContextFactory<InterviewDb> contexts)
 
     /// <summary>Opens the connection and makes the database fit for use.</summary>
     protected abstract Task Open(InterviewDb db, CancellationToken cancel);
+
+    /// <summary>Runs the migrations that a database with data lacks.</summary>
+    protected virtual Task Migrate(InterviewDb db, CancellationToken cancel) => db.Database.MigrateAsync(cancel);
 
     /// <summary>Lets other processes in that wait until the database is up to date.</summary>
     protected virtual Task Release(InterviewDb db) => Task.CompletedTask;

@@ -5,8 +5,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Startup;
 
 /// <inheritdoc/>
-internal sealed class SqlitePreparation(IDbContextFactory<InterviewDb> contexts, SqliteFile file)
-    : Preparation(contexts)
+internal sealed class SqlitePreparation(
+    IDbContextFactory<InterviewDb> contexts, DatabaseUpgrade upgrade, SqliteFile file) : Preparation(contexts, upgrade)
 {
     // https://sqlite.org/rescode.html
     private const int Busy = 5;

@@ -14,7 +14,7 @@ namespace Interview.Questions.Checking;
 /// still a question.
 /// </summary>
 internal sealed class BankChecks(
-    string folder,
+    ContentFolders folders,
     ImmutableArray<ReadQuestion> questions,
     ImmutableArray<ReadQuiz> quizzes,
     ImmutableArray<ReadDocument> docs,
@@ -29,7 +29,7 @@ internal sealed class BankChecks(
     /// <summary>Adds what is wrong.</summary>
     public void Run(List<Fault> faults)
     {
-        var webRoot = Path.GetFullPath(Path.Combine(folder, "..", "wwwroot"));
+        var webRoot = Path.GetFullPath(Path.Combine(folders.First, "..", "wwwroot"));
         var targets = new LinkTargets(
             questions.Select(question => question.Id).ToFrozenSet(),
             quizzes.Select(quiz => quiz.Slug).ToFrozenSet(),
@@ -38,7 +38,7 @@ internal sealed class BankChecks(
             mocks.Select(mock => mock.Slug).ToFrozenSet(),
             lookups.Select(lookup => lookup.Slug).ToFrozenSet(),
             registers.Topics.Select(topic => topic.Slug).ToFrozenSet(),
-            folder,
+            folders,
             Directory.Exists(webRoot) ? webRoot : null);
 
         faults.AddRange(questions.SelectMany(question => OfQuestion(question, targets)));

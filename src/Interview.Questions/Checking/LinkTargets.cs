@@ -12,7 +12,7 @@ namespace Interview.Questions.Checking;
 /// <param name="Mocks">The slugs of all mock interviews, each with a page as a worked design.</param>
 /// <param name="Lookups">The slugs of all lookups.</param>
 /// <param name="Topics">The slugs of all topics; each has a page among the guides.</param>
-/// <param name="Content">The content folder.</param>
+/// <param name="Content">The content folders.</param>
 /// <param name="WebRoot">The folder of served files, or null where it is not at hand.</param>
 internal sealed record LinkTargets(
     FrozenSet<string> Questions,
@@ -22,7 +22,7 @@ internal sealed record LinkTargets(
     FrozenSet<string> Mocks,
     FrozenSet<string> Lookups,
     FrozenSet<string> Topics,
-    string Content,
+    ContentFolders Content,
     string? WebRoot)
 {
     /// <summary>Pages whose address no file of the bank decides.</summary>
@@ -109,7 +109,7 @@ internal sealed record LinkTargets(
         : Below(path, "/plans/") is { } plan ? Plans.Contains(plan)
         : Below(path, "/designs/") is { } mock ? Mocks.Contains(mock)
         : Below(path, "/lookup/") is { } lookup ? Lookups.Contains(lookup)
-        : PictureFile.IsBesideQuestions(path) ? File.Exists(PictureFile.PathOf(Content, path))
+        : PictureFile.IsBesideQuestions(path) ? PictureFile.PathOf("", path) is { } file && Content.Has(file)
         : Address.IsOwnImage(path) && (WebRoot is null || File.Exists(Path.Combine(WebRoot, path[1..])));
 
     private static string? Below(string path, string folder) =>

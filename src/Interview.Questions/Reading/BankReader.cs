@@ -14,16 +14,30 @@ internal sealed class BankReader
 {
     private const string Ending = ".md";
 
-    private readonly string _folder;
+    private readonly ContentFolders _folders;
     private readonly List<Fault> _faults = [];
 
-    private BankReader(string folder)
+    private BankReader(ContentFolders folders)
     {
-        _folder = folder;
+        _folders = folders;
     }
 
     /// <summary>Reads everything; what is wrong becomes a fault.</summary>
-    public static BankContent Read(string folder) => new BankReader(folder).Read();
+    public static BankContent Read(ContentFolders folders) => new BankReader(folders).Read();
+
+    /// <summary>Adds the documents of another folder that the content lacks. Their links aren't checked.</summary>
+    public static BankContent WithManual(BankContent content, string manual)
+    {
+        var folder = new ContentFolders([manual]);
+        var missing = folder.Names("docs", Ending)
+            .Except(content.Docs.Select(document => document.Slug), StringComparer.Ordinal)
+            .Select(slug => DocumentReader.Read(slug, folder.Read($"docs/{slug}{Ending}")).Document)
+            .OfType<Document>();
+        return content with
+        {
+            Docs = [.. content.Docs.Concat(missing).OrderBy(one => one.Slug, StringComparer.Ordinal)],
+        };
+    }
 
     private BankContent Read()
     {
@@ -44,7 +58,7 @@ internal sealed class BankReader
         var mocks = Each("mocks", (slug, file) => MockReader.Read(slug, file, registers));
         var lookups = Each("lookups", (slug, file) => LookupReader.Read(slug, file, registers));
 
-        new BankChecks(_folder, read, quizzes, docs, scenarios, guides, plans, stories, mocks, lookups, registers)
+        new BankChecks(_folders, read, quizzes, docs, scenarios, guides, plans, stories, mocks, lookups, registers)
             .Run(_faults);
         return new BankContent
         {
@@ -59,7 +73,7 @@ internal sealed class BankReader
             Plans = [.. plans.Select(plan => plan.Plan).OfType<StudyPlan>()],
             Stories = told,
             Mocks = mocks,
-            Scripts = new MockScripts(_folder, mocks, registers),
+            Scripts = new MockScripts(_folders, mocks, registers),
             Claims = claims.Entries,
             Sources = registers.Sources,
             Misconceptions = Counted(registers.Misconceptions, read),
@@ -75,10 +89,19 @@ internal sealed class BankReader
         Each("guides", (topic, file) => GuideReader.Read(topic, file, registers, terms));
 
     private Registers ReadRegisters() => new(
-        Register(BankFile.Read(_folder, "topics.yaml"), TopicsReader.Read, topic => topic.Slug),
-        Register(BankFile.Read(_folder, "sources.yaml"), SourcesReader.Read, source => source.Key),
+        ByModule(Register(Required("topics.yaml"), TopicsReader.Read, topic => topic.Slug)),
+        Register(Required("sources.yaml"), SourcesReader.Read, source => source.Key),
         Register(Optional("misconceptions.yaml"), MisconceptionsReader.Read, misconception => misconception.Name),
         stories: []);
+
+    /// <summary>Topics that a later folder adds to a module join it, whatever title it gives the module.</summary>
+    private static Register<Topic> ByModule(Register<Topic> topics)
+    {
+        var joined = topics.Entries.GroupBy(topic => topic.Module.Slug, StringComparer.Ordinal)
+            .SelectMany(module => module, (module, topic) => topic with { Module = module.First().Module })
+            .ToImmutableArray();
+        return new(joined, joined.ToFrozenDictionary(topic => topic.Slug, StringComparer.Ordinal), topics.IsWhole);
+    }
 
     /// <summary>One story for each scenario, by slug: that of its own file, else the one in <c>stories/</c>.</summary>
     private static ImmutableArray<ReadStory> Told(
@@ -100,34 +123,34 @@ internal sealed class BankReader
         return [.. misconceptions.Select(one => one with { QuestionCount = named.GetValueOrDefault(one.Name) })];
     }
 
-    private Register<T> Register<T>(BankFile file, Func<BankFile, ImmutableArray<T>> read, Func<T, string> name)
+    /// <summary>
+    /// The entries of all folders; where two have the same name, the later one takes the earlier's place.
+    /// </summary>
+    private Register<T> Register<T>(List<BankFile> files, Func<BankFile, ImmutableArray<T>> read, Func<T, string> name)
     {
-        var entries = read(file);
-        AddFaults([file]);
-        return new Register<T>(entries, entries.ToFrozenDictionary(name, StringComparer.Ordinal), file.Faults.IsEmpty);
+        var entries = files.SelectMany(file => read(file))
+            .GroupBy(name, (_, same) => same.Last(), StringComparer.Ordinal).ToImmutableArray();
+        AddFaults(files);
+        return new Register<T>(
+            entries,
+            entries.ToFrozenDictionary(name, StringComparer.Ordinal),
+            files.TrueForAll(file => file.Faults.IsEmpty));
     }
 
-    /// <summary>A file that a bank need not have; without it, an empty register.</summary>
-    private BankFile Optional(string path) =>
-        File.Exists(Path.Combine(_folder, path)) ? BankFile.Read(_folder, path) : BankFile.OfText(path, "{}");
+    /// <summary>A register of each folder that has it; without any, it's a fault.</summary>
+    private List<BankFile> Required(string path) =>
+        [.. _folders.Having(path).DefaultIfEmpty(_folders.First).Select(folder => BankFile.Read(folder, path))];
+
+    /// <summary>The same for one that a bank need not have.</summary>
+    private List<BankFile> Optional(string path) => _folders.Has(path) ? Required(path) : [];
 
     /// <summary>Reads the files below a folder in parallel; the result is in ordinal order of their names.</summary>
     private ImmutableArray<T> Each<T>(string below, Func<string, BankFile, T> read)
     {
-        var root = Path.Combine(_folder, below);
-        if (!Directory.Exists(root))
-        {
-            return [];
-        }
-
-        var names = Directory.EnumerateFiles(root, "*" + Ending, SearchOption.AllDirectories)
-            .Select(path => Path.GetRelativePath(root, path).Replace('\\', '/')[..^Ending.Length])
-            .Order(StringComparer.Ordinal)
-            .ToList();
-        var files = names.AsParallel().AsOrdered()
+        var files = _folders.Names(below, Ending).AsParallel().AsOrdered()
             .Select(name =>
             {
-                var file = BankFile.Read(_folder, $"{below}/{name}{Ending}");
+                var file = _folders.Read($"{below}/{name}{Ending}");
                 return (File: file, Read: read(name, file));
             })
             .ToList();

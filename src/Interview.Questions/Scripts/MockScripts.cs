@@ -16,17 +16,17 @@ internal sealed class MockScripts
     private const string VectorsPath = $"{Folder}/vectors.bin";
     private const string Header = "mock\tquestion\texpected";
 
-    private readonly string _content;
+    private readonly ContentFolders _content;
     private readonly Lazy<CommonIntents> _common;
     private readonly Lazy<WordVectors?> _vectors;
     private readonly FrozenDictionary<string, Lazy<(MockScript Script, FaultList Faults)>> _scripts;
 
-    public MockScripts(string content, ImmutableArray<ReadMock> mocks, Registers registers)
+    public MockScripts(ContentFolders content, ImmutableArray<ReadMock> mocks, Registers registers)
     {
-        _content = Path.GetFullPath(content);
+        _content = content;
         _common = new(() => CommonIntents.Read(Optional($"{Folder}/intents.yaml", "{}")));
-        _vectors = new(() => Has(VectorsPath)
-            ? WordVectors.Read(File.ReadAllBytes(Path.Combine(_content, VectorsPath)))
+        _vectors = new(() => _content.Has(VectorsPath)
+            ? WordVectors.Read(File.ReadAllBytes(_content.PathOf(VectorsPath)))
             : WordVectors.None);
         _scripts = mocks.Where(mock => mock.Mock is not null).ToFrozenDictionary(
             mock => mock.Slug,
@@ -107,16 +107,11 @@ internal sealed class MockScripts
     }
 
     private IEnumerable<Fault> Orphans(string below, string ending) =>
-        from path in Directory.Exists(Path.Combine(_content, Folder, below))
-            ? Directory.GetFiles(Path.Combine(_content, Folder, below), $"*{ending}")
-            : []
-        let slug = Path.GetFileNameWithoutExtension(path)
-        where !Has($"mocks/{slug}.md")
+        from slug in _content.Names($"{Folder}/{below}", ending)
+        where !slug.Contains('/', StringComparison.Ordinal) && !_content.Has($"mocks/{slug}.md")
         select new Fault(
             $"{Folder}/{below}/{slug}{ending}", 1, $"There is no mocks/{slug}.md.", "Name the file like its mock.");
 
-    private bool Has(string path) => File.Exists(Path.Combine(_content, path));
-
     private BankFile Optional(string path, string otherwise) =>
-        Has(path) ? BankFile.Read(_content, path) : BankFile.OfText(path, otherwise);
+        _content.Has(path) ? _content.Read(path) : BankFile.OfText(path, otherwise);
 }

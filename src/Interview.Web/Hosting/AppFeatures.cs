@@ -5,6 +5,7 @@ using Interview.Web.Features.Api;
 using Interview.Web.Features.Assessing;
 using Interview.Web.Features.Bookmarks;
 using Interview.Web.Features.Code;
+using Interview.Web.Features.Content;
 using Interview.Web.Features.Curating;
 using Interview.Web.Features.Drafts;
 using Interview.Web.Features.Embedding;
@@ -52,10 +53,10 @@ internal static class AppFeatures
             .AddAiInterviewer(configuration)
             .AddSpeech(configuration)
             .AddOperating()
-            .AddSingleton<FragmentCache>()
-            .AddSingleton<Chapters>()
-            .AddSingleton<BankSearch>()
-            .AddSingleton<OwnSearch>()
+            .AddPerBank<FragmentCache>()
+            .AddPerBank<Chapters>()
+            .AddPerBank<BankSearch>()
+            .AddPerBank<OwnSearch>()
             .AddScoped<VisitorProgress>()
             .AddSingleton<ProblemLimits>()
             .AddScoped<Curators>();

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Interview.Data;
-using Interview.Questions;
 
 namespace Interview.Web.Hosting;
 
@@ -23,16 +22,6 @@ internal static class AppSettings
         return string.IsNullOrWhiteSpace(path)
             ? throw new SettingException("Content:Path is empty; set it to the folder that holds questions/.")
             : configuration.FullPath(path);
-    }
-
-    /// <summary>Reads the question bank in the content folder.</summary>
-    /// <exception cref="SettingException">The folder is another one: an empty site would be no help.</exception>
-    public static QuestionBank Bank(this IConfiguration configuration)
-    {
-        var folder = configuration.ContentFolder();
-        return Directory.Exists(folder) && !Directory.Exists(Path.Combine(folder, "questions"))
-            ? throw new SettingException($"Content:Path is \"{folder}\"; there is no folder \"questions\" in it.")
-            : QuestionBank.Load(folder);
     }
 
     /// <summary>Whether something is turned on that is off unless it is set.</summary>
@@ -78,7 +67,11 @@ internal static class AppSettings
         var connection = configuration.GetConnectionString("Interview");
         return string.IsNullOrWhiteSpace(connection)
             ? throw new SettingException("ConnectionStrings:Interview is empty; set it to the database to use.")
-            : new DatabaseOptions(provider, connection) { Folder = configuration.Folder() };
+            : new DatabaseOptions(provider, connection)
+            {
+                Folder = configuration.Folder(),
+                BackupFolder = configuration["Database:BackupFolder"] is { Length: > 0 } folder ? folder : null,
+            };
     }
 
     private static string Folder(this IConfiguration configuration) =>

@@ -1,3 +1,4 @@
+using Interview.Web.Features.Search;
 using Interview.Web.Hosting.Draining;
 using Microsoft.AspNetCore.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
@@ -14,7 +15,8 @@ internal static class HealthEndpoints
         services.AddSingleton<StoreHealth>();
         services.AddHealthChecks()
             .AddCheck<StoreHealth>(Store)
-            .AddCheck<DrainHealth>("drain");
+            .AddCheck<DrainHealth>("drain")
+            .AddCheck<SearchHealth>("search");
         return services;
     }
 
@@ -23,6 +25,14 @@ internal static class HealthEndpoints
         routes.MapHealthChecks("/healthz", new HealthCheckOptions { Predicate = check => check.Name == Store });
         routes.MapHealthChecks("/healthz/live", new HealthCheckOptions { Predicate = _ => false });
         routes.MapHealthChecks("/healthz/ready");
+    }
+
+    /// <summary>Unhealthy until words can be looked for, a moment after the start.</summary>
+    private sealed class SearchHealth(BankSearch search) : IHealthCheck
+    {
+        public Task<HealthCheckResult> CheckHealthAsync(
+            HealthCheckContext context, CancellationToken cancellationToken = default) =>
+            Task.FromResult(search.IsReady ? HealthCheckResult.Healthy() : HealthCheckResult.Unhealthy("Warming up."));
     }
 
     /// <summary>Unhealthy from the order to stop on.</summary>

@@ -9,6 +9,7 @@ using Interview.Web.Components;
 using Interview.Web.Features.Accounts;
 using Interview.Web.Features.Accounts.SecondFactors;
 using Interview.Web.Features.Api;
+using Interview.Web.Features.Content;
 using Interview.Web.Features.Drafts;
 using Interview.Web.Features.Embedding;
 using Interview.Web.Features.Preferences;
@@ -45,7 +46,7 @@ internal static class InterviewApp
 
         builder.Services
             .AddSingleton(TimeProvider.System)
-            .AddSingleton(_ => builder.Configuration.Bank())
+            .AddContent()
             .AddInterviewData(builder.Configuration.Database())
             .AddHttpContextAccessor()
             .AddVisitors()
@@ -142,6 +143,11 @@ internal static class InterviewApp
     {
         builder.Logging.AddConsoleFormatter<JsonLines, ConsoleFormatterOptions>();
         builder.Services.AddDraining().AddTelemetry(builder.Configuration).AddHealth();
+        if (builder.Configuration.Database().Provider == DatabaseProvider.PostgreSQL)
+        {
+            WarmServer.AddTo(builder.Services);
+        }
+
         var idle = builder.Configuration.VisitorRetention();
         builder.Services.AddHostedService(services => new RetentionRounds(
             idle,

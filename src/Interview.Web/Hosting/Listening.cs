@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using Interview.Questions;
+using Interview.Web.Features.Content;
 
 namespace Interview.Web.Hosting;
 
@@ -24,7 +25,8 @@ internal static class Listening
 
         var bank = app.Services.GetRequiredService<QuestionBank>();
         Console.WriteLine($"Answers are kept in {app.Configuration.Database().Place()}.");
-        Console.WriteLine($"Questions come from {app.Configuration.ContentFolder()}.");
+        var folders = app.Services.GetRequiredService<ContentSource>().Folders;
+        Console.WriteLine($"Questions come from {string.Join(" and ", folders)}.");
         Console.WriteLine($"Questions: {bank.Questions.Length}. Quizzes: {bank.Quizzes.Length}. "
             + (bank.Faults.IsEmpty ? "No faults." : $"Faults, listed at /coverage: {bank.Faults.Length}."));
         foreach (var url in app.Urls)

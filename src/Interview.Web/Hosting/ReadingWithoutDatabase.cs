@@ -12,7 +12,7 @@ internal sealed partial class ReadingWithoutDatabase(
     private static readonly ImmutableArray<PathString> Areas =
     [
         "/guides", "/glossary", "/sources", "/designs", "/scenarios", "/docs", "/search", "/try", "/code", "/keys",
-        "/sandbox", "/embed",
+        "/sandbox", "/embed", "/lookup", "/mock",
     ];
 
     public async Task InvokeAsync(HttpContext context)

@@ -13,8 +13,8 @@ internal static class SettingNames
         StringComparer.OrdinalIgnoreCase)
     {
         ["ConnectionStrings"] = ["Interview"],
-        ["Content"] = ["Path"],
-        ["Database"] = ["Provider"],
+        ["Content"] = ["Extra", "Path"],
+        ["Database"] = ["BackupFolder", "Provider"],
         ["Interview"] = ["Folder"],
         ["Interviewer"] =
         [

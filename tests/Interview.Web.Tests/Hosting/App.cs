@@ -2,12 +2,14 @@ using System.Diagnostics.CodeAnalysis;
 using Interview.Data;
 using Interview.Data.Sessions;
 using Interview.Questions;
+using Interview.Web.Features.Content;
 using Interview.Web.Hosting;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -93,7 +95,7 @@ public class App : WebApplicationFactory<Program>
             services.Configure<PasswordHasherOptions>(hasher => hasher.IterationCount = 1);
             if (Content == Whole)
             {
-                services.AddSingleton(_ => WholeBank.Value);
+                services.AddSingleton<ContentSource, WholeContent>();
             }
         });
 
@@ -113,5 +115,10 @@ public class App : WebApplicationFactory<Program>
         var bytes = await File.ReadAllBytesAsync(file, CancellationToken.None);
         File.Delete(file);
         return bytes;
+    }
+
+    private sealed class WholeContent(IConfiguration configuration) : ContentSource(configuration)
+    {
+        public override QuestionBank Read() => Folders.Length == 1 ? WholeBank.Value : base.Read();
     }
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using Interview.Web.Components.Kit;
 using Microsoft.AspNetCore.Components;
@@ -8,7 +9,8 @@ using Microsoft.Extensions.Caching.Memory;
 namespace Interview.Web.Components.Fragments;
 
 /// <summary>The HTML of parts of pages that don't depend on who reads them: each is rendered once.</summary>
-internal sealed class FragmentCache(ILoggerFactory loggers) : IDisposable
+[SuppressMessage("Design", "CA1001", Justification = "Its cache holds only memory, and goes with its bank.")]
+internal sealed class FragmentCache(ILoggerFactory loggers)
 {
     /// <summary>All content takes a tenth of it; languages have copies of their own.</summary>
     private const int CharactersMost = 32 << 20;
@@ -25,9 +27,6 @@ internal sealed class FragmentCache(ILoggerFactory loggers) : IDisposable
         var key = new Key(content, part, VisitorLocale.Culture.Name);
         return _rendered.TryGetValue(key, out string[]? html) ? new(html!) : new(Add(key, render, page));
     }
-
-    /// <inheritdoc/>
-    public void Dispose() => _rendered.Dispose();
 
     private async Task<string[]> Add(Key key, RenderFragment render, PageParts page)
     {

@@ -1,3 +1,5 @@
+using Interview.Web.Features.Content;
+
 namespace Interview.Web.Features.Plans;
 
 /// <summary>Registers what the pages of study plans need.</summary>
@@ -5,7 +7,7 @@ internal static class PlanServices
 {
     public static IServiceCollection AddStudyPlans(this IServiceCollection services) =>
         services
-            .AddSingleton<CurrentPlan>()
-            .AddSingleton<PlanChanges>()
-            .AddSingleton<InterviewPlanActions>();
+            .AddPerBank<CurrentPlan>()
+            .AddPerBank<PlanChanges>()
+            .AddPerBank<InterviewPlanActions>();
 }

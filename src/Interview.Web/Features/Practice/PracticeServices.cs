@@ -1,3 +1,4 @@
+using Interview.Web.Features.Content;
 using Interview.Web.Features.Quiz;
 using Interview.Web.Features.Reminders;
 
@@ -7,5 +8,5 @@ namespace Interview.Web.Features.Practice;
 internal static class PracticeServices
 {
     public static IServiceCollection AddPractice(this IServiceCollection services) =>
-        services.AddSingleton<QuestionPicker>().AddSingleton<FreshExam>().AddReminders();
+        services.AddPerBank<QuestionPicker>().AddPerBank<FreshExam>().AddReminders();
 }

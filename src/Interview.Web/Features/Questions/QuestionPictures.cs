@@ -1,5 +1,6 @@
 using Interview.Questions;
-using Interview.Web.Hosting;
+using Interview.Web.Features.Content;
+
 using AspNetResults = Microsoft.AspNetCore.Http.Results;
 
 namespace Interview.Web.Features.Questions;
@@ -8,9 +9,8 @@ namespace Interview.Web.Features.Questions;
 internal static class QuestionPictures
 {
     public static void MapQuestionPictures(this IEndpointRouteBuilder routes) =>
-        routes.MapGet("/pictures/{module}/{name}", (string module, string name, IConfiguration configuration) =>
-            PictureFile.PathOf(configuration.ContentFolder(), PictureFile.AddressOf(module, name)) is { } path
-                && File.Exists(path)
+        routes.MapGet("/pictures/{module}/{name}", (string module, string name, ContentSource content) =>
+            content.Find(folder => PictureFile.PathOf(folder, PictureFile.AddressOf(module, name))) is { } path
                 ? AspNetResults.File(path, PictureFile.MediaTypeOf(name))
                 : AspNetResults.NotFound());
 }

@@ -3,6 +3,7 @@ using Interview.Data.Emails;
 using Interview.Data.Preferences;
 using Interview.Data.Reminders;
 using Interview.Web.Features.Accounts.Emails;
+using Interview.Web.Features.Content;
 using Interview.Web.Features.Today;
 
 namespace Interview.Web.Features.Reminders;
@@ -11,7 +12,7 @@ namespace Interview.Web.Features.Reminders;
 /// <remarks>With several processes, each email is claimed in the database first, so only one sends it.</remarks>
 internal sealed partial class ReviewEmails(
     ReviewReminders reminders,
-    DayGlances glances,
+    LiveContent content,
     Outbox outbox,
     SiteAddress site,
     EmailsOff off,
@@ -34,6 +35,7 @@ internal sealed partial class ReviewEmails(
                 continue;
             }
 
+            var glances = content.Current.GetRequiredService<DayGlances>();
             var due = (await glances.Of(reminder.User, cancel)).Reviews;
             if (due > 0 && await reminders.Claim(reminder.User, cancel))
             {

@@ -1,3 +1,4 @@
+using Interview.Web.Features.Content;
 using Interview.Web.Features.Scenarios.Gallery;
 using Interview.Web.Features.Scenarios.Search;
 using Interview.Web.Features.Scenarios.Stage;
@@ -8,6 +9,6 @@ internal static class ScenarioServices
 {
     /// <summary>What the pages of the scenarios share.</summary>
     public static IServiceCollection AddScenarios(this IServiceCollection services) =>
-        services.AddSingleton<SearchQueue>().AddSingleton<NamedRuns>().AddSingleton<Stills>()
-            .AddSingleton<ScenarioEntries>().AddScoped<VisitorTurns>();
+        services.AddSingleton<SearchQueue>().AddSingleton<NamedRuns>().AddPerBank<Stills>()
+            .AddPerBank<ScenarioEntries>().AddScoped<VisitorTurns>();
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
 using Interview.Data.Questions;
 using Interview.Questions;
 using Microsoft.Extensions.Caching.Memory;
@@ -6,7 +7,8 @@ using Microsoft.Extensions.Caching.Memory;
 namespace Interview.Web.Features.Search;
 
 /// <summary>Finds what is in the questions that learners added: in their own, and in no one else's.</summary>
-internal sealed class OwnSearch(OwnQuestions own, QuestionBank bank) : IDisposable
+[SuppressMessage("Design", "CA1001", Justification = "Its cache holds only memory, and goes with its bank.")]
+internal sealed class OwnSearch(OwnQuestions own, QuestionBank bank)
 {
     private const int MostRemembered = 20_000;
 
@@ -33,8 +35,6 @@ internal sealed class OwnSearch(OwnQuestions own, QuestionBank bank) : IDisposab
             new MemoryCacheEntryOptions { Size = questions.Length + 1 });
         return search;
     }
-
-    public void Dispose() => _searches.Dispose();
 
     private sealed record Remembered(ImmutableArray<Question> Questions, BankSearch Search);
 }

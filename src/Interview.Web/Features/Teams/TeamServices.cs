@@ -1,3 +1,4 @@
+using Interview.Web.Features.Content;
 using Interview.Web.Features.Teams.Inviting;
 using Interview.Web.Features.Teams.Items;
 using Interview.Web.Features.Teams.Messages;
@@ -13,12 +14,12 @@ internal static class TeamServices
 {
     public static IServiceCollection AddTeams(this IServiceCollection services) =>
         services
-            .AddSingleton<ItemLint>()
+            .AddPerBank<ItemLint>()
             .AddSingleton<SetTrial>()
-            .AddSingleton<SetFolders>()
+            .AddPerBank<SetFolders>()
             .AddHostedService<DeletionEmails>()
             .AddSingleton<Invitations>()
-            .AddSingleton<ReadySets>()
+            .AddPerBank<ReadySets>()
             .AddSingleton<Errands>()
             .AddSingleton<ResultErrands>()
             .AddSingleton<TeamEmails>()

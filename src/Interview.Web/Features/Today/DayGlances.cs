@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Interview.Data.Learning;
 using Interview.Data.Plans;
 using Interview.Practice.Coaching;
@@ -11,6 +12,7 @@ namespace Interview.Web.Features.Today;
 /// Keeps each learner's glance, since every page needs it. An answer or a tick counts at once; what else changes it,
 /// such as the end of an exam, does within a minute.
 /// </summary>
+[SuppressMessage("Design", "CA1001", Justification = "Its cache holds only memory, and goes with its bank.")]
 internal sealed class DayGlances(
     DayReader days,
     DayWords words,
@@ -19,7 +21,7 @@ internal sealed class DayGlances(
     FollowedPlans plans,
     Learners learners,
     QuestionPicker picker,
-    TimeProvider time) : IDisposable
+    TimeProvider time)
 {
     private const int LearnersMost = 20_000;
 
@@ -58,9 +60,6 @@ internal sealed class DayGlances(
     {
         HasPlan = day.Plan is not null && !day.IsPaused,
     };
-
-    /// <inheritdoc/>
-    public void Dispose() => _known.Dispose();
 
     /// <summary>A fixed study plan has no list, so all that is due counts.</summary>
     private async Task<DayGlance> OfFixedPlan(Guid user, CancellationToken cancel) =>

@@ -1,3 +1,4 @@
+using Interview.Web.Features.Content;
 using Interview.Web.Features.InterviewDay;
 using Interview.Web.Features.Speaking;
 
@@ -8,13 +9,13 @@ internal static class TodayServices
 {
     public static IServiceCollection AddToday(this IServiceCollection services) =>
         services
-            .AddSingleton<BankSyllabus>()
-            .AddSingleton<SpokenQuestions>()
-            .AddSingleton<DayReader>()
-            .AddSingleton<DayWords>()
-            .AddSingleton<DayPlaces>()
-            .AddSingleton<DayGlances>()
+            .AddPerBank<BankSyllabus>()
+            .AddPerBank<SpokenQuestions>()
+            .AddPerBank<DayReader>()
+            .AddPerBank<DayWords>()
+            .AddPerBank<DayPlaces>()
+            .AddPerBank<DayGlances>()
             .AddSingleton<DayNotes>()
-            .AddSingleton<DayGuide>()
-            .AddSingleton<AskedQuestions>();
+            .AddPerBank<DayGuide>()
+            .AddPerBank<AskedQuestions>();
 }

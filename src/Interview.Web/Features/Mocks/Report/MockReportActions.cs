@@ -1,5 +1,6 @@
 using Interview.Data.Mocks;
 using Interview.Questions;
+using Interview.Web.Features.Content;
 using Interview.Web.Features.Designs;
 using Interview.Web.Features.Mocks.Room;
 using Interview.Web.Features.Mocks.Verdicts;
@@ -12,9 +13,9 @@ namespace Interview.Web.Features.Mocks.Report;
 internal static class MockReportActions
 {
     public static IServiceCollection AddMockReports(this IServiceCollection services) =>
-        services.AddSingleton<RubricWeights>().AddSingleton<MockRuns>().AddSingleton<ReportReader>()
-            .AddSingleton<InterviewerTurns>()
-            .AddSingleton<Reviews>();
+        services.AddPerBank<RubricWeights>().AddPerBank<MockRuns>().AddPerBank<ReportReader>()
+            .AddPerBank<InterviewerTurns>()
+            .AddPerBank<Reviews>();
 
     public static void MapMockReports(this IEndpointRouteBuilder routes)
     {

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using Interview.Data.Teams.Sets;
 using Interview.Questions;
+using Interview.Web.Features.Content;
 using Interview.Web.Features.Teams.Sets.Files;
-using Interview.Web.Hosting;
 
 namespace Interview.Web.Features.Teams.Inviting;
 
@@ -11,11 +11,13 @@ internal sealed partial class ReadySets
 {
     private const string SummaryKey = "summary:";
 
-    public ReadySets(IConfiguration configuration, QuestionBank bank, ILogger<ReadySets> log)
+    public ReadySets(ContentSource content, QuestionBank bank, ILogger<ReadySets> log)
     {
-        var folder = Path.Combine(configuration.ContentFolder(), "sets");
+        var files = content.Folders.Reverse().Select(folder => Path.Combine(folder, "sets")).Where(Directory.Exists)
+            .SelectMany(folder => Directory.GetFiles(folder, "*.md"))
+            .DistinctBy(Path.GetFileName, StringComparer.Ordinal);
         var sets = new List<ReadySet>();
-        foreach (var file in Directory.Exists(folder) ? Directory.GetFiles(folder, "*.md") : [])
+        foreach (var file in files)
         {
             var (set, problem) = Read(Path.GetFileNameWithoutExtension(file), File.ReadAllLines(file), bank);
             sets.AddRange(set is null ? [] : [set]);

@@ -1,0 +1,39 @@
+using System.Collections.Immutable;
+
+namespace Interview.Questions.Reading;
+
+/// <summary>Content folders that are read as one: of two files with the same path, the later folder's counts.</summary>
+/// <param name="folders">The folders; the first is the bank itself.</param>
+internal sealed class ContentFolders(IEnumerable<string> folders)
+{
+    private readonly ImmutableArray<string> _folders = [.. folders.Select(Path.GetFullPath)];
+
+    /// <summary>The folder of the bank itself.</summary>
+    public string First => _folders[0];
+
+    /// <summary>The folders that have a file, in their order.</summary>
+    /// <param name="path">Its path within a content folder.</param>
+    public IEnumerable<string> Having(string path) => _folders.Where(folder => File.Exists(Path.Combine(folder, path)));
+
+    /// <summary>Whether one of the folders has a file.</summary>
+    public bool Has(string path) => Having(path).Any();
+
+    /// <summary>The full path of the file that counts; where there is none, of the place where it's missing.</summary>
+    public string PathOf(string path) => Path.Combine(FolderOf(path), path);
+
+    /// <summary>Reads the file that counts.</summary>
+    public BankFile Read(string path) => BankFile.Read(FolderOf(path), path);
+
+    /// <summary>The paths of the files below a folder, from there and without their ending, in ordinal order.</summary>
+    public List<string> Names(string below, string ending) =>
+    [
+        .. _folders.Select(folder => Path.Combine(folder, below)).Where(Directory.Exists)
+            .SelectMany(
+                root => Directory.EnumerateFiles(root, "*" + ending, SearchOption.AllDirectories),
+                (root, file) => Path.GetRelativePath(root, file).Replace('\\', '/')[..^ending.Length])
+            .Distinct(StringComparer.Ordinal)
+            .Order(StringComparer.Ordinal),
+    ];
+
+    private string FolderOf(string path) => _folders.Length == 1 ? First : Having(path).LastOrDefault(First);
+}

@@ -1,0 +1,45 @@
+using Interview.Questions;
+
+namespace Interview.Web.Features.Content;
+
+/// <summary>Registers the content, and what has to be made anew when it changes.</summary>
+internal static class ContentServices
+{
+    public static IServiceCollection AddContent(this IServiceCollection services) => services
+        .AddSingleton<ContentSource>()
+        .AddSingleton<LiveContent>()
+        .AddSingleton<IQuestionSource, LatestQuestions>()
+        .AddHostedService<ContentRounds>()
+        .AddScoped(provider => provider.GetRequiredService<LiveContent>().Current)
+        .AddTransient(provider => EditionOf(provider).Bank);
+
+    /// <summary>
+    /// Adds a service that takes the <see cref="QuestionBank"/>, or one that does: a singleton would keep the first
+    /// bank forever. It can't be disposable, since the requests that share it would dispose of it.
+    /// </summary>
+    public static IServiceCollection AddPerBank<T>(this IServiceCollection services)
+        where T : class => services
+        .AddSingleton(new PerBank(typeof(T)))
+        .AddTransient(provider => EditionOf(provider).GetRequiredService<T>());
+
+    /// <summary>A request or a live page stays with the edition that it began with. Others get the latest.</summary>
+    private static Edition EditionOf(IServiceProvider provider) =>
+        provider.GetRequiredService<LiveContent>() is var content && ReferenceEquals(provider, content.App)
+            ? content.Current
+            : provider.GetRequiredService<Edition>();
+
+    /// <summary>Says that each edition has its own service of a type.</summary>
+    internal sealed record PerBank(Type Type);
+
+    /// <summary>The questions for what's stored. A session has frozen its own, so a change doesn't alter it.</summary>
+    private sealed class LatestQuestions(LiveContent content) : IQuestionSource
+    {
+        public IEnumerable<Question> Questions => content.Current.Bank.Questions;
+
+        public IEnumerable<Question> MockQuestions => content.Current.Bank.MockQuestions;
+
+        public Question? Find(string id) => content.Current.Bank.Find(id);
+
+        public Question Restore(string id, string source) => content.Current.Bank.Restore(id, source);
+    }
+}

@@ -1,0 +1,174 @@
+using Interview.Data.Model;
+using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Formats;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Infrastructure;
+using Microsoft.EntityFrameworkCore.Migrations;
+using Microsoft.EntityFrameworkCore.Migrations.Operations;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Npgsql;
+
+namespace Interview.Data.Tests.Startup;
+
+/// <summary>An upgrade has a backup before it and a line after it, and the last release goes on serving.</summary>
+public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
+{
+    /// <summary>The last migration of the last release.</summary>
+    private const string Released = "TeamInterviews";
+
+    /// <summary>
+    /// Migrations that drop what the last release no longer uses, each with a comment that says since when.
+    /// </summary>
+    private static readonly string[] Contracting = [];
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("interview-upgrade-");
+    private readonly Lines _log = new();
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    [Fact]
+    public async Task The_last_release_can_live_with_every_later_migration()
+    {
+        await using var services = Services(new(DatabaseProvider.PostgreSQL, "Host=127.0.0.1"));
+        await using var db =
+            await services.GetRequiredService<IDbContextFactory<InterviewDb>>().CreateDbContextAsync(Cancel);
+        var assembly = db.GetService<IMigrationsAssembly>();
+
+        var operations = assembly.Migrations.Values.SkipWhile(type => type.Name != Released).Skip(1)
+            .Where(type => !Contracting.Contains(type.Name, StringComparer.Ordinal))
+            .SelectMany(type => assembly.CreateMigration(type, db.Database.ProviderName!).UpOperations)
+            .ToList();
+
+        var added =
+            operations.OfType<CreateTableOperation>().Select(table => table.Name).ToHashSet(StringComparer.Ordinal);
+        Assert.All(operations, operation => Assert.True(IsAdditive(operation, added), $"{operation} breaks it."));
+    }
+
+    [Fact]
+    public async Task A_file_is_backed_up_as_it_was_and_only_for_an_upgrade()
+    {
+        var options = OldFile();
+
+        await Start(options);
+        await Start(options);
+
+        var backup = Assert.Single(_folder.GetFiles("before-upgrade-*.db")).FullName;
+        Assert.Matches($"^Database upgraded from {Released} to [A-Za-z]+[.] ", Assert.Single(_log.All));
+        Assert.Contains(backup, _log.All[0], StringComparison.Ordinal);
+        Assert.EndsWith(
+            Released,
+            await LastMigration(options with { ConnectionString = FileAt(backup) }),
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Without_its_backup_nothing_is_upgraded()
+    {
+        var options = OldFile() with { BackupFolder = Path.Combine(_folder.FullName, "old.db", "below-a-file") };
+
+        var refusal = await Assert.ThrowsAsync<DatabaseUnavailableException>(() => Start(options));
+
+        Assert.Contains("Database:BackupFolder", refusal.Message, StringComparison.Ordinal);
+        Assert.EndsWith(Released, await LastMigration(options), StringComparison.Ordinal);
+        await Start(options with { BackupFolder = "none" });
+        Assert.Contains("without a backup", Assert.Single(_log.All), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_migration_that_waits_for_a_table_lets_other_nodes_use_it()
+    {
+        DatabaseOptions options = new(DatabaseProvider.PostgreSQL, await server.CreateDatabase())
+        {
+            BackupFolder = _folder.FullName,
+        };
+        await With(options, db => db.GetService<IMigrator>().MigrateAsync(Released, Cancel));
+        await using var source = NpgsqlDataSource.Create(options.ConnectionString);
+        await using var report = await source.OpenConnectionAsync(Cancel);
+        await using var slow = await report.BeginTransactionAsync(Cancel);
+        await using var read = new NpgsqlCommand("SELECT count(*) FROM attempts", report, slow);
+        await read.ExecuteScalarAsync(Cancel);
+
+        var upgrade = Start(options);
+        await using var waiting = source.CreateCommand(
+            "SELECT count(*) FROM pg_locks WHERE NOT granted AND relation = 'attempts'::regclass");
+        while (!upgrade.IsCompleted && await waiting.ExecuteScalarAsync(Cancel) is 0L)
+        {
+            await Task.Yield();
+        }
+
+        await using var other = source.CreateCommand("SELECT count(*) FROM attempts");
+        Assert.Equal(0L, await other.ExecuteScalarAsync(Cancel)); // behind a migration that insists, it would time out
+        await slow.RollbackAsync(Cancel);
+        await upgrade;
+        Assert.Contains(
+            Assert.Single(_folder.GetFiles("*.dump")).Name, Assert.Single(_log.All), StringComparison.Ordinal);
+    }
+
+    /// <summary>A row of a new table must not keep the last release from deleting the row that it refers to.</summary>
+    private static bool IsAdditive(MigrationOperation operation, HashSet<string> newTables) => operation switch
+    {
+        CreateTableOperation table => table.ForeignKeys.TrueForAll(key => newTables.Contains(key.PrincipalTable)
+            || key.OnDelete is ReferentialAction.Cascade or ReferentialAction.SetNull),
+        ITableMigrationOperation change when newTables.Contains(change.Table) => true,
+        AddColumnOperation column => column.IsNullable || column.DefaultValue is not null,
+        CreateIndexOperation index => !index.IsUnique,
+        _ => false,
+    };
+
+    private static string FileAt(string path) => $"Data Source={path};Pooling=false";
+
+    private DatabaseOptions OldFile()
+    {
+        var file = Path.Combine(_folder.FullName, "old.db");
+        File.Copy(new DataFormat("2").File, file);
+        return new(DatabaseProvider.Sqlite, FileAt(file));
+    }
+
+    private ServiceProvider Services(DatabaseOptions options) => new ServiceCollection()
+        .AddSingleton(TimeProvider.System)
+        .AddSingleton(DataFormat.NoQuestions())
+        .AddSingleton<ILogger<Data.Startup.DatabaseUpgrade>>(_log)
+        .AddInterviewData(options)
+        .BuildServiceProvider();
+
+    private async Task Start(DatabaseOptions options)
+    {
+        await using var services = Services(options);
+        await services.PrepareInterviewDatabase(Cancel);
+    }
+
+    private async Task With(DatabaseOptions options, Func<InterviewDb, Task> work)
+    {
+        await using var services = Services(options);
+        await using var db =
+            await services.GetRequiredService<IDbContextFactory<InterviewDb>>().CreateDbContextAsync(Cancel);
+        await work(db);
+    }
+
+    private async Task<string> LastMigration(DatabaseOptions options)
+    {
+        var last = "";
+        await With(options, async db => last = (await db.Database.GetAppliedMigrationsAsync(Cancel)).Last());
+        return last;
+    }
+
+    private sealed class Lines : ILogger<Data.Startup.DatabaseUpgrade>
+    {
+        public List<string> All { get; } = [];
+
+        public bool IsEnabled(LogLevel logLevel) => true;
+
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public void Log<TState>(
+            LogLevel logLevel,
+            EventId eventId,
+            TState state,
+            Exception? exception,
+            Func<TState, Exception?, string> formatter) => All.Add(formatter(state, exception));
+    }
+}
