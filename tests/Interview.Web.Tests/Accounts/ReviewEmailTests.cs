@@ -99,10 +99,10 @@ public sealed class ReviewEmailTests(MailingApp app) : IClassFixture<MailingApp>
     private async Task SendDue(DateTimeOffset now)
     {
         var time = new FixedTime(now);
-        using var glances = ActivatorUtilities.CreateInstance<DayGlances>(
+        var glances = ActivatorUtilities.CreateInstance<DayGlances>(
             app.Services, ActivatorUtilities.CreateInstance<DayReader>(app.Services, time), time);
-        await ActivatorUtilities.CreateInstance<ReviewEmails>(app.Services, glances, time)
-            .SendDue(TestContext.Current.CancellationToken);
+        await ActivatorUtilities.CreateInstance<ReviewEmails>(app.Services, time)
+            .SendDue(glances, TestContext.Current.CancellationToken);
     }
 
     /// <summary>Mails are sent in their order: what came before this one would arrive first.</summary>

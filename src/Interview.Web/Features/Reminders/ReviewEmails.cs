@@ -24,7 +24,7 @@ internal sealed partial class ReviewEmails(
     private const int LastHour = 20;
 
     /// <summary>Writes to everyone for whom it is time.</summary>
-    public async Task SendDue(CancellationToken cancel)
+    public async Task SendDue(DayGlances glances, CancellationToken cancel)
     {
         foreach (var reminder in await reminders.Wanted(cancel))
         {
@@ -35,7 +35,6 @@ internal sealed partial class ReviewEmails(
                 continue;
             }
 
-            var glances = content.Current.GetRequiredService<DayGlances>();
             var due = (await glances.Of(reminder.User, cancel)).Reviews;
             if (due > 0 && await reminders.Claim(reminder.User, cancel))
             {
@@ -50,7 +49,8 @@ internal sealed partial class ReviewEmails(
         outbox.IsOpen && site.Address is not null ? base.ExecuteAsync(stoppingToken) : Task.CompletedTask;
 
     /// <inheritdoc/>
-    protected override Task Round(CancellationToken cancel) => SendDue(cancel);
+    protected override Task Round(CancellationToken cancel) =>
+        SendDue(content.Current.GetRequiredService<DayGlances>(), cancel);
 
     private Email Write(Reminder reminder, int due)
     {
