@@ -38,7 +38,7 @@ public sealed partial class LiveContentTests : IAsyncDisposable
 
         Assert.StartsWith("5 questions", await Heading(browser, "/practice"), StringComparison.Ordinal);
         Assert.Equal("1 question", await Heading(browser, "/questions?q=orders"));
-        Assert.Equal("Correct", (await browser.Answer(Id, ("answer", "true"))).QuerySelector(".verdict")!.TextContent);
+        Assert.Equal("Correct", (await browser.Answer(Id, ("answer", "1"))).QuerySelector(".verdict")!.TextContent);
     }
 
     [Fact]

@@ -59,8 +59,12 @@ public sealed class FailureTests(App app) : IClassFixture<App>
 
         await SaysNoCause(answer);
         await own.Query("ALTER TABLE attempts RENAME TO lost");
-        foreach (var reading in new[]
-            { "/", "/guides", "/guides/replication", "/guides/replication/lag", "/scenarios/quorum", "/docs" })
+        string[] readings =
+        [
+            "/", "/guides", "/guides/replication", "/guides/replication/lag", "/scenarios/quorum", "/docs",
+            "/lookup/redis", "/mock",
+        ];
+        foreach (var reading in readings)
         {
             Assert.NotNull((await browser.Page(reading)).QuerySelector("main h1"));
         }

@@ -4,6 +4,7 @@ using Interview.Web.Features.Accounts.Emails;
 using Interview.Web.Features.Accounts.Providers;
 using Interview.Web.Features.Accounts.SecondFactors;
 using Interview.Web.Features.Api.Trackers;
+using Interview.Web.Features.Content;
 using Interview.Web.Features.Curating;
 using Interview.Web.Features.Mocks.Ai;
 using Interview.Web.Features.Mocks.Speech;
@@ -63,7 +64,7 @@ public sealed class PromisedSettingTests
         Func<object?>[] readings =
         [
             () => settings.Database(),
-            () => settings.ContentFolder(),
+            () => string.Join(' ', new ContentSource(settings).Folders),
             () => MailSettings.Of(settings),
             () => SiteAddress.Of(settings),
             () => AshbyAddress.Of(settings),
