@@ -252,7 +252,7 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
     private static void Describe(EntityTypeBuilder<DraftRow> drafts)
     {
         drafts.HasKey(draft => new { draft.UserId, draft.Name });
-        drafts.HasOne<UserRow>().WithMany().HasForeignKey(draft => draft.UserId).OnDelete(DeleteBehavior.Restrict);
+        drafts.HasOne<UserRow>().WithMany().HasForeignKey(draft => draft.UserId).OnDelete(DeleteBehavior.Cascade);
         drafts.HasIndex(draft => draft.ChangedAt);
     }
 

@@ -2340,7 +2340,7 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.HasOne("Interview.Data.Model.UserRow", null)
                         .WithMany()
                         .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
+                        .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired()
                         .HasConstraintName("fk_drafts_users_user_id");
                 });

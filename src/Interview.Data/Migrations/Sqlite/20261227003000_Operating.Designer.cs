@@ -2333,7 +2333,7 @@ namespace Interview.Data.Migrations.Sqlite
                     b.HasOne("Interview.Data.Model.UserRow", null)
                         .WithMany()
                         .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Restrict)
+                        .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired()
                         .HasConstraintName("fk_drafts_users_user_id");
                 });
