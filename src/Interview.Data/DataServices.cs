@@ -185,6 +185,7 @@ public static class DataServices
         services.AddService<SignIns>();
         services.AddService<UsedCodes>();
         services.AddService<LearnerData>();
+        services.AddService<UserDirectory>().AddService<UserActs>().AddService<AccountMerges>();
 
         // Identity reads, changes and saves within a request, so its context remembers what it has read.
         services.AddScoped(provider =>

@@ -1,6 +1,5 @@
 using System.CommandLine;
-using Interview.Web.Features.Accounts.Passwords;
-using Interview.Web.Features.Accounts.SecondFactors;
+using Interview.Web.Features.Operating.Users;
 using Interview.Web.Hosting;
 
 namespace Interview.Tool;
@@ -16,7 +15,13 @@ internal static class SiteCommand
 
     private static readonly Argument<string> Address = new("ADDRESS")
     {
-        Description = "The email address of the account.",
+        Description = "The email address of the account, or its ID.",
+    };
+
+    private static readonly Argument<string> Word = new("WORD")
+    {
+        Description = "A part of an email address.",
+        Arity = ArgumentArity.ZeroOrOne,
     };
 
     /// <summary><c>serve</c>: runs the site until it is stopped.</summary>
@@ -28,21 +33,21 @@ internal static class SiteCommand
         return command;
     }
 
-    /// <summary><c>reset-password</c>: helps the owner of an account where the site sends no emails.</summary>
-    public static Command ResetPassword() => OnAccount(
-        ResetCommand.Name, "Prints a link behind which the owner of an account chooses a new password.");
-
-    /// <summary><c>reset-second-factor</c>: helps the owner of an account who lost theirs.</summary>
-    public static Command ResetSecondFactor() => OnAccount(
-        FactorResetCommand.Name, "Removes the authenticator app and the passkeys of an account.");
-
-    private static Command OnAccount(string name, string description)
+    /// <summary>The commands on accounts, such as <c>users</c> and <c>reset-password</c>.</summary>
+    public static IEnumerable<Command> OnUsers() => UserCommand.All.Select(work =>
     {
-        var command = Create(name, description, arguments => Launch.Run(
-            [name, arguments.GetRequiredValue(Address), .. arguments.UnmatchedTokens], SiteSettings.Complete));
-        command.Add(Address);
+        var word = work.NeedsAddress ? Address : Word;
+        var command = Create(work.Name, work.Summary, arguments => Launch.Run(
+            [work.Name, .. Words(arguments, word)], SiteSettings.Complete), word);
+        command.Add(word);
         return command;
-    }
+    });
+
+    /// <summary>What follows the name. If the optional word is left out, it gets the first setting's key.</summary>
+    private static string[] Words(ParseResult arguments, Argument<string>? word) =>
+        word is not null && arguments.GetValue(word) is { } first
+            ? [first, .. arguments.UnmatchedTokens]
+            : [.. arguments.UnmatchedTokens];
 
     private static Task<int> RunSite(ParseResult arguments)
     {
@@ -54,12 +59,15 @@ internal static class SiteCommand
         });
     }
 
-    private static Command Create(string name, string description, Func<ParseResult, Task<int>> run)
+    private static Command Create(
+        string name, string description, Func<ParseResult, Task<int>> run, Argument<string>? first = null)
     {
         var command = new Command(name, description) { TreatUnmatchedTokensAsErrors = false };
         command.SetAction(async (arguments, _) =>
         {
-            if (SiteSettings.Stray(arguments.UnmatchedTokens) is not { } word)
+            var words = Words(arguments, first);
+            var settings = words is [['-', ..], ..] ? words : arguments.UnmatchedTokens;
+            if (SiteSettings.Stray(settings) is not { } word)
             {
                 return await run(arguments);
             }

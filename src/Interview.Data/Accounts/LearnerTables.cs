@@ -120,7 +120,16 @@ internal static class LearnerTables
         new LearnerTable<Account>(
             "account",
             (db, learner) => db.Accounts.Where(row => row.Id == learner),
-            row => new { row.Id, row.Email, row.EmailConfirmed, row.TwoFactorEnabled }),
+            row => new
+            {
+                row.Id,
+                row.Email,
+                row.EmailConfirmed,
+                row.TwoFactorEnabled,
+                row.SeenAt,
+                row.IsOperator,
+                row.BlockedAt,
+            }),
         new LearnerTable<UserRow>("learner", (db, learner) => db.Users.Where(row => row.Id == learner)),
     ];
 
@@ -136,6 +145,13 @@ internal static class LearnerTables
             return;
         }
 
+        await MoveRows(db, visitor, account);
+        await db.Users.Where(user => user.Id == visitor).ExecuteDeleteAsync();
+    }
+
+    /// <summary>Makes all that a learner did an account's.</summary>
+    public static async Task MoveRows(InterviewDb db, Guid visitor, Guid account)
+    {
         await MakeRoomForPlan(db, visitor, account);
         await KeepInterview(db, visitor, account);
         await KeptItems.Join(db, visitor, account);
@@ -146,8 +162,6 @@ internal static class LearnerTables
         {
             await table.Move(db, visitor, account);
         }
-
-        await db.Users.Where(user => user.Id == visitor).ExecuteDeleteAsync();
     }
 
     /// <summary>The interview that a visitor has named counts for an account that knows of none.</summary>

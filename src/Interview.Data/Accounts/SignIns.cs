@@ -57,6 +57,7 @@ public sealed class SignIns
                 SeenAt = now,
             };
             db.SignIns.Add(signIn);
+            await SeeAccount(db, account, now);
             await db.SaveChangesAsync();
             return signIn.Id;
         }, cancel);
@@ -80,7 +81,7 @@ public sealed class SignIns
             .SingleOrDefaultAsync(cancel);
         if (seen + SeenEvery <= _time.Now())
         {
-            await See(signIn.Value, cancel);
+            await See(user, signIn.Value, cancel);
         }
 
         return seen is not null;
@@ -108,16 +109,27 @@ public sealed class SignIns
         return _transactions.Run(db => db.SignIns.Where(row => row.At <= ended).ExecuteDeleteAsync(), cancel);
     }
 
-    private IQueryable<SignInRow> Current(InterviewDb db, Guid account)
+    /// <summary>The sign-ins of an account that still hold. A blocked account has none.</summary>
+    internal IQueryable<SignInRow> Current(InterviewDb db, Guid account)
     {
         var ended = _time.Now() - Lifetime;
         return db.SignIns
             .Where(row => row.AccountId == account && row.At > ended)
-            .Where(row => db.Accounts.Any(owner => owner.Id == account && owner.SecurityStamp == row.Stamp));
+            .Where(row => db.Accounts.Any(
+                owner => owner.Id == account && owner.SecurityStamp == row.Stamp && owner.BlockedAt == null));
     }
 
-    private Task<int> See(Guid signIn, CancellationToken cancel) => _transactions.Run(
-        db => db.SignIns.Where(row => row.Id == signIn)
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.SeenAt, _time.Now())),
+    private static Task<int> SeeAccount(InterviewDb db, Guid account, DateTimeOffset now) =>
+        db.Accounts.Where(row => row.Id == account)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.SeenAt, now));
+
+    private Task<int> See(Guid account, Guid signIn, CancellationToken cancel) => _transactions.Run(
+        async db =>
+        {
+            var now = _time.Now();
+            await db.SignIns.Where(row => row.Id == signIn)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.SeenAt, now));
+            return await SeeAccount(db, account, now);
+        },
         cancel);
 }

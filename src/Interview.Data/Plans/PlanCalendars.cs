@@ -32,6 +32,7 @@ public sealed class PlanCalendars
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await db.StudyPlans
             .Where(plan => plan.CalendarKey == key)
+            .Where(plan => !db.Accounts.Any(account => account.Id == plan.UserId && account.BlockedAt != null))
             .Select(plan => (Guid?)plan.UserId)
             .SingleOrDefaultAsync(cancel);
     }

@@ -27,7 +27,8 @@ public sealed class ReviewReminders
         return await db.Settings
             .Where(row => row.Settings.EmailsReviews && row.RemindedAt <= lately)
             .Join(
-                db.Accounts.Where(account => account.EmailConfirmed && account.Email != null),
+                db.Accounts.Where(account => account.EmailConfirmed && account.Email != null)
+                    .Where(account => account.BlockedAt == null),
                 row => row.UserId,
                 account => account.Id,
                 (row, account) => new Reminder(row.UserId, account.Email!, row.Settings.TimeZone))

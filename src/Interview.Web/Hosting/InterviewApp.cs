@@ -7,6 +7,7 @@ using Interview.Data.Visitors;
 using Interview.Questions;
 using Interview.Web.Components;
 using Interview.Web.Features.Accounts;
+using Interview.Web.Features.Accounts.Admission;
 using Interview.Web.Features.Accounts.SecondFactors;
 using Interview.Web.Features.Api;
 using Interview.Web.Features.Content;
@@ -115,6 +116,7 @@ internal static class InterviewApp
         app.UseMiddleware<CookielessFrames>();
         app.UseAuthentication();
         app.UseMiddleware<EarlierSignIns>();
+        app.UseMiddleware<SignInGate>();
     }
 
     private static void UseForms(WebApplication app)

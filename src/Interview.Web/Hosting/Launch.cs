@@ -1,6 +1,5 @@
 using Interview.Data;
-using Interview.Web.Features.Accounts.Passwords;
-using Interview.Web.Features.Accounts.SecondFactors;
+using Interview.Web.Features.Operating.Users;
 
 namespace Interview.Web.Hosting;
 
@@ -13,6 +12,12 @@ internal static class Launch
     /// <returns>The exit code.</returns>
     public static async Task<int> Run(string[] arguments, Action<ConfigurationManager>? configure = null)
     {
+        if (CommandHelp.IsAskedFor(arguments))
+        {
+            Console.WriteLine(CommandHelp.Text());
+            return 0;
+        }
+
         try
         {
             var (command, word, settings) = Cut(arguments);
@@ -21,14 +26,12 @@ internal static class Launch
             return command switch
             {
                 null => await Serve(Build(builder)),
-                ResetCommand.Name when word is not null => await Build(builder).PrintResetLink(word),
-                ResetCommand.Name => throw new SettingException(ResetCommand.Usage),
-                FactorResetCommand.Name when word is not null => await Build(builder).ResetSecondFactor(word),
-                FactorResetCommand.Name => throw new SettingException(FactorResetCommand.Usage),
+                { } name when UserCommand.All.FirstOrDefault(one => one.Name == name) is { } onUsers =>
+                    await onUsers.Run(builder, word),
                 { } name when DatabaseCommand.All.TryGetValue(name, out var work) =>
                     await work.Run(builder.Configuration, word),
                 _ => throw new SettingException(
-                    $"There is no command \"{command}\". Write settings as --urls http://localhost:5090."),
+                    $"There is no command \"{command}\". See --help, and write settings as --KEY VALUE."),
             };
         }
         catch (Exception failure) when (StartupFailure.Explain(failure) is { } line)

@@ -28,7 +28,11 @@ internal static class SettingNames
             "UserKey", "VerifiesEmails",
         ],
         ["Retention"] = ["VisitorDays"],
-        ["Site"] = ["Address", "Curators", "HstsIncludeSubDomains", "Operators", "RequireSecondFactor"],
+        ["Site"] =
+        [
+            "Address", "Curators", "HstsIncludeSubDomains", "Operators", "RequireSecondFactor", "RequireSignIn",
+            "SignUp",
+        ],
         ["Uploads"] = ["VirusScanner"],
         ["Webhooks"] = ["AllowPrivateNetworks", "AshbyAddress"],
     }.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);

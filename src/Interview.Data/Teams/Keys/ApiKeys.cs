@@ -58,8 +58,10 @@ public sealed class ApiKeys
     {
         var hash = LinkKey.HashOf(key);
         await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var paused = PausedKeys.Made(db);
         return await db.ApiKeys
             .Where(row => row.KeyHash == hash)
+            .Where(row => !paused.Any(made => made.OrganizationId == row.OrganizationId && made.Subject == row.Id))
             .Select(row => new ApiCaller(row.Id, row.OrganizationId, row.Scopes))
             .SingleOrDefaultAsync(cancel);
     }

@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Members;
 
-/// <summary>Lets owners keep or withdraw the keys, links, and rules of members who lost their role.</summary>
+/// <summary>Lets owners keep or withdraw the keys, links, and rules of members who lost their role, or are blocked.</summary>
 public sealed class Leftovers
 {
     private readonly TeamDoor _door;
@@ -55,6 +55,7 @@ public sealed class Leftovers
     {
         var roles = await work.Db.Members
             .Where(row => row.OrganizationId == work.Organization)
+            .Where(row => work.Db.Accounts.Any(account => account.Id == row.UserId && account.BlockedAt == null))
             .ToDictionaryAsync(row => row.UserId, row => row.Role, cancel);
         var kept = await work.Db.AuditEntries
             .Where(row => row.OrganizationId == work.Organization && row.Act == TeamAct.KeptLeftover)

@@ -35,6 +35,7 @@ internal static class TeamEnds
             made.OrganizationId == invitation.OrganizationId
             && made.Act == TeamAct.InvitedMember
             && made.Subject == invitation.Id
+            && db.Accounts.Any(maker => maker.Id == made.By && maker.BlockedAt == null)
             && db.Members.Any(member => member.OrganizationId == made.OrganizationId
                 && member.UserId == made.By
                 && Managing.Contains(member.Role))));

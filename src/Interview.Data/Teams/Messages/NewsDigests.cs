@@ -55,7 +55,7 @@ public sealed class NewsDigests
     {
         var user = notices[0].UserId;
         var member = await Member(db, notices[0]).SingleOrDefaultAsync(cancel);
-        var address = await db.Accounts.Where(row => row.Id == user && row.EmailConfirmed)
+        var address = await db.Accounts.Where(row => row.Id == user && row.EmailConfirmed && row.BlockedAt == null)
             .Select(row => row.Email).SingleOrDefaultAsync(cancel);
         return member is null || address is null ? null : new Digest(user, member.OrganizationId, address,
         [

@@ -42,6 +42,7 @@ public sealed class DeletionWarnings
         foreach (var warning in await Soon(db, Unwarned(db), now).ToListAsync(cancel))
         {
             var owners = await db.Accounts
+                .Where(account => account.BlockedAt == null)
                 .Where(account => account.Email != null && account.EmailConfirmed && db.Members.Any(row =>
                     row.OrganizationId == warning.Team && row.UserId == account.Id && row.Role == TeamRole.Owner))
                 .Select(account => new { account.Id, account.Email })

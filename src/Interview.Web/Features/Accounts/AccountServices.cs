@@ -1,9 +1,11 @@
 using Interview.Data.Accounts;
 using Interview.Web.Features.Accounts.Addresses;
+using Interview.Web.Features.Accounts.Admission;
 using Interview.Web.Features.Accounts.Authenticators;
 using Interview.Web.Features.Accounts.Emails;
 using Interview.Web.Features.Accounts.Forms;
 using Interview.Web.Features.Accounts.Logging;
+using Interview.Web.Features.Accounts.Merging;
 using Interview.Web.Features.Accounts.OwnData;
 using Interview.Web.Features.Accounts.Passkeys;
 using Interview.Web.Features.Accounts.Passwords;
@@ -12,6 +14,7 @@ using Interview.Web.Features.Accounts.Providers;
 using Interview.Web.Features.Accounts.Registering;
 using Interview.Web.Features.Accounts.SecondFactors;
 using Interview.Web.Features.Accounts.SigningIn;
+using Interview.Web.Features.Operating.Users;
 using Interview.Web.Hosting;
 using Microsoft.AspNetCore.Components.Server.Circuits;
 using Microsoft.AspNetCore.Identity;
@@ -39,7 +42,10 @@ internal static class AccountServices
             .AddScoped<Authenticator>()
             .AddScoped<FactorSetup>()
             .AddSingleton(SecondFactorRule.Of(configuration))
+            .AddSingleton(SignInRule.Of(configuration))
             .AddScoped<ProviderSignIn>()
+            .AddScoped<AccountMerge>()
+            .AddScoped<UserOperations>()
             .AddScoped<CircuitHandler, SignedInCircuits>()
             .AddSingleton<CookieCheck>()
             .AddSingleton<KnownBrowser>()
@@ -56,6 +62,7 @@ internal static class AccountServices
         services.AddAuthentication()
             .AddCookie(IdentityConstants.TwoFactorUserIdScheme, cookie => Describe(cookie, "interview-step"))
             .AddCookie(FactorSetup.Scheme, cookie => Describe(cookie, "interview-factor"))
+            .AddCookie(AccountMerge.Scheme, cookie => Describe(cookie, "interview-merge"))
             .AddCookie(IdentityConstants.ExternalScheme, cookie => Describe(cookie, "interview-provider"))
             .AddProviders(configuration);
         return services.AddMails(configuration, environment);
@@ -68,6 +75,7 @@ internal static class AccountServices
         routes.MapFirstPasskey();
         routes.MapProviders();
         routes.MapDataDownload();
+        routes.MapUsers();
     }
 
     private static IServiceCollection AddMails(
@@ -84,6 +92,7 @@ internal static class AccountServices
 
         return services
             .AddSingleton(SiteAddress.Of(configuration))
+            .AddSingleton(SignUpRule.Of(configuration, sendsEmails: delivery is not null))
             .AddSingleton<Outbox>()
             .AddHostedService<MailRounds>()
             .AddScoped<AccountMails>();

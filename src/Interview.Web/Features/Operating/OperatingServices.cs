@@ -10,6 +10,5 @@ internal static class OperatingServices
         .AddSingleton<ProcessMeter>()
         .AddHostedService(provider => provider.GetRequiredService<ProcessMeter>())
         .AddScoped<OperatingReport>()
-        .AddScoped<AccountSessions>()
         .AddScoped<Operators>();
 }

@@ -1,4 +1,5 @@
 using Interview.Data.Accounts;
+using Interview.Web.Features.Accounts.Admission;
 using Interview.Web.Features.Accounts.Emails;
 using Interview.Web.Features.Accounts.SigningIn;
 using Interview.Web.Features.Visitors;
@@ -12,8 +13,15 @@ internal sealed class AddressChange(
     AccountSignIn signIn,
     AccountMails mails,
     CookieCheck check,
+    SignUpRule signUp,
     IHttpContextAccessor context)
 {
+    /// <summary>Why an account can't have an address; null if it can. It can always confirm its own.</summary>
+    public string? Refusal(Account account, string? email) =>
+        signUp.Allows(email) || string.Equals(email, account.Email, StringComparison.OrdinalIgnoreCase)
+            ? null
+            : signUp.DomainHint;
+
     /// <summary>Writes to the new address, whether or not another account has it.</summary>
     public async Task Write(Account account, string email)
     {
@@ -25,7 +33,7 @@ internal sealed class AddressChange(
     /// <summary>Changes the address; false where the link is too old or another account has the address.</summary>
     public async Task<bool> Confirm(string? id, string? email, string? token)
     {
-        if (await accounts.FindByIdAsync(id ?? "") is not { } account)
+        if (await accounts.FindByIdAsync(id ?? "") is not { } account || Refusal(account, email) is not null)
         {
             return false;
         }

@@ -46,6 +46,28 @@ public abstract class AccountForm : DeferredComponent
     /// <summary>Goes on after a first factor was right: to the second, or to where somebody was going.</summary>
     protected void GoOn() => GoTo(Signing.NextStep is { } step ? step + WithNext : Next);
 
+    /// <summary>The same, unless the account is blocked.</summary>
+    protected void GoOn(SignInResult result)
+    {
+        if (result.IsNotAllowed)
+        {
+            GoTo($"/account/sign-in?refused=blocked&returnUrl={Uri.EscapeDataString(Next)}");
+        }
+        else
+        {
+            GoOn();
+        }
+    }
+
+    /// <summary>The same, unless Identity has refused a change.</summary>
+    protected void GoOn(IdentityResult result)
+    {
+        if (IsDone(result))
+        {
+            GoOn();
+        }
+    }
+
     /// <summary>Counts a try, and says so where it is one too many.</summary>
     /// <param name="email">Whose account it is about, or null where that is not known.</param>
     /// <param name="browser">The number of a browser in which that account was signed in: it counts for itself.</param>

@@ -1,3 +1,5 @@
+using Interview.Data.Accounts;
+
 namespace Interview.Web.Features.Accounts.Logging;
 
 /// <summary>
@@ -24,4 +26,13 @@ internal static partial class AccountEvents
 
     [LoggerMessage(LogLevel.Warning, "Operator {EndedBy} ended all sessions of account {Account}.")]
     public static partial void SessionsEnded(this ILogger log, Guid endedBy, Guid account);
+
+    [LoggerMessage(LogLevel.Warning, "Operator {By}: {Act} for account {Account}.")]
+    public static partial void UserManaged(this ILogger log, string by, UserAct act, Guid account);
+
+    [LoggerMessage(LogLevel.Warning, "Account {Account} tried to sign in, but is blocked.")]
+    public static partial void SignInBlocked(this ILogger log, Guid account);
+
+    [LoggerMessage(LogLevel.Information, "Account {Ended} was merged into account {Account}.")]
+    public static partial void AccountsMerged(this ILogger log, Guid ended, Guid account);
 }

@@ -32,37 +32,43 @@ internal static class DataDownload
 
     public static void MapDataDownload(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/account/data.json", (HttpContext context, LearnerData data) => Send(
-            context, data, "application/json", "interview.json", (tables, stream) =>
-                JsonSerializer.SerializeAsync(stream, tables, Json, context.RequestAborted)));
-        routes.MapGet("/account/data.zip", (HttpContext context, LearnerData data) => Send(
-            context, data, "application/zip", "interview.zip", WriteZip));
+        routes.MapGet("/account/data.json", (HttpContext context) => AsJson(context, context.User.VisitorId()));
+        routes.MapGet("/account/data.zip", (HttpContext context) => Send(
+            context, context.User.VisitorId(), "application/zip", "interview.zip", (learner, stream) =>
+                WriteZip(Tables(context.RequestServices, learner, context.RequestAborted), stream)));
     }
 
+    /// <summary>A learner's data as a file to download.</summary>
+    public static IResult AsJson(HttpContext context, Guid? learner) => Send(
+        context, learner, "application/json", "interview.json", (id, stream) =>
+            WriteJson(context.RequestServices, id, stream, context.RequestAborted));
+
+    /// <summary>Writes a learner's data.</summary>
+    public static Task WriteJson(
+        IServiceProvider services, Guid learner, Stream stream, CancellationToken cancel = default) =>
+        JsonSerializer.SerializeAsync(stream, Tables(services, learner, cancel), Json, cancel);
+
     private static IResult Send(
-        HttpContext context,
-        LearnerData data,
-        string type,
-        string file,
-        Func<IReadOnlyDictionary<string, IAsyncEnumerable<object>>, Stream, Task> write)
+        HttpContext context, Guid? learner, string type, string file, Func<Guid, Stream, Task> write)
     {
         context.Response.Headers.CacheControl = "no-store";
         context.Features.Get<IHttpBodyControlFeature>()!.AllowSynchronousIO = true; // a ZIP ends each of its files so
-        return context.User.VisitorId() is { } learner
-            ? TypedResults.Stream(stream => write(Tables(data, learner, context), stream), type, file)
+        return learner is { } id
+            ? TypedResults.Stream(stream => write(id, stream), type, file)
             : TypedResults.NotFound();
     }
 
     /// <summary>Answers to assessments are kept by their teams, apart from the learner's own tables.</summary>
     private static Dictionary<string, IAsyncEnumerable<object>> Tables(
-        LearnerData data, Guid learner, HttpContext context)
+        IServiceProvider services, Guid learner, CancellationToken cancel)
     {
+        var data = services.GetRequiredService<LearnerData>();
         return new(data.Of(learner), StringComparer.Ordinal) { ["assessments"] = Assessments() };
 
         async IAsyncEnumerable<object> Assessments()
         {
-            var files = context.RequestServices.GetRequiredService<CandidateFiles>();
-            foreach (var line in (await files.AllOwn(learner, context.RequestAborted)).SelectMany(FileLines.Of))
+            var files = services.GetRequiredService<CandidateFiles>();
+            foreach (var line in (await files.AllOwn(learner, cancel)).SelectMany(FileLines.Of))
             {
                 yield return line;
             }
@@ -70,7 +76,7 @@ internal static class DataDownload
     }
 
     /// <summary>A file of comma-separated values for each table.</summary>
-    private static async Task WriteZip(IReadOnlyDictionary<string, IAsyncEnumerable<object>> tables, Stream stream)
+    private static async Task WriteZip(Dictionary<string, IAsyncEnumerable<object>> tables, Stream stream)
     {
         await using var zip = await ZipArchive.CreateAsync(
             stream, ZipArchiveMode.Create, leaveOpen: true, entryNameEncoding: Encoding.UTF8);

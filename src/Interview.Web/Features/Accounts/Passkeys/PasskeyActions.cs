@@ -33,15 +33,18 @@ internal static class PasskeyActions
     private static async Task<IResult> SignIn(
         [FromForm] string? credential, [FromForm] string? returnUrl, AccountSignIn signIn)
     {
-        var result = await InTime(credential, signIn.PasskeySignInAsync) ?? SignInResult.Failed;
-        if (!result.Succeeded)
+        var result = await InTime(credential, async answer =>
+            await signIn.PasskeySignInAsync(await PasskeyOwner.Named(answer, signIn.UserManager)))
+            ?? SignInResult.Failed;
+        if (result is { Succeeded: false, IsNotAllowed: false })
         {
             signIn.Logger.SignInFailed(account: null, "passkey");
         }
 
         var next = LocalAddress.Or(returnUrl, "/account");
+        var reason = result.IsNotAllowed ? "blocked" : "passkey";
         return TypedResults.LocalRedirect(
-            result.Succeeded ? next : $"/account/sign-in?refused=passkey&returnUrl={Uri.EscapeDataString(next)}");
+            result.Succeeded ? next : $"/account/sign-in?refused={reason}&returnUrl={Uri.EscapeDataString(next)}");
     }
 
     private static async Task<IResult> Offer(

@@ -16,7 +16,7 @@ internal sealed class PasswordReset(UserManager<Account> accounts, AccountMails 
     /// <summary>Writes to an address if it is that of an account.</summary>
     public async Task Write(string email)
     {
-        if (await accounts.FindByEmailAsync(email) is { EmailConfirmed: true } account)
+        if (await accounts.FindByEmailAsync(email) is { EmailConfirmed: true, BlockedAt: null } account)
         {
             await mails.ResetPassword(account.Id, email, await PageFor(account));
         }
@@ -49,7 +49,8 @@ internal sealed class PasswordReset(UserManager<Account> accounts, AccountMails 
         return result.Succeeded ? await accounts.SetLockoutEndDateAsync(account, null) : result;
     }
 
-    private async Task<string> PageFor(Account account)
+    /// <summary>The page where the owner of an account chooses a new password.</summary>
+    public async Task<string> PageFor(Account account)
     {
         var token = Uri.EscapeDataString(await accounts.GeneratePasswordResetTokenAsync(account));
         return $"/account/reset?account={account.Id}&token={token}";

@@ -1,5 +1,7 @@
 using Interview.Data.Accounts;
+using Interview.Web.Features.Accounts.Admission;
 using Interview.Web.Features.Accounts.Forms;
+using Interview.Web.Features.Accounts.Merging;
 using Interview.Web.Features.Accounts.Registering;
 using Interview.Web.Features.Accounts.SigningIn;
 using Interview.Web.Features.Visitors;
@@ -13,34 +15,47 @@ namespace Interview.Web.Features.Accounts.Providers;
 /// address that it tells opens no account.
 /// </summary>
 internal sealed class ProviderSignIn(
-    UserManager<Account> accounts, AccountSignIn signIn, Registration registration, IHttpContextAccessor context)
+    UserManager<Account> accounts,
+    AccountSignIn signIn,
+    Registration registration,
+    SignUpRule signUp,
+    AccountMerge merge,
+    IHttpContextAccessor context)
 {
+    public const string Page = "/account/provider";
+
     /// <summary>What the other site said within the last ten minutes, or null.</summary>
     public Task<ExternalLoginInfo?> Answer() => signIn.GetExternalLoginInfoAsync();
 
-    /// <summary>
-    /// Whether somebody is signed in here and the other site's answer is about another account: to go on as that one
-    /// would surprise who wanted to connect it.
-    /// </summary>
-    public async Task<bool> BelongsToAnother(ExternalLoginInfo info)
+    /// <summary>What to do with that answer.</summary>
+    /// <param name="info">The answer.</param>
+    /// <param name="next">The page to go on to afterwards.</param>
+    public async Task<ProviderStep> StepAfter(ExternalLoginInfo info, string next)
     {
         var user = context.HttpContext!.User;
-        return user.SignInId() is not null
-            && await accounts.FindByLoginAsync(info.LoginProvider, info.ProviderKey) is { } owner
-            && owner.Id != user.VisitorId();
+        if (await accounts.FindByLoginAsync(info.LoginProvider, info.ProviderKey) is { } owner)
+        {
+            // To go on as another account would surprise someone who wanted to connect it.
+            return user.SignInId() is null || owner.Id == user.VisitorId() || await merge.LeadsTo(next)
+                ? ProviderStep.SignIn
+                : ProviderStep.BelongsToAnother;
+        }
+
+        return user.SignInId() is null ? await StepOfStranger(info) : ProviderStep.Connect;
     }
 
-    /// <summary>Signs in to the account that is connected, up to a second factor; false where there is none.</summary>
-    public async Task<bool> SignIn(ExternalLoginInfo info)
+    /// <summary>Signs in to the account that is connected, up to a second factor.</summary>
+    public async Task<SignInResult> SignIn(ExternalLoginInfo info)
     {
         var result = await signIn.ExternalLoginSignInAsync(info.LoginProvider, info.ProviderKey, isPersistent: true);
-        if (result.Succeeded)
+
+        // Before a second factor, the answer is still needed: it tells which teams the account joins.
+        if (!result.RequiresTwoFactor)
         {
             await Forget();
         }
 
-        // Before a second factor, the answer is still needed: it tells which teams the account joins.
-        return result.Succeeded || result.RequiresTwoFactor;
+        return result;
     }
 
     /// <summary>
@@ -49,21 +64,41 @@ internal sealed class ProviderSignIn(
     /// </summary>
     public async Task<IdentityResult> Create(ExternalLoginInfo info)
     {
-        var email = EmailAddress.Read(info.Principal.VerifiedEmail());
-        var isFree = email is not null && !await registration.IsTaken(email);
-        var account = new Account
+        var step = await StepOfStranger(info);
+        if (step is not (ProviderStep.Create or ProviderStep.Claimed))
         {
-            Id = await registration.Learner(),
-            Email = isFree ? email : null,
-            EmailConfirmed = isFree,
-        };
+            return Registration.Refused;
+        }
+
+        var email = step == ProviderStep.Create ? EmailOf(info) : null;
+        var learner = await registration.Learner();
+        var account = new Account { Id = learner, Email = email, EmailConfirmed = email is not null };
         var result = await accounts.CreateAsync(account);
         return result.Succeeded ? await Connect(account, info) : result;
     }
 
-    /// <summary>Connects the account that is signed in.</summary>
-    public async Task<IdentityResult> Connect(ExternalLoginInfo info) =>
-        await Connect((await accounts.GetUserAsync(context.HttpContext!.User))!, info);
+    /// <summary>Connects the account that is signed in. If the other site verified its address, that counts.</summary>
+    public async Task<IdentityResult> Connect(ExternalLoginInfo info)
+    {
+        var account = (await accounts.GetUserAsync(context.HttpContext!.User))!;
+        account.EmailConfirmed |=
+            EmailOf(info) is { } email && accounts.NormalizeEmail(email) == account.NormalizedEmail;
+        return await Connect(account, info);
+    }
+
+    private static string? EmailOf(ExternalLoginInfo info) => EmailAddress.Read(info.Principal.VerifiedEmail());
+
+    private async Task<ProviderStep> StepOfStranger(ExternalLoginInfo info)
+    {
+        var email = EmailOf(info);
+        var isAllowed = signUp.Allows(info.LoginProvider, email);
+        return (email is null ? null : await accounts.FindByEmailAsync(email)) switch
+        {
+            null => isAllowed ? ProviderStep.Create : ProviderStep.Refused,
+            { EmailConfirmed: false, BlockedAt: null } when isAllowed => ProviderStep.Claimed,
+            _ => ProviderStep.Taken,
+        };
+    }
 
     private async Task<IdentityResult> Connect(Account account, ExternalLoginInfo info)
     {

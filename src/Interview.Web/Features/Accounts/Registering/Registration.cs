@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using Interview.Data.Accounts;
 using Interview.Data.Visitors;
+using Interview.Web.Features.Accounts.Admission;
 using Interview.Web.Features.Accounts.Emails;
 using Interview.Web.Features.Accounts.SigningIn;
 using Interview.Web.Features.Visitors;
@@ -18,9 +19,16 @@ internal sealed class Registration(
     AccountSignIn signIn,
     VisitorAccounts visitors,
     AccountMails mails,
+    SignUpRule signUp,
     IDataProtectionProvider protection,
     IHttpContextAccessor context)
 {
+    /// <summary>The answer to someone whom <c>Site:SignUp</c> keeps out.</summary>
+    public static readonly IdentityResult Refused = IdentityResult.Failed(new IdentityError
+    {
+        Description = "You can't create an account this way. Ask the people who run this site.",
+    });
+
     private static readonly TimeSpan LinkLifetime = TimeSpan.FromDays(1);
 
     private readonly ITimeLimitedDataProtector _links =
@@ -62,6 +70,11 @@ internal sealed class Registration(
     /// <summary>Makes the visitor's account, with what the visitor did, and signs in up to a second factor.</summary>
     public async Task<IdentityResult> Create(string email, string password, bool isConfirmed)
     {
+        if (!signUp.TakesPasswords || !signUp.Allows(email))
+        {
+            return Refused; // the link may be older than the setting
+        }
+
         var account = new Account { Id = await Learner(), Email = email, EmailConfirmed = isConfirmed };
         var result = await accounts.CreateAsync(account, password);
         if (result.Succeeded)

@@ -5,6 +5,7 @@ using Interview.Data.Preferences;
 using Interview.Data.Teams.Members;
 using Interview.Web.Features.Accounts.Authenticators;
 using Interview.Web.Features.Accounts.Logging;
+using Interview.Web.Features.Accounts.Merging;
 using Interview.Web.Features.Accounts.Providers;
 using Interview.Web.Features.Accounts.SecondFactors;
 using Interview.Web.Features.Preferences;
@@ -98,6 +99,11 @@ internal sealed class AccountSignIn : SignInManager<Account>
     public override async Task SignInWithClaimsAsync(
         Account user, AuthenticationProperties? authenticationProperties, IEnumerable<Claim> additionalClaims)
     {
+        if (user.BlockedAt is not null)
+        {
+            return; // blocked between two steps
+        }
+
         var before = Context.User.VisitorId();
         var hasBothFactors = HasBothFactors(user, [.. additionalClaims]);
         var browser = BrowserName.Of(Context.Request.Headers.UserAgent.ToString());
@@ -116,19 +122,16 @@ internal sealed class AccountSignIn : SignInManager<Account>
             _browser.Remember(Context, email);
         }
 
-        var identity = new ClaimsIdentity("account");
-        identity.AddClaim(new Claim(ClaimTypes.NameIdentifier, user.Id.ToString()));
-        identity.AddClaim(new Claim(ClaimTypes.Sid, signIn.ToString()));
-        identity.AddClaim(new Claim(
-            ClaimTypes.AuthenticationInstant,
-            _time.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture)));
-        if (hasBothFactors)
-        {
-            identity.AddClaim(SignedIn.BothFactors());
-        }
-
-        Context.User = new ClaimsPrincipal(identity);
+        Context.User = Principal(user.Id, signIn, hasBothFactors);
         await Context.SignInAsync(AuthenticationScheme, Context.User, new() { IsPersistent = true });
+    }
+
+    /// <inheritdoc/>
+    /// <remarks>The next person at this browser must not find half of a merge.</remarks>
+    public override async Task SignOutAsync()
+    {
+        await base.SignOutAsync();
+        await Context.SignOutAsync(AccountMerge.Scheme);
     }
 
     /// <inheritdoc/>
@@ -136,6 +139,12 @@ internal sealed class AccountSignIn : SignInManager<Account>
     protected override async Task<SignInResult> SignInOrTwoFactorAsync(
         Account user, bool isPersistent, string? loginProvider = null, bool bypassTwoFactor = false)
     {
+        if (user.BlockedAt is not null)
+        {
+            Logger.SignInBlocked(user.Id);
+            return SignInResult.NotAllowed;
+        }
+
         if (bypassTwoFactor)
         {
             await WithBothFactors(user);
@@ -153,6 +162,22 @@ internal sealed class AccountSignIn : SignInManager<Account>
         var result = await base.SignInOrTwoFactorAsync(user, isPersistent, loginProvider, bypassTwoFactor);
         NextStep = result.RequiresTwoFactor ? "/account/code" : null;
         return result;
+    }
+
+    private ClaimsPrincipal Principal(Guid account, Guid signIn, bool hasBothFactors)
+    {
+        var identity = new ClaimsIdentity("account");
+        identity.AddClaim(new Claim(ClaimTypes.NameIdentifier, account.ToString()));
+        identity.AddClaim(new Claim(ClaimTypes.Sid, signIn.ToString()));
+        identity.AddClaim(new Claim(
+            ClaimTypes.AuthenticationInstant,
+            _time.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture)));
+        if (hasBothFactors)
+        {
+            identity.AddClaim(SignedIn.BothFactors());
+        }
+
+        return new ClaimsPrincipal(identity);
     }
 
     /// <summary>
@@ -176,7 +201,7 @@ internal sealed class AccountSignIn : SignInManager<Account>
 
     private SignInResult Logged(SignInResult result, Account? account, string factor)
     {
-        if (result is { Succeeded: false, RequiresTwoFactor: false })
+        if (result is { Succeeded: false, RequiresTwoFactor: false, IsNotAllowed: false })
         {
             Logger.SignInFailed(account?.Id, factor);
         }

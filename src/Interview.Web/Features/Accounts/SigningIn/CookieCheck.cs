@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Security.Claims;
 using Interview.Data.Accounts;
+using Interview.Web.Features.Accounts.Admission;
 using Interview.Web.Features.Accounts.SecondFactors;
 using Interview.Web.Features.Visitors;
 using Microsoft.AspNetCore.Authentication;
@@ -63,13 +64,16 @@ internal sealed class CookieCheck(SignIns signIns, SecondFactorRule rule) : IDis
     public static async Task Validate(CookieValidatePrincipalContext context)
     {
         var (http, user) = (context.HttpContext, context.Principal!);
+        var isAccepted = http.RequestServices.GetRequiredService<SecondFactorRule>().Accepts(user);
+        http.Features.Set(isAccepted && user.SignInId() is not null ? AccountCookieFeature.Present : null);
         if (await http.RequestServices.GetRequiredService<CookieCheck>().Holds(user))
         {
             return;
         }
 
+        http.Features.Set<AccountCookieFeature>(null);
         context.RejectPrincipal();
-        if (!http.RequestServices.GetRequiredService<SecondFactorRule>().Accepts(user))
+        if (!isAccepted)
         {
             EarlierSignIns.Note(http, user);
         }

@@ -1,0 +1,99 @@
+using Interview.Data.Model;
+using Interview.Data.Teams.Members;
+using Interview.Data.Writing;
+using Microsoft.AspNetCore.Identity;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Accounts;
+
+/// <summary>Makes one account of two that the same person has signed in to.</summary>
+public sealed class AccountMerges
+{
+    private readonly ITransactions _transactions;
+    private readonly SignIns _signIns;
+    private readonly TimeProvider _time;
+
+    internal AccountMerges(ITransactions transactions, SignIns signIns, TimeProvider time)
+    {
+        (_transactions, _signIns, _time) = (transactions, signIns, time);
+    }
+
+    /// <summary>
+    /// Moves everything of one account into another, and signs both out everywhere. Of what an account has only once,
+    /// such as its address, its password, or its settings, the kept account's stays, if it has one.
+    /// </summary>
+    /// <param name="kept">The account that stays, and a sign-in to it.</param>
+    /// <param name="other">The account that ends, and a sign-in to it.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <returns>False, and nothing has changed, unless these are two accounts and both sign-ins still hold.</returns>
+    public Task<bool> Merge(
+        (Guid Account, Guid SignIn) kept, (Guid Account, Guid SignIn) other, CancellationToken cancel = default) =>
+        _transactions.Run(async db =>
+        {
+            var (to, from) = (kept.Account, other.Account);
+            foreach (var account in new[] { to, from }.Order())
+            {
+                await db.LockUser(account);
+            }
+
+            if (to == from
+                || !await _signIns.Current(db, to).AnyAsync(row => row.Id == kept.SignIn)
+                || !await _signIns.Current(db, from).AnyAsync(row => row.Id == other.SignIn))
+            {
+                return false;
+            }
+
+            var both = await db.Accounts.Where(row => row.Id == to || row.Id == from).ToDictionaryAsync(row => row.Id);
+            await Move(db, both[from], both[to]);
+            await Complete(db, both[from], both[to]);
+            await UserActs.SignOut(db, to);
+            await UserActs.Note(db, UserAct.Merge, to, to, _time.Now());
+            return true;
+        }, cancel);
+
+    /// <summary>Moves the rows of the account that ends, and deletes it.</summary>
+    private static async Task Move(InterviewDb db, Account other, Account kept)
+    {
+        var (from, to) = (other.Id, kept.Id);
+        var withoutApp = TakesApp(other, kept) ? to : from;
+        await db.Set<IdentityUserToken<Guid>>().Where(row => row.UserId == withoutApp).ExecuteDeleteAsync();
+        await db.SignIns.Where(row => row.AccountId == from || row.AccountId == to).ExecuteDeleteAsync();
+        await db.Emails.Where(row => row.AccountId == from)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.AccountId, to));
+        await db.UserActs.Where(row => row.Subject == from)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Subject, to));
+        await db.UserActs.Where(row => row.By == from).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.By, to));
+        await MemberMerge.Move(db, from, to);
+        await JoinTicks(db, from, to);
+        await LearnerTables.MoveRows(db, from, to);
+        await db.Accounts.Where(row => row.Id == from).ExecuteDeleteAsync();
+        await db.Users.Where(row => row.Id == from).ExecuteDeleteAsync();
+    }
+
+    /// <summary>Gives the kept account what only the other one had.</summary>
+    private static Task Complete(InterviewDb db, Account other, Account kept)
+    {
+        var address = kept.Email is null || (!kept.EmailConfirmed && other.EmailConfirmed) ? other : kept;
+        return UserActs.Change(db, kept.Id, row => row
+            .SetProperty(one => one.Email, address.Email)
+            .SetProperty(one => one.NormalizedEmail, address.NormalizedEmail)
+            .SetProperty(one => one.EmailConfirmed, address.EmailConfirmed)
+            .SetProperty(one => one.PasswordHash, kept.PasswordHash ?? other.PasswordHash)
+            .SetProperty(one => one.TwoFactorEnabled, kept.TwoFactorEnabled || other.TwoFactorEnabled)
+            .SetProperty(one => one.IsOperator, kept.IsOperator || other.IsOperator));
+    }
+
+    private static bool TakesApp(Account other, Account kept) => other.TwoFactorEnabled && !kept.TwoFactorEnabled;
+
+    /// <summary>If both follow the same plan, what was checked off in either one counts.</summary>
+    private static async Task JoinTicks(InterviewDb db, Guid from, Guid to)
+    {
+        if (await db.StudyPlans.Where(row => row.UserId == from || row.UserId == to).ToListAsync() is [var one, var two]
+            && one.Plan == two.Plan)
+        {
+            var ticks = one.Ticks.SetItems(two.Ticks);
+            await db.StudyPlans.Where(row => row.UserId == from || row.UserId == to)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Ticks, ticks));
+        }
+    }
+}

@@ -1,0 +1,121 @@
+using System.Security.Cryptography;
+using Interview.Data.Model;
+using Interview.Data.Teams.Keys;
+using Interview.Data.Writing;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Query;
+
+namespace Interview.Data.Accounts;
+
+/// <summary>What operators do to accounts. Each act is logged in its transaction.</summary>
+public sealed class UserActs
+{
+    private readonly ITransactions _transactions;
+    private readonly TimeProvider _time;
+
+    internal UserActs(ITransactions transactions, TimeProvider time)
+    {
+        (_transactions, _time) = (transactions, time);
+    }
+
+    /// <summary>Creates an account with a confirmed address, and with no way to sign in yet.</summary>
+    /// <param name="email">The address.</param>
+    /// <param name="by">The operator; null for a command on the server.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <returns>Its ID; null if the address already has an account.</returns>
+    public Task<Guid?> Add(string email, Guid? by, CancellationToken cancel = default) => _transactions.Run(
+        async db =>
+        {
+            var (now, normalized) = (_time.Now(), UserDirectory.Normalized(email));
+            if (await db.Accounts.AnyAsync(account => account.NormalizedEmail == normalized))
+            {
+                return (Guid?)null;
+            }
+
+            var id = Guid.CreateVersion7(now);
+            db.Users.Add(new UserRow { Id = id, CreatedAt = now });
+            db.Accounts.Add(new Account
+            {
+                Id = id,
+                Email = email,
+                NormalizedEmail = normalized,
+                EmailConfirmed = true,
+                SecurityStamp = NewStamp(),
+                LockoutEnabled = true,
+            });
+            await Note(db, UserAct.Add, id, by, now);
+            return id;
+        },
+        cancel);
+
+    /// <summary>Does something to an account. Exports and resets happen elsewhere, and are only logged.</summary>
+    /// <param name="act">What to do.</param>
+    /// <param name="account">To whom.</param>
+    /// <param name="by">The operator; null for a command on the server.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <returns>False if there's no such account, or if operators would lock themselves out.</returns>
+    public Task<bool> Do(UserAct act, Guid account, Guid? by, CancellationToken cancel = default) =>
+        _transactions.Run(async db =>
+        {
+            await db.LockUser(account);
+            if ((by == account && act is UserAct.Block or UserAct.Delete or UserAct.RemoveOperator)
+                || !await db.Accounts.AnyAsync(row => row.Id == account))
+            {
+                return false;
+            }
+
+            var now = _time.Now();
+            await (act switch
+            {
+                UserAct.MakeOperator => Change(db, account, row => row.SetProperty(one => one.IsOperator, true)),
+                UserAct.RemoveOperator => Change(db, account, row => row.SetProperty(one => one.IsOperator, false)),
+                UserAct.Block => Block(db, account, now),
+                UserAct.Unblock => Change(
+                    db, account, row => row.SetProperty(one => one.BlockedAt, (DateTimeOffset?)null)),
+                UserAct.SignOut => SignOut(db, account),
+                UserAct.Delete => Delete(db, account),
+                _ => Task.CompletedTask,
+            });
+            await Note(db, act, account, by, now);
+            return true;
+        }, cancel);
+
+    /// <summary>Changes an account, so that a request that read it earlier can't undo that.</summary>
+    internal static Task Change(InterviewDb db, Guid account, Action<UpdateSettersBuilder<Account>> change)
+    {
+        var stamp = NewStamp();
+        return db.Accounts.Where(row => row.Id == account).ExecuteUpdateAsync(row =>
+        {
+            change(row);
+            row.SetProperty(one => one.ConcurrencyStamp, stamp);
+        });
+    }
+
+    /// <summary>Ends an account's sign-ins, and the links in its emails.</summary>
+    internal static Task SignOut(InterviewDb db, Guid account)
+    {
+        var stamp = NewStamp();
+        return Change(db, account, row => row.SetProperty(one => one.SecurityStamp, stamp));
+    }
+
+    internal static Task Note(InterviewDb db, UserAct act, Guid account, Guid? by, DateTimeOffset now)
+    {
+        db.UserActs.Add(
+            new UserActRow { Id = Guid.CreateVersion7(now), At = now, By = by, Subject = account, Act = act });
+        return db.SaveChangesAsync();
+    }
+
+    private static async Task Block(InterviewDb db, Guid account, DateTimeOffset now)
+    {
+        await Change(db, account, row => row.SetProperty(one => one.BlockedAt, one => one.BlockedAt ?? now));
+        await SignOut(db, account);
+    }
+
+    private static async Task Delete(InterviewDb db, Guid account)
+    {
+        await PausedKeys.Withdraw(db, account);
+        await LearnerTables.Delete(db, account);
+    }
+
+    private static string NewStamp() => RandomNumberGenerator.GetHexString(40);
+}

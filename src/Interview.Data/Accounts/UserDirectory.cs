@@ -1,0 +1,93 @@
+using Interview.Data.Model;
+using Microsoft.AspNetCore.Identity;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Accounts;
+
+/// <summary>Finds accounts for operators.</summary>
+public sealed class UserDirectory
+{
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+
+    internal UserDirectory(IDbContextFactory<InterviewDb> contexts)
+    {
+        _contexts = contexts;
+    }
+
+    /// <summary>How many accounts match.</summary>
+    public async Task<int> Count(UserSearch search, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return await Matching(db, search).CountAsync(cancel);
+    }
+
+    /// <summary>Some of the accounts that match.</summary>
+    public async Task<IReadOnlyList<UserSummary>> Users(
+        UserSearch search, int skip, int take, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+
+        // An account that no one has used since the upgrade has only its sign-ins to tell.
+        var seen = Matching(db, search).Select(account => new
+        {
+            Account = account,
+            At = account.SeenAt ?? db.SignIns.Where(row => row.AccountId == account.Id)
+                .Max(row => (DateTimeOffset?)row.SeenAt),
+        });
+        var sorted = search.IsIdleFirst
+            ? seen.OrderBy(one => one.At != null).ThenBy(one => one.At)
+            : seen.OrderBy(one => one.At == null).ThenByDescending(one => one.At);
+        return await sorted.ThenBy(one => one.Account.Id).Skip(skip).Take(take)
+            .Select(one => new UserSummary(
+                one.Account,
+                db.Users.Where(user => user.Id == one.Account.Id).Select(user => user.CreatedAt).Single(),
+                one.At,
+                db.Set<IdentityUserPasskey<Guid>>().Count(passkey => passkey.UserId == one.Account.Id),
+                db.Set<IdentityUserLogin<Guid>>().Where(login => login.UserId == one.Account.Id)
+                    .Select(login => login.ProviderDisplayName ?? login.LoginProvider).ToList()))
+            .ToListAsync(cancel);
+    }
+
+    /// <summary>The account with an ID, or null.</summary>
+    public async Task<UserSummary?> User(Guid account, CancellationToken cancel = default) =>
+        await Users(new UserSearch { Words = account.ToString() }, 0, 1, cancel) is [var user] ? user : null;
+
+    /// <summary>What was done to an account, the latest first. It outlives the account.</summary>
+    public async Task<IReadOnlyList<UserActEntry>> Acts(Guid account, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return await db.UserActs
+            .Where(row => row.Subject == account)
+            .OrderByDescending(row => row.Id)
+            .Select(row => new UserActEntry(
+                row.Act,
+                row.At,
+                row.By,
+                db.Accounts.Where(by => by.Id == row.By).Select(by => by.Email).FirstOrDefault()))
+            .ToListAsync(cancel);
+    }
+
+    /// <summary>An address as ASP.NET Core Identity compares it.</summary>
+    internal static string Normalized(string email) => email.Normalize().ToUpperInvariant();
+
+    private static IQueryable<Account> Matching(InterviewDb db, UserSearch search)
+    {
+        var accounts = search.IsBlocked ? db.Accounts.Where(account => account.BlockedAt != null) : db.Accounts;
+        if (search.Operators?.Select(Normalized).ToList() is { } named)
+        {
+            accounts = accounts.Where(
+                account => account.IsOperator || (account.EmailConfirmed && named.Contains(account.NormalizedEmail!)));
+        }
+
+        if (Guid.TryParse(search.Words, out var id))
+        {
+            return accounts.Where(account => account.Id == id);
+        }
+
+        // PostgreSQL takes no null character, and no address has one.
+        var part = search.Words?.Trim().Replace('\0', ' ').ToUpperInvariant();
+        return string.IsNullOrEmpty(part)
+            ? accounts
+            : accounts.Where(account => account.NormalizedEmail!.Contains(part));
+    }
+}

@@ -1,0 +1,77 @@
+using System.Text.Json;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Members;
+
+/// <summary>Gives one account the place of another in all teams, present and former.</summary>
+/// <remarks>
+/// If both accounts have marked the same attempt or estimated the same question, both rows stay: the other one's then
+/// counts like that of a deleted account. So a merge changes no score.
+/// </remarks>
+internal static class MemberMerge
+{
+    public static async Task Move(InterviewDb db, Guid from, Guid to)
+    {
+        foreach (var member in await db.Members
+            .Where(row => row.UserId == from).OrderBy(row => row.OrganizationId).ToListAsync())
+        {
+            await TeamWork.Lock(db, member.OrganizationId);
+            await MoveMembership(db, member.OrganizationId, from, to);
+        }
+
+        await Rename(db.AuditEntries, nameof(AuditEntryRow.By));
+        await Rename(db.AuditEntries, nameof(AuditEntryRow.Subject));
+        await Rename(db.ItemEvents, nameof(ItemEventRow.By));
+        await Rename(db.Decisions, nameof(DecisionRow.By));
+        await Rename(db.CandidateInterviews, nameof(CandidateInterviewRow.InterviewerId));
+        await db.QuestionSets.Where(row => row.ChangedBy == from)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ChangedBy, to));
+        await Rename(
+            db.ApiAnswers.Where(row => !db.ApiAnswers.Any(own => own.By == to && own.RequestHash == row.RequestHash)),
+            nameof(ApiAnswerRow.By));
+        await Rename(
+            db.Markers.Where(row => !db.Markers.Any(own => own.MemberId == to && own.AssessmentId == row.AssessmentId)),
+            nameof(MarkerRow.MemberId));
+        await Rename(
+            db.Reviews.Where(row => !db.Reviews.Any(own => own.ReviewerId == to && own.CandidateId == row.CandidateId)),
+            nameof(ReviewRow.ReviewerId));
+        await Rename(
+            db.Estimates.Where(row => !db.Estimates.Any(
+                own => own.MemberId == to && own.AssessmentId == row.AssessmentId && own.Slot == row.Slot)),
+            nameof(EstimateRow.MemberId));
+
+        Task Rename<T>(IQueryable<T> table, string column)
+            where T : class => table.Where(row => EF.Property<Guid>(row, column) == from)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => EF.Property<Guid>(row, column), to));
+    }
+
+    /// <summary>Of two memberships in a team, the higher role stays, and all that either one could see.</summary>
+    private static async Task MoveMembership(InterviewDb db, Guid organization, Guid from, Guid to)
+    {
+        var members = db.Members.Where(row => row.OrganizationId == organization);
+        var both = await members.Where(row => row.UserId == from || row.UserId == to).ToListAsync();
+        if (both.Find(row => row.UserId == from) is not { } other)
+        {
+            return; // removed meanwhile
+        }
+
+        if (both.Count == 1)
+        {
+            db.Members.Add(Organizations.NewMember(organization, to, other.Role, other.JoinedAt));
+            await db.SaveChangesAsync();
+        }
+
+        var (role, given) = (both.Max(row => row.Role), both.ConvertAll(GivenAssessments.Of));
+        var seen = role != TeamRole.Viewer ? GivenAssessments.None
+            : given.Contains(null) ? null
+            : JsonSerializer.Serialize(given.SelectMany(ids => ids!).Distinct().Order());
+        await members.Where(row => row.UserId == to).ExecuteUpdateAsync(rows => rows
+            .SetProperty(row => row.Role, role)
+            .SetProperty(row => row.Assessments, seen)
+            .SetProperty(row => row.Wanted, row => row.Wanted ?? other.Wanted));
+        await db.Notices.Where(row => row.OrganizationId == organization && row.UserId == from)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.UserId, to));
+        await members.Where(row => row.UserId == from).ExecuteDeleteAsync();
+    }
+}

@@ -1,0 +1,11 @@
+using Interview.Web.Hosting;
+
+namespace Interview.Web.Features.Accounts.Admission;
+
+/// <summary>Whether the site is only for people with an account: <c>Site:RequireSignIn</c>.</summary>
+/// <param name="IsOn">Whether it is.</param>
+internal sealed record SignInRule(bool IsOn)
+{
+    /// <summary>Reads the setting.</summary>
+    public static SignInRule Of(IConfiguration configuration) => new(configuration.IsOn("Site:RequireSignIn"));
+}

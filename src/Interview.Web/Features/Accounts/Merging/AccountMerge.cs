@@ -1,0 +1,77 @@
+using System.Security.Claims;
+using Interview.Data.Accounts;
+using Interview.Web.Features.Accounts.Logging;
+using Interview.Web.Features.Accounts.SigningIn;
+using Interview.Web.Features.Visitors;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Identity;
+
+namespace Interview.Web.Features.Accounts.Merging;
+
+/// <summary>
+/// Merges two accounts that are signed in to, one after the other, in the same browser. A cookie remembers the first
+/// sign-in for ten minutes, so the second one can be of any kind, with all of its factors.
+/// </summary>
+internal sealed class AccountMerge(
+    AccountMerges merges,
+    UserDirectory users,
+    UserManager<Account> accounts,
+    AccountSignIn signIn,
+    CookieCheck check,
+    IHttpContextAccessor context,
+    ILogger<AccountMerge> log)
+{
+    public const string Scheme = "merge";
+    public const string ConfirmPage = "/account/merge/confirm";
+
+    private HttpContext Context => context.HttpContext!;
+
+    /// <summary>Remembers who is signed in now.</summary>
+    public Task Begin() =>
+        Context.SignInAsync(Scheme, new ClaimsPrincipal(new ClaimsIdentity(Context.User.Claims, Scheme)));
+
+    /// <summary>Forgets it.</summary>
+    public Task End() => Context.SignOutAsync(Scheme);
+
+    /// <summary>Whether a sign-in that leads to this page is the second one of a merge.</summary>
+    public async Task<bool> LeadsTo(string next) => next == ConfirmPage && await First() is not null;
+
+    /// <summary>The first account and the second; empty unless two have been signed in to.</summary>
+    public async Task<IReadOnlyList<UserSummary>> Both() =>
+        await First() is { } first
+        && first.VisitorId() != Context.User.VisitorId()
+        && await check.Holds(first)
+        && await users.User(first.VisitorId()!.Value) is { } one
+        && await users.User(Context.User.VisitorId()!.Value) is { } other
+            ? [one, other]
+            : [];
+
+    /// <summary>Merges them into one of the two, and signs in to it; false if a sign-in has ended.</summary>
+    public async Task<bool> Keep(Guid account)
+    {
+        if (await First() is not { } first)
+        {
+            return false;
+        }
+
+        var (kept, other) = first.VisitorId() == account ? (first, Context.User) : (Context.User, first);
+        if (kept.VisitorId() != account || !await merges.Merge(Proof(kept), Proof(other)))
+        {
+            return false;
+        }
+
+        log.AccountsMerged(other.VisitorId()!.Value, account);
+        check.Forget(other.VisitorId());
+        await End();
+        await signIn.SignInWithClaimsAsync(
+            (await accounts.FindByIdAsync(account.ToString()))!,
+            isPersistent: true,
+            kept.HasBothFactors() ? [SignedIn.BothFactors()] : []);
+        return true;
+    }
+
+    private static (Guid Account, Guid SignIn) Proof(ClaimsPrincipal user) =>
+        (user.VisitorId()!.Value, user.SignInId()!.Value);
+
+    private async Task<ClaimsPrincipal?> First() => (await Context.AuthenticateAsync(Scheme)).Principal;
+}

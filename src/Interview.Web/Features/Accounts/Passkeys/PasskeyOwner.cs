@@ -1,0 +1,40 @@
+using System.Buffers.Text;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Interview.Data.Accounts;
+using Microsoft.AspNetCore.Identity;
+
+namespace Interview.Web.Features.Accounts.Passkeys;
+
+/// <summary>A passkey keeps naming the account that it was made for, even after a merge has ended that one.</summary>
+internal static class PasskeyOwner
+{
+    private const string Handle = "userHandle";
+
+    /// <summary>
+    /// A browser's answer, naming the account that has its passkey now. The name only says where to look: it isn't
+    /// signed, and the signature is still checked against the stored key.
+    /// </summary>
+    public static async Task<string> Named(string credential, UserManager<Account> accounts)
+    {
+        try
+        {
+            if (JsonNode.Parse(credential) is JsonObject answer
+                && answer["response"] is JsonObject response
+                && answer["id"]?.ToString() is { } id
+                && Base64Url.IsValid(id)
+                && await accounts.FindByPasskeyIdAsync(Base64Url.DecodeFromChars(id)) is { } owner)
+            {
+                response[Handle] = Base64Url.EncodeToString(Encoding.UTF8.GetBytes(owner.Id.ToString()));
+                return answer.ToJsonString();
+            }
+
+            return credential;
+        }
+        catch (Exception fault) when (fault is JsonException or ArgumentException)
+        {
+            return credential; // Identity refuses it
+        }
+    }
+}

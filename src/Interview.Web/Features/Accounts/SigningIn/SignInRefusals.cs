@@ -1,0 +1,15 @@
+namespace Interview.Web.Features.Accounts.SigningIn;
+
+/// <summary>Why someone is back on the sign-in page.</summary>
+internal static class SignInRefusals
+{
+    /// <summary>The sentence for the reason that the address names; null for none.</summary>
+    public static string? Of(string? reason) => reason switch
+    {
+        "passkey" => "No account here knows this passkey. Sign in another way.",
+        "password" => "This site now requires a second factor. Sign in again to continue.",
+        "provider" => "The other site didn't confirm who you are. Try again, or sign in another way.",
+        "blocked" => "This account is blocked. Ask the people who run this site.",
+        _ => null,
+    };
+}

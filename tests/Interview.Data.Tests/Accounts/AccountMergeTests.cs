@@ -1,0 +1,176 @@
+using Interview.Data.Accounts;
+using Interview.Data.Model;
+using Interview.Data.Preferences;
+using Interview.Data.Questions;
+using Interview.Data.Teams;
+using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Teams;
+using Interview.Practice.Planning;
+using Microsoft.AspNetCore.Identity;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Data.Tests.Accounts;
+
+public abstract class AccountMergeTests(Database database)
+{
+    private static CancellationToken Cancel => Learner.Cancel;
+
+    private DateTimeOffset Now => database.Clock.Now;
+
+    private AccountMerges Merges => database.Services.GetRequiredService<AccountMerges>();
+
+    private UserActs Acts => database.Services.GetRequiredService<UserActs>();
+
+    [Fact]
+    public async Task Every_column_that_can_name_a_person_moves_to_the_kept_account()
+    {
+        var (kept, other) = (await Team.Account(database), await UseEverything());
+        await using var db = database.Context();
+        var before = await PersonColumns.Count(db, other);
+        Assert.DoesNotContain(before, column => column.Value == 0);
+
+        Assert.True(await Merge(kept, other));
+
+        var after = await PersonColumns.Count(db, kept);
+        Assert.DoesNotContain(await PersonColumns.Count(db, other), column => column.Value > 0);
+        Assert.Equal(["sign_ins.account_id"], before.Keys.Where(column => after[column] < before[column]));
+    }
+
+    [Fact]
+    public async Task The_kept_account_keeps_its_address_and_password_and_gains_the_rest()
+    {
+        var (kept, other) = (await Team.Account(database), await Team.Account(database));
+        await Acts.Do(UserAct.MakeOperator, other, by: null, Cancel);
+        await database.Change(kept, (accounts, account) => accounts.ResetAuthenticatorKeyAsync(account));
+        var key = await TurnOnApp(other);
+        var before = await Read(kept);
+
+        await Merge(kept, other);
+
+        var after = await Read(kept);
+        Assert.Equal((before.Email, before.PasswordHash), (after.Email, after.PasswordHash));
+        Assert.True(after is { IsOperator: true, TwoFactorEnabled: true });
+        Assert.Equal(key, await database.Change(kept, (accounts, one) => accounts.GetAuthenticatorKeyAsync(one)));
+    }
+
+    [Fact]
+    public async Task A_confirmed_address_wins_over_one_that_is_not()
+    {
+        var (kept, email) = (await Team.Account(database), $"{Guid.NewGuid():n}@example.org");
+
+        await Merge(kept, (await Acts.Add(email, by: null, Cancel))!.Value);
+
+        Assert.Equal((email, true), ((await Read(kept)).Email, (await Read(kept)).EmailConfirmed));
+    }
+
+    [Fact]
+    public async Task Of_two_members_of_a_team_the_higher_role_and_both_estimates_stay()
+    {
+        var team = await Team.Create(database);
+        var assessment = await Assessment(team);
+        var estimates = database.Services.GetRequiredService<Estimates>();
+        Assert.True(await estimates.Save(team.Owner, team.Id, assessment, 0, 7, Cancel));
+        Assert.True(await estimates.Save(team.Reviewer, team.Id, assessment, 0, 3, Cancel));
+
+        Assert.True(await Merge(team.Reviewer, team.Owner));
+
+        var seen = await database.Organizations.Find(team.Reviewer, team.Id, Cancel);
+        await using var db = database.Context();
+        Assert.Equal((TeamRole.Owner, 3), (seen!.Role, seen.Members.Length));
+        Assert.Equal(2, await db.Estimates.CountAsync(row => row.AssessmentId == assessment, Cancel));
+    }
+
+    [Fact]
+    public async Task It_takes_a_sign_in_to_each_of_two_accounts()
+    {
+        var (kept, other) = (await Team.Account(database), await Team.Account(database));
+        var (here, there) = (await database.SignIn(kept), await database.SignIn(other));
+
+        Assert.False(await Merges.Merge((kept, here), (kept, here), Cancel));
+        Assert.False(await Merges.Merge((kept, here), (other, here), Cancel));
+        await Acts.Do(UserAct.Block, other, by: null, Cancel);
+        Assert.False(await Merges.Merge((kept, here), (other, there), Cancel));
+        Assert.True(await database.Visitors.Exists(other, Cancel));
+    }
+
+    private static async Task<Guid> Assessment(Team team) => await team.Assesses(await team.Publishes(
+        new FixedPart((await team.Writes("kind: true-false\nanswer: true", "A term has one leader.")).Id)));
+
+    private async Task<bool> Merge(Guid kept, Guid other) =>
+        await Merges.Merge((kept, await database.SignIn(kept)), (other, await database.SignIn(other)), Cancel);
+
+    private Task<Account> Read(Guid account) => database.Change(account, (_, found) => Task.FromResult(found));
+
+    private Task<string?> TurnOnApp(Guid user) => database.Change(user, async (accounts, account) =>
+    {
+        await accounts.ResetAuthenticatorKeyAsync(account);
+        await accounts.SetTwoFactorEnabledAsync(account, true);
+        return await accounts.GetAuthenticatorKeyAsync(account);
+    });
+
+    /// <summary>An account that every such column names.</summary>
+    private async Task<Guid> UseEverything()
+    {
+        var team = await Team.Create(database);
+        var (user, assessment) = (team.Curator, await Assessment(team));
+        var candidate = await team.Invites(assessment);
+        await database.Seats.Start(candidate.Key, user, Cancel);
+        await database.CandidateInterviews.Create(
+            user, team.Id, candidate.Candidate, "url-shortener", InterviewLevel.Senior, 45, null, Cancel);
+        await database.Mocks.Create(user, "url-shortener", InterviewLevel.Senior, 45, partner: null, Cancel);
+        var visitor = await Learner.Practising(database);
+        await visitor.Answers(0, "1");
+        await database.SignIn(user, visitor.User);
+        await database.Settings.Save(user, new LearnerSettings(), Cancel);
+        await database.Plans.Start(user, "plan", new StudyDates(new DateOnly(2026, 3, 1), Weekdays.All), "UTC", Cancel);
+        await database.Kept.Bookmark(user, "guide/lag", isBookmarked: true, Cancel);
+        await database.Drafts.Write(user, "note", new("Ask", 0), Cancel);
+        await Acts.Do(UserAct.Export, user, user, Cancel);
+        await Team.SignsIn(database, user, email: null);
+        await TurnOnApp(user);
+        await using var db = database.Context();
+        db.AddRange([.. OwnRows(user), .. TeamRows(user, team.Id, assessment, candidate.Candidate)]);
+        await db.SaveChangesAsync(Cancel);
+        return user;
+    }
+
+    private object[] OwnRows(Guid user) =>
+    [
+        new OwnQuestionRow
+        {
+            Id = user, OwnerKind = OwnerKind.Learner, OwnerId = user, Source = "", ContentHash = "", ChangedAt = Now,
+        },
+        new OwnPictureRow { Id = user, OwnerKind = OwnerKind.Learner, OwnerId = user, Name = "a.png", Bytes = [1] },
+        new EmailRow { Id = user, AccountId = user, Locked = [1], DueAt = Now, ExpiresAt = Now },
+        new IdentityUserPasskey<Guid>
+        {
+            UserId = user,
+            CredentialId = user.ToByteArray(),
+            Data = new() { PublicKey = [1], AttestationObject = [1], ClientDataJson = [1] },
+        },
+    ];
+
+    private object[] TeamRows(Guid user, Guid team, Guid assessment, Guid candidate) =>
+    [
+        new NoticeRow { OrganizationId = team, UserId = user, Id = user, Kind = default, Subject = team, DueAt = Now },
+        new ApiAnswerRow { By = user, RequestHash = "", OrganizationId = team, Answer = [1], At = Now },
+        new MarkerRow { AssessmentId = assessment, MemberId = user, Marks = true },
+        new EstimateRow { AssessmentId = assessment, MemberId = user, Slot = 0, Estimate = 7, FollowsScores = false },
+        new ReviewRow { CandidateId = candidate, ReviewerId = user, Marks = "[]", Comment = "", At = Now },
+        new DecisionRow
+        {
+            CandidateId = candidate, Id = user, By = user, Decision = Decision.Advance, Reason = "", At = Now,
+        },
+    ];
+}
+
+public sealed class AccountMergeOnSqlite(SqliteDatabase database)
+    : AccountMergeTests(database), IClassFixture<SqliteDatabase>;
+
+public sealed class AccountMergeOnPostgreSql(PostgreSqlDatabase database)
+    : AccountMergeTests(database), IClassFixture<PostgreSqlDatabase>;

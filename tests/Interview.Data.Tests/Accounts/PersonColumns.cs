@@ -1,0 +1,42 @@
+using Interview.Data.Model;
+using Interview.Data.Tests.Sessions;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Metadata;
+
+namespace Interview.Data.Tests.Accounts;
+
+/// <summary>Every column that can hold a person's ID. A new column of IDs is one, until it's listed here.</summary>
+internal static class PersonColumns
+{
+    private static readonly string[] OfThings =
+    [
+        "assessment_id", "organization_id", "session_id", "set_id", "item_id", "webhook_id", "notices.subject",
+        "candidate_interviews.candidate_id", "decisions.candidate_id", "emails.candidate_id", "evidence.candidate_id",
+        "reviews.candidate_id",
+        "candidates.learner_id", // made for one attempt, and never has an account
+    ];
+
+    /// <summary>Each of them, as <c>table.column</c>, with how many of its rows name someone.</summary>
+    public static async Task<Dictionary<string, int>> Count(InterviewDb db, Guid person)
+    {
+        var counts = new Dictionary<string, int>(StringComparer.Ordinal);
+        foreach (var (table, column) in Of(db.Model))
+        {
+            var query = $$"""SELECT CAST(count(*) AS integer) AS "Value" FROM {{table}} WHERE "{{column}}" = {0}""";
+            counts[$"{table}.{column}"] = await db.Database.SqlQueryRaw<int>(query, person).SingleAsync(Learner.Cancel);
+        }
+
+        return counts;
+    }
+
+    private static IEnumerable<(string Table, string Column)> Of(IModel model) =>
+        from type in model.GetEntityTypes()
+        where !type.IsOwned()
+        from property in type.GetProperties()
+        let table = type.GetTableName()!
+        let column = property.GetColumnName()
+        where (Nullable.GetUnderlyingType(property.ClrType) ?? property.ClrType) == typeof(Guid)
+            && (column != "id" || table is "users" or "accounts")
+            && !OfThings.Intersect([column, $"{table}.{column}"], StringComparer.Ordinal).Any()
+        select (table, column);
+}

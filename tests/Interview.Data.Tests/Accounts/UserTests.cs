@@ -1,0 +1,137 @@
+using Interview.Data.Accounts;
+using Interview.Data.Preferences;
+using Interview.Data.Teams;
+using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.Members;
+using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Teams;
+using Interview.Practice.Planning;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Data.Tests.Accounts;
+
+public abstract class UserTests(Database database)
+{
+    private static CancellationToken Cancel => Learner.Cancel;
+
+    private UserActs Acts => database.Services.GetRequiredService<UserActs>();
+
+    private UserDirectory Users => database.Services.GetRequiredService<UserDirectory>();
+
+    [Fact]
+    public async Task Accounts_are_found_by_a_part_of_the_address_and_the_last_seen_comes_first()
+    {
+        var domain = $"@{Guid.NewGuid():n}.example";
+        var (never, early, late) = (await Add($"n{domain}"), await Add($"e{domain}"), await Add($"l{domain}"));
+        var signIn = await database.SignIn(late);
+        await Team.SignsIn(database, early, email: null);
+        database.Clock.Advance(TimeSpan.FromHours(2));
+        await database.SignIns.Holds(late, signIn, Cancel);
+        await database.SignIns.End(late, signIn, Cancel);
+        var search = new UserSearch { Words = domain.ToUpperInvariant() };
+
+        var found = await Users.Users(search, 0, 10, Cancel);
+
+        Assert.Equal([late, early, never], found.Select(user => user.Account.Id));
+        Assert.Equal(database.Clock.Now, found[0].SeenAt);
+        Assert.Equal(["Company"], found[1].Providers);
+        Assert.Equal([never, early, late], await Find(search with { IsIdleFirst = true }));
+        Assert.Empty(await Find(new UserSearch { Words = "%_\0" }));
+        Assert.Null(await Acts.Add($"N{domain}", by: null, Cancel));
+    }
+
+    [Fact]
+    public async Task Operators_and_blocked_accounts_can_be_listed_alone()
+    {
+        var domain = $"@{Guid.NewGuid():n}.example";
+        var (named, made, blocked) = (await Add($"n{domain}"), await Add($"m{domain}"), await Add($"b{domain}"));
+        await Acts.Do(UserAct.MakeOperator, made, named, Cancel);
+        await Acts.Do(UserAct.Block, blocked, named, Cancel);
+
+        var operators = await Find(new() { Words = domain, Operators = [$"n{domain}"] });
+
+        Assert.Equal(new[] { named, made }.Order(), operators.Order());
+        Assert.Equal([blocked], await Find(new() { Words = domain, IsBlocked = true }));
+    }
+
+    [Fact]
+    public async Task A_block_ends_sign_ins_emails_and_the_calendar_and_an_earlier_read_does_not_undo_it()
+    {
+        var user = await Add($"{Guid.NewGuid():n}@example.org");
+        var before = await database.SignIn(user);
+        await database.Settings.Save(user, new LearnerSettings { EmailsReviews = true }, Cancel);
+        await database.Plans.Start(user, "plan", new StudyDates(new DateOnly(2026, 3, 1), Weekdays.All), "UTC", Cancel);
+
+        var stale = await database.Change(user, async (accounts, account) =>
+        {
+            await Acts.Do(UserAct.Block, user, by: null, Cancel);
+            return await accounts.UpdateAsync(account);
+        });
+
+        Assert.False(stale.Succeeded);
+        Assert.False(await database.SignIns.Holds(user, await database.SignIn(user), Cancel));
+        Assert.DoesNotContain(await database.Reminders.Wanted(Cancel), one => one.User == user);
+        Assert.Null(await database.Calendars.OwnerOf((await database.Calendars.KeyOf(user, Cancel))!, Cancel));
+        await Acts.Do(UserAct.Unblock, user, by: null, Cancel);
+        Assert.False(await database.SignIns.Holds(user, before, Cancel));
+        Assert.True(await database.SignIns.Holds(user, await database.SignIn(user), Cancel));
+    }
+
+    [Fact]
+    public async Task Keys_and_invitations_of_a_blocked_owner_stop_until_another_owner_keeps_the_keys()
+    {
+        var (team, key) = await TeamWithKey();
+        var invitation = await database.Organizations.Invite(team.Owner, team.Id, TeamRole.Owner, Cancel);
+
+        await Acts.Do(UserAct.Block, team.Owner, by: null, Cancel);
+
+        Assert.Null(await database.Organizations.Offer(invitation!, Cancel));
+        Assert.Null(await database.Keys.Find(key, Cancel));
+        Assert.True(await database.Services.GetRequiredService<Leftovers>()
+            .Keep(team.Curator, team.Id, team.Owner, Cancel));
+        Assert.NotNull(await database.Keys.Find(key, Cancel));
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task Deleting_an_account_leaves_its_log_and_revives_no_key(bool isBlocked)
+    {
+        var (team, key) = await TeamWithKey();
+        await Acts.Do(isBlocked ? UserAct.Block : UserAct.SignOut, team.Owner, by: null, Cancel);
+        database.Clock.Advance(TimeSpan.FromMinutes(1));
+
+        await Acts.Do(UserAct.Delete, team.Owner, team.Viewer, Cancel);
+
+        Assert.Null(await Users.User(team.Owner, Cancel));
+        Assert.Equal(isBlocked, await database.Keys.Find(key, Cancel) is null);
+        Assert.Equal(
+            new UserActEntry(UserAct.Delete, database.Clock.Now, team.Viewer, $"{team.Viewer:n}@example.org"),
+            (await Users.Acts(team.Owner, Cancel))[0]);
+    }
+
+    [Theory, InlineData(UserAct.Block), InlineData(UserAct.Delete), InlineData(UserAct.RemoveOperator)]
+    public async Task Operators_do_not_lock_themselves_out(UserAct act)
+    {
+        var user = await Team.Account(database);
+
+        Assert.False(await Acts.Do(act, user, user, Cancel));
+        Assert.Empty(await Users.Acts(user, Cancel));
+    }
+
+    private async Task<(Team Team, string Key)> TeamWithKey()
+    {
+        var team = await Team.Create(database);
+        await database.Organizations.ChangeRole(team.Owner, team.Id, team.Curator, TeamRole.Owner, Cancel);
+        return (team, (await database.Keys.Create(team.Owner, team.Id, "Tracker", ApiScopes.ReadResults, Cancel))!);
+    }
+
+    private async Task<Guid> Add(string email) => (await Acts.Add(email, by: null, Cancel))!.Value;
+
+    private async Task<List<Guid>> Find(UserSearch search) =>
+        [.. (await Users.Users(search, 0, 10, Cancel)).Select(user => user.Account.Id)];
+}
+
+public sealed class UsersOnSqlite(SqliteDatabase database) : UserTests(database), IClassFixture<SqliteDatabase>;
+
+public sealed class UsersOnPostgreSql(PostgreSqlDatabase database)
+    : UserTests(database), IClassFixture<PostgreSqlDatabase>;
