@@ -1,4 +1,5 @@
 using Interview.Data.Accounts;
+using Interview.Data.Crash;
 using Interview.Data.Model;
 using Interview.Data.Preferences;
 using Interview.Data.Questions;
@@ -98,8 +99,8 @@ public abstract class AccountMergeTests(Database database)
         Assert.True(await database.Visitors.Exists(other, Cancel));
     }
 
-    private static async Task<Guid> Assessment(Team team) => await team.Assesses(await team.Publishes(
-        new FixedPart((await team.Writes("kind: true-false\nanswer: true", "A term has one leader.")).Id)));
+    private async Task<Guid> Assessment(Team team) => await team.Assesses(await team.Publishes(
+        new FixedPart(database.Bank.Put(SelfGraded.Ask("replication/merged", "Who leads?")).Id)));
 
     private async Task<bool> Merge(Guid kept, Guid other) =>
         await Merges.Merge((kept, await database.SignIn(kept)), (other, await database.SignIn(other)), Cancel);
@@ -158,6 +159,17 @@ public abstract class AccountMergeTests(Database database)
     private object[] TeamRows(Guid user, Guid team, Guid assessment, Guid candidate) =>
     [
         new NoticeRow { OrganizationId = team, UserId = user, Id = user, Kind = default, Subject = team, DueAt = Now },
+        new ItemEventRow
+        {
+            ItemId = user,
+            Id = user,
+            OrganizationId = team,
+            At = Now,
+            By = user,
+            Step = default,
+            ContentHash = "",
+            Comment = "",
+        },
         new ApiAnswerRow { By = user, RequestHash = "", OrganizationId = team, Answer = [1], At = Now },
         new MarkerRow { AssessmentId = assessment, MemberId = user, Marks = true },
         new EstimateRow { AssessmentId = assessment, MemberId = user, Slot = 0, Estimate = 7, FollowsScores = false },

@@ -166,6 +166,7 @@ internal sealed partial class Tour(IServiceProvider services)
             var key = await teams.Invite(_owner, _team, role, Cancel);
             var member = await Register($"{role}");
             Assert.NotNull(await teams.Join(member, key!, Cancel));
+            _samples["/operating/users/{}"] = [$"/operating/users/{member}"];
             if (await Of<GivenAssessments>().Give(_owner, _team, member, assessments: null, Cancel))
             {
                 _samples["/teams/{}/members/{}"] = [$"/teams/{_team}/members/{member}"];

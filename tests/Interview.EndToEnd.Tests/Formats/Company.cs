@@ -47,6 +47,7 @@ internal sealed class Company(IServiceProvider services)
     {
         var (owner, colleague) = (await Register(), await Register());
         await Rehearse(owner);
+        Assert.True(await Of<UserActs>().Do(UserAct.MakeOperator, owner, by: null, Cancel));
         Assert.True(await KeepPicture(owner));
         Assert.NotNull(await Of<FormDrafts>().Write(
             owner, "/bookmarks#", new Draft("""{"note":["Ask"]}""", 0), Cancel));

@@ -46,6 +46,42 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
     }
 
     [Fact]
+    public async Task An_address_that_has_an_account_connects_only_after_a_sign_in_to_it()
+    {
+        var email = await app.CreateClient().Register();
+        (app.Provider.Email, app.Provider.IsVerified) = (email.ToUpperInvariant(), true);
+        using var asked = await app.GoBy(_browser, "Company?returnUrl=/history", NewPerson());
+        app.Provider.Email = null;
+        var signIn = (await asked.Page()).QuerySelector("main a.primary")!.GetAttribute("href")!;
+        Assert.False(await RequiringApp.IsSignedIn(_browser));
+
+        using var signedIn = await _browser.Submit(signIn, "main form", ("email", email), ("password", Owner.Password));
+        using var connected = await _browser.Submit(signedIn.Target()!, "main form");
+
+        var other = app.CreateClient();
+        using var back = await app.GoBy(other, "Company", app.Provider.Person);
+        Assert.Equal("/history", connected.Target());
+        Assert.Equal(email, (await other.Page("/account")).QuerySelector("main .line small")!.TextContent.Trim());
+    }
+
+    [Fact]
+    public async Task A_confirmed_address_gets_no_second_account_and_a_blocked_one_no_sign_in()
+    {
+        var (email, twin, later) = (Owner.NewAddress(), app.CreateClient(), app.CreateClient());
+        await SignUp(_browser, email);
+        await app.Query("UPDATE accounts SET blocked_at = 1 WHERE email = $email", ("$email", email));
+
+        using var blocked = await app.GoBy(later, "Company", app.Provider.Person);
+        app.Provider.Email = email;
+        using var asked = await app.GoBy(twin, "Company", NewPerson());
+        app.Provider.Email = null;
+
+        Assert.StartsWith("/account/sign-in?refused=blocked", blocked.Target(), StringComparison.Ordinal);
+        Assert.Equal("You already have an account", (await asked.Page()).QuerySelector("h1")!.TextContent);
+        Assert.Null((await twin.Page("/account/provider")).QuerySelector("main form"));
+    }
+
+    [Fact]
     public async Task What_belongs_to_another_account_is_not_connected_and_signs_nobody_in()
     {
         var other = app.CreateClient();

@@ -60,40 +60,6 @@ public sealed class OperatingPageTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task An_operator_ends_all_sessions_of_an_account()
-    {
-        var browser = await SignUp(Operator);
-        await Confirm(Operator);
-        var other = _app.CreateClient();
-        var email = await other.Register();
-
-        using var unknown = await browser.Submit(Page, "main form", ("email", "nobody@example.org"));
-        using var ended = await browser.Submit(Page, "main form", ("email", email));
-
-        Assert.Contains("No account has this address.", await unknown.Text(), StringComparison.Ordinal);
-        Assert.Contains($"{email} is signed out everywhere.", await ended.Text(), StringComparison.Ordinal);
-        using var signedOut = await other.GetAsync(
-            new Uri("/account", UriKind.Relative), TestContext.Current.CancellationToken);
-        Assert.Equal("/account/sign-in?returnUrl=%2Faccount", signedOut.Target());
-        await browser.Page("/account");
-    }
-
-    [Fact]
-    public async Task Nobody_else_ends_sessions()
-    {
-        var other = _app.CreateClient();
-        var email = await other.Register();
-        var form = (await other.Page("/account/password")).QuerySelector("main form")!;
-        var token = form.QuerySelector("input[name=__RequestVerificationToken]")!.GetAttribute("value")!;
-
-        using var refused = await other.Post(
-            Page, ("_handler", "sessions"), ("__RequestVerificationToken", token), ("email", email));
-
-        Assert.False(refused.IsSuccessStatusCode);
-        await other.Page("/account");
-    }
-
-    [Fact]
     public async Task Nobody_else_learns_that_there_is_such_a_page()
     {
         var other = _app.CreateClient();

@@ -1,5 +1,6 @@
 using Interview.Architecture.Tests;
 using Interview.Web.Features.Accounts;
+using Interview.Web.Features.Accounts.Admission;
 using Interview.Web.Features.Accounts.Emails;
 using Interview.Web.Features.Accounts.Providers;
 using Interview.Web.Features.Accounts.SecondFactors;
@@ -71,6 +72,7 @@ public sealed class PromisedSettingTests
             () => settings.VisitorRetention(),
             () => settings.HstsIncludesSubDomains(),
             () => SecondFactorRule.Of(settings),
+            () => (SignInRule.Of(settings), SignUpRule.Of(settings, sendsEmails: true)),
             () => string.Join(' ', Curators.Named(settings)),
             () => string.Join(' ', Operators.Named(settings)),
             () => AiSettings.Of(settings),

@@ -44,13 +44,12 @@ public sealed partial class ResetCommandTests(SmallApp app) : IClassFixture<Smal
         Assert.StartsWith("/account/sign-in?refused=passkey", passkey.Target(), StringComparison.Ordinal);
     }
 
-    [Theory, InlineData("reset-password"), InlineData("reset-second-factor")]
-    public async Task An_address_without_an_account_is_named(string command) => Assert.Equal(
-        (1, "No account has the address nobody@example.org.\n"), await Run(command, "nobody@example.org"));
+    [Fact]
+    public async Task An_address_without_an_account_is_named() => Assert.Equal(
+        (1, "No account has the address nobody@example.org.\n"), await Run("reset-password", "nobody@example.org"));
 
     [Theory]
     [InlineData("reset-password", "needs the email address")]
-    [InlineData("reset-second-factor", "needs the email address")]
     [InlineData("backup", "needs the name of the new file")]
     [InlineData("restore", "needs the name of the backup")]
     [InlineData("move", "needs the empty PostgreSQL database")]
@@ -64,6 +63,15 @@ public sealed partial class ResetCommandTests(SmallApp app) : IClassFixture<Smal
 
         Assert.Equal(1, program.ExitCode);
         Assert.Contains(says, error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_help_lists_the_commands_and_starts_no_server()
+    {
+        var (exit, said) = await Run("--help", "");
+
+        Assert.Equal(0, exit);
+        Assert.Contains("delete-user ADDRESS", said, StringComparison.Ordinal);
     }
 
     private async Task<(int Exit, string Said)> Run(string name, string email)

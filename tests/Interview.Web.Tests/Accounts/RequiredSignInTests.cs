@@ -1,0 +1,130 @@
+using System.Net;
+using Interview.Web.Tests.Assessing;
+using Interview.Web.Tests.Hosting;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.AspNetCore.StaticAssets;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Accounts;
+
+public sealed class RequiredSignInTests(RequiredSignInTests.PrivateApp app)
+    : IClassFixture<RequiredSignInTests.PrivateApp>
+{
+    private const string Guide = "/guides/replication/lag";
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_stranger_opens_only_these_addresses_without_a_key()
+    {
+        var (stranger, opened) = (app.CreateClient(), new List<string>());
+        var addresses = app.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
+            .Where(one => one.RoutePattern.Parameters.Count == 0)
+            .Where(one => one.Metadata.GetMetadata<StaticAssetDescriptor>() is null)
+            .Select(one => $"/{one.RoutePattern.RawText!.TrimStart('/')}")
+            .Where(address => address.Split('/')[1] is not ("account" or "healthz" or ['_', ..]))
+            .Concat([Guide, "/docs/operating", "/docs/privacy", "/mock/url-shortener", "/embed/scenarios/quorum"]);
+
+        foreach (var address in addresses.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal))
+        {
+            using var answer = await Get(stranger, address);
+            opened.AddRange(answer.IsSuccessStatusCode ? [address] : []);
+        }
+
+        Assert.Equal(
+            ["/api/v1/openapi-3.0.json", "/docs/privacy", "/error", "/keys", "/not-found", "/offline"], opened);
+    }
+
+    [Fact]
+    public async Task A_stranger_signs_in_and_goes_on_to_the_page_and_a_script_is_refused()
+    {
+        var (email, browser) = (await app.CreateClient().Register(), app.CreateClient());
+
+        using var asked = await Get(browser, Guide);
+        await browser.Page("/search/results?q=lease", HttpStatusCode.Unauthorized);
+        await browser.Page("/healthz/live");
+        foreach (var file in (await browser.Page(asked.Target()!)).Files())
+        {
+            await browser.Page(file);
+        }
+
+        using var signedIn = await browser.Submit(
+            asked.Target()!, "main form", ("email", email), ("password", Owner.Password));
+        Assert.Equal(Guide, signedIn.Target());
+        await browser.Page(Guide);
+    }
+
+    [Fact]
+    public async Task A_candidate_takes_an_assessment_and_gets_no_further()
+    {
+        var team = await HiringTeam.Create(app.Services, HiringTeam.Terms, "replication/quorum-overlap");
+        var (link, candidate) = ($"/assess/{(await team.Invite()).Key}", app.CreateClient());
+
+        using var started = await candidate.Submit(link, "main form");
+        using var guide = await Get(candidate, Guide);
+
+        Assert.NotNull((await candidate.Page(started.Target()!)).QuerySelector(".quiz"));
+        Assert.StartsWith("/account/sign-in", guide.Target(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_partner_joins_a_room_by_its_link()
+    {
+        var (host, partner) = (app.CreateClient(), app.CreateClient());
+        await host.Register();
+        using var room = await host.Submit(
+            "/mock/url-shortener", "form[action='/mock/start']", ("partner", "candidate"));
+        var key = await app.Query("SELECT invite_key FROM mock_sessions");
+
+        using var joined = await partner.Submit($"/mock/room/{key}", "main form");
+
+        Assert.Equal(room.Target(), joined.Target());
+        await partner.Page(joined.Target()!);
+    }
+
+    [Theory]
+    [InlineData("/reports/unknown"), InlineData("/mock/reports/unknown"), InlineData("/plans/calendar/unknown.ics")]
+    public async Task Other_links_are_judged_by_their_key(string link)
+    {
+        using var answer = await Get(app.CreateClient(), link);
+
+        Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
+    }
+
+    [Fact]
+    public async Task Without_the_database_guides_stay_open_to_accounts_and_closed_to_others()
+    {
+        var (member, candidate) = (app.CreateClient(), app.CreateClient());
+        await member.Register();
+        var team = await HiringTeam.Create(app.Services, HiringTeam.Terms, "replication/quorum-overlap");
+        using var started = await candidate.Submit($"/assess/{(await team.Invite()).Key}", "main form");
+        await app.Query("ALTER TABLE accounts RENAME TO away");
+        try
+        {
+            using var visitor = await Get(candidate, Guide);
+            using var stranger = await Get(app.CreateClient(), Guide);
+
+            Assert.NotNull((await member.Page(Guide)).QuerySelector("article"));
+            Assert.StartsWith("/account/sign-in", visitor.Target(), StringComparison.Ordinal);
+            Assert.StartsWith("/account/sign-in", stranger.Target(), StringComparison.Ordinal);
+        }
+        finally
+        {
+            await app.Query("ALTER TABLE away RENAME TO accounts");
+        }
+    }
+
+    private static Task<HttpResponseMessage> Get(HttpClient browser, string address) =>
+        browser.GetAsync(new Uri(address, UriKind.Relative), Cancel);
+
+    /// <summary>The app for people with an account.</summary>
+    public sealed class PrivateApp : App
+    {
+        protected override void ConfigureWebHost(IWebHostBuilder builder)
+        {
+            base.ConfigureWebHost(builder);
+            builder.UseSetting("Site:RequireSignIn", "true");
+        }
+    }
+}
