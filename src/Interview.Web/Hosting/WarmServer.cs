@@ -1,5 +1,6 @@
 using Interview.Data.Sessions;
 using Interview.Questions;
+using Interview.Web.Features.Accounts.Admission;
 using Interview.Web.Features.Search;
 using Interview.Web.Features.Today;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -59,6 +60,7 @@ internal sealed class WarmServer(IServer server, IServiceProvider services) : IS
     {
         var request = new DefaultHttpContext { Request = { Method = "GET", Scheme = "http", Path = path } };
         request.Request.Host = new HostString("localhost");
+        request.Features.Set(AccountCookieFeature.Present); // a site that requires a sign-in warms its pages, too
         var context = application.CreateContext(request.Features);
         await application.ProcessRequestAsync(context);
         application.DisposeContext(context, exception: null);

@@ -33,7 +33,7 @@ public sealed class RequiredSignInTests(RequiredSignInTests.PrivateApp app)
         }
 
         Assert.Equal(
-            ["/api/v1/openapi-3.0.json", "/docs/privacy", "/error", "/keys", "/not-found", "/offline"], opened);
+            ["/api/v1/openapi-3.0.json", "/docs/privacy", "/error", "/keys", "/offline"], opened);
     }
 
     [Fact]
