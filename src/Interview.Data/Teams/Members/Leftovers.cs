@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Members;
 
-/// <summary>Lets owners keep or withdraw the keys, links, and rules of members who lost their role, or are blocked.</summary>
+/// <summary>Lets owners keep or withdraw the keys, links, and rules of former, demoted, or blocked members.</summary>
 public sealed class Leftovers
 {
     private readonly TeamDoor _door;
