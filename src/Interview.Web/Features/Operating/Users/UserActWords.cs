@@ -23,7 +23,9 @@ internal static class UserActWords
 
     /// <summary>Who did it.</summary>
     public static string Actor(UserActEntry entry) =>
-        entry.By is { } by ? entry.ByEmail ?? $"account {by}" : "a command on the server";
+        entry.Act == UserAct.Merge ? "its owner"
+        : entry.By is { } by ? entry.ByEmail ?? $"account {by}"
+        : "a command on the server";
 
     /// <summary>As the answer to who has just done it.</summary>
     public static string Outcome(UserAct act, string name) => act switch
