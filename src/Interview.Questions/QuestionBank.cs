@@ -129,7 +129,7 @@ public sealed class QuestionBank : IQuestionSource
     /// <exception cref="DirectoryNotFoundException">One of the folders is missing.</exception>
     public static QuestionBank Load(IReadOnlyList<string> folders, string? manual)
     {
-        ArgumentOutOfRangeException.ThrowIfZero(folders.Count);
+        ArgumentOutOfRangeException.ThrowIfZero(folders.Count, nameof(folders));
         if (folders.FirstOrDefault(folder => !Directory.Exists(folder)) is { } missing)
         {
             throw new DirectoryNotFoundException($"There is no content folder \"{missing}\".");
