@@ -50,7 +50,8 @@ internal sealed partial class DatabaseUpgrade(DatabaseOptions options, TimeProvi
             throw new DatabaseUnavailableException(
                 $"The database wasn't upgraded, because its backup failed: {reason.Message.TrimEnd('.')}. "
                 + "Set Database:BackupFolder to another folder, "
-                + $"or to {DatabaseOptions.NoBackup} if you have a backup.");
+                + $"or to {DatabaseOptions.NoBackup} if you have a backup.",
+                reason);
         }
     }
 

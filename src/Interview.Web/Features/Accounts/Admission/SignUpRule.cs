@@ -32,7 +32,7 @@ internal sealed class SignUpRule
     public bool IsClosed => _words is [Closed];
 
     /// <summary>Whether it takes the company's sign-in: a provider with OpenID Connect.</summary>
-    public bool NeedsCompany => _words.Contains(Company);
+    public bool NeedsCompany => _words.Contains(Company, StringComparer.Ordinal);
 
     /// <summary>Whether people can sign up with a password. A domain counts only if an email proves it.</summary>
     public bool TakesPasswords => IsOpen || (!IsClosed && !NeedsCompany && _sendsEmails);
@@ -61,7 +61,8 @@ internal sealed class SignUpRule
 
     /// <summary>Whether an account may get this address. A subdomain is another domain.</summary>
     public bool Allows(string? email) => _domains.IsEmpty
-        || (email?.LastIndexOf('@') is > 0 and var at && _domains.Contains(email[at..].ToLowerInvariant()));
+        || (email?.LastIndexOf('@') is > 0 and var at
+            && _domains.Contains(email[at..].ToLowerInvariant(), StringComparer.Ordinal));
 
     /// <summary>Whether someone may sign up by a provider.</summary>
     /// <param name="provider">Its name in the settings.</param>
