@@ -3,7 +3,9 @@
 FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /source
 COPY . .
-RUN dotnet publish src/Interview.Web --configuration Release --output /app
+# /operating shows it after the version; the image is built without .git.
+ARG COMMIT
+RUN dotnet publish src/Interview.Web --configuration Release --output /app -p:SourceRevisionId="$COMMIT"
 
 FROM mcr.microsoft.com/dotnet/aspnet:10.0
 RUN apt-get update \

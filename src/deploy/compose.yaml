@@ -11,8 +11,12 @@ x-node: &node
     Database__Provider: PostgreSQL
     ConnectionStrings__Interview: Host=database;Database=interview;Username=interview
     PGPASSWORD: ${POSTGRES_PASSWORD:?choose one}
+    Database__BackupFolder: /data
+    Metrics__Token: ${METRICS_TOKEN:-}
     # Only nginx reaches the nodes, so they may trust what it says about the client.
     ASPNETCORE_FORWARDEDHEADERS_ENABLED: "true"
+  volumes:
+    - backups:/data
   depends_on:
     database:
       condition: service_healthy
@@ -36,12 +40,14 @@ services:
   node-1:
     <<: *node
     build: ../..
+    hostname: node-1
     networks:
       default:
         ipv4_address: 10.80.80.11
 
   node-2:
     <<: *node
+    hostname: node-2
     networks:
       default:
         ipv4_address: 10.80.80.12
@@ -68,4 +74,5 @@ networks:
         - subnet: 10.80.80.0/24
 
 volumes:
+  backups:
   database:

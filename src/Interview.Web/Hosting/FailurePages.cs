@@ -1,3 +1,4 @@
+using Interview.Data;
 using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Diagnostics;
 
@@ -17,6 +18,14 @@ internal sealed class FailurePages(RequestDelegate next)
         {
             context.Request.Method = HttpMethods.Get;
             context.Features.Set<IAntiforgeryValidationFeature>(null);
+        }
+
+        // To check a cookie would fail again. Those that the browser has stay as they are.
+        if (context.Features.Get<IExceptionHandlerFeature>() is { Error: var reason }
+            && DatabaseUnavailableException.IsCauseOf(reason))
+        {
+            context.Request.Headers.Cookie = default;
+            context.Response.OnStarting(() => Task.FromResult(context.Response.Headers.Remove("Set-Cookie")));
         }
 
         return next(context);

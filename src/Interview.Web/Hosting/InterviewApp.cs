@@ -13,6 +13,7 @@ using Interview.Web.Features.Api;
 using Interview.Web.Features.Content;
 using Interview.Web.Features.Drafts;
 using Interview.Web.Features.Embedding;
+using Interview.Web.Features.Operating;
 using Interview.Web.Features.Preferences;
 using Interview.Web.Features.Scenarios;
 using Interview.Web.Features.Scenarios.Stage;
@@ -81,6 +82,7 @@ internal static class InterviewApp
         });
         app.UseMiddleware<SecurityHeaders>();
         app.UseMiddleware<HeadRequests>();
+        app.UseMetrics();
         if (!app.Environment.IsDevelopment())
         {
             app.UseExceptionHandler("/error", createScopeForErrors: true);
@@ -98,6 +100,7 @@ internal static class InterviewApp
         app.UseApiProblems();
         app.UseMiddleware<ReadingWithoutDatabase>();
         app.UseVisitorLocale();
+        app.UseMiddleware<OperatingWithoutDatabase>();
         app.UseRouting();
         app.UseMiddleware<VersionedFiles>();
         UseCircuits(app);
@@ -114,6 +117,7 @@ internal static class InterviewApp
     private static void UseVisitors(WebApplication app)
     {
         app.UseMiddleware<CookielessFrames>();
+        app.UseMiddleware<FilesWithoutCookies>();
         app.UseAuthentication();
         app.UseMiddleware<EarlierSignIns>();
         app.UseMiddleware<SignInGate>();

@@ -33,6 +33,11 @@ internal sealed class JsonLines() : ConsoleFormatter(FormatterName)
         textWriter.WriteLine(JsonSerializer.Serialize(line, Form));
     }
 
+    /// <summary>The same form for a line that doesn't come through the log.</summary>
+    public static string Of(LogLevel level, string category, string message) => JsonSerializer.Serialize(
+        new Line(DateTimeOffset.UtcNow, $"{level}", category, Event: null, message, TraceId: null, Exception: null),
+        Form);
+
     private sealed record Line(
         DateTimeOffset At,
         string Level,

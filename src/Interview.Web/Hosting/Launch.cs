@@ -18,10 +18,12 @@ internal static class Launch
             return 0;
         }
 
+        IConfiguration? configuration = null;
         try
         {
             var (command, word, settings) = Cut(arguments);
             var builder = Prepare(settings, configure);
+            configuration = builder.Configuration;
             await CloneDatabase.Use(builder.Configuration, DataFolder.Location, Console.Out);
             return command switch
             {
@@ -36,7 +38,7 @@ internal static class Launch
         }
         catch (Exception failure) when (StartupFailure.Explain(failure) is { } line)
         {
-            await Console.Error.WriteLineAsync(line);
+            configuration.Complain(LogLevel.Critical, line);
             return 1;
         }
     }
@@ -81,7 +83,7 @@ internal static class Launch
     {
         foreach (var line in SettingNames.Unknown(app.Configuration))
         {
-            await Console.Error.WriteLineAsync(line);
+            app.Configuration.Complain(LogLevel.Warning, line);
         }
 
         var database = Task.Run(() => app.Services.PrepareInterviewDatabase());

@@ -24,17 +24,17 @@ internal static class Listening
         }
 
         var bank = app.Services.GetRequiredService<QuestionBank>();
-        Console.WriteLine($"Answers are kept in {app.Configuration.Database().Place()}.");
+        app.Configuration.Say($"Answers are kept in {app.Configuration.Database().Place()}.");
         var folders = app.Services.GetRequiredService<ContentSource>().Folders;
-        Console.WriteLine($"Questions come from {string.Join(" and ", folders)}.");
-        Console.WriteLine($"Questions: {bank.Questions.Length}. Quizzes: {bank.Quizzes.Length}. "
+        app.Configuration.Say($"Questions come from {string.Join(" and ", folders)}.");
+        app.Configuration.Say($"Questions: {bank.Questions.Length}. Quizzes: {bank.Quizzes.Length}. "
             + (bank.Faults.IsEmpty ? "No faults." : $"Faults, listed at /coverage: {bank.Faults.Length}."));
         foreach (var url in app.Urls)
         {
             // An address that stands for every one of this machine cannot be opened as it is.
             var open = url.Replace("[::]", "localhost", StringComparison.Ordinal)
                 .Replace("0.0.0.0", "localhost", StringComparison.Ordinal);
-            Console.WriteLine($"Interview is at {open} (Ctrl+C stops it).");
+            app.Configuration.Say($"Interview is at {open} (Ctrl+C stops it).");
         }
     }
 

@@ -22,6 +22,7 @@ internal static class SettingNames
             "SpeechEndpoint", "SpeechKey", "TranscriptionModel", "VoiceModel", "Voice",
         ],
         ["Mail"] = ["Encryption", "Folder", "From", "Host", "Password", "Port", "User"],
+        ["Metrics"] = ["Token"],
         [Providers] =
         [
             "Authority", "AuthorizationEndpoint", "ClientId", "ClientSecret", "Title", "TokenEndpoint", "UserEndpoint",

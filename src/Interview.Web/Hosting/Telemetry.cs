@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Interview.Data;
+using Interview.Web.Features.Operating.Watching;
 using Npgsql;
 using OpenTelemetry;
 using OpenTelemetry.Metrics;
@@ -8,7 +9,7 @@ using OpenTelemetry.Trace;
 
 namespace Interview.Web.Hosting;
 
-/// <summary>Sends traces and metrics to the OpenTelemetry collector that a setting names, if any.</summary>
+/// <summary>Sends traces and metrics to an OpenTelemetry collector, and has metrics for Prometheus, if set.</summary>
 internal static class Telemetry
 {
     private const string Collector = "OTEL_EXPORTER_OTLP_ENDPOINT";
@@ -21,30 +22,43 @@ internal static class Telemetry
 
     public static IServiceCollection AddTelemetry(this IServiceCollection services, IConfiguration configuration)
     {
-        if (string.IsNullOrEmpty(configuration[Collector]))
+        var isPushed = !string.IsNullOrEmpty(configuration[Collector]);
+        var isFetched = configuration.MetricsToken() is not null;
+        if (!isPushed && !isFetched)
         {
             return services;
         }
 
-        services.AddOpenTelemetry()
+        var telemetry = services.AddHostedService<SiteMeter>().AddOpenTelemetry()
             .ConfigureResource(resource => resource.AddService("interview").AddEnvironmentVariableDetector())
-            .WithTracing(traces => traces
-                .AddAspNetCoreInstrumentation(requests =>
-                {
-                    requests.Filter = IsTraced;
-                    requests.EnrichWithHttpResponse = HidePath;
-                })
-                .AddNpgsql())
             .WithMetrics(metrics => metrics
                 .AddAspNetCoreInstrumentation()
                 .AddNpgsqlInstrumentation()
-                .AddMeter(Circuits, DataMeter.Name))
-            .UseOtlpExporter();
+                .AddMeter(Circuits, DataMeter.Name, SiteMeter.Name));
+        if (isFetched)
+        {
+            telemetry.WithMetrics(metrics => metrics.AddPrometheusExporter(page => page.ScopeInfoEnabled = false));
+        }
+
+        if (isPushed)
+        {
+            telemetry.WithTracing(Trace).UseOtlpExporter();
+        }
+
         return services;
     }
 
+    private static void Trace(TracerProviderBuilder traces) => traces
+        .AddAspNetCoreInstrumentation(requests =>
+        {
+            requests.Filter = IsTraced;
+            requests.EnrichWithHttpResponse = HidePath;
+        })
+        .AddNpgsql();
+
     private static bool IsTraced(HttpContext context) =>
-        !context.Request.Path.StartsWithSegments(Untraced, StringComparison.OrdinalIgnoreCase);
+        !context.Request.Path.StartsWithSegments(Untraced, StringComparison.OrdinalIgnoreCase)
+        && context.Request.Path != MetricsEndpoint.Path;
 
     /// <summary>Many addresses hold a key, even mistyped ones: who reads traces gets only the route.</summary>
     private static void HidePath(Activity request, HttpResponse response) => request.SetTag(

@@ -3,6 +3,7 @@ using Interview.Data;
 using Interview.Data.Sessions;
 using Interview.Questions;
 using Interview.Web.Features.Content;
+using Interview.Web.Features.Operating.Watching;
 using Interview.Web.Hosting;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Identity;
@@ -90,6 +91,9 @@ public class App : WebApplicationFactory<Program>
         {
             // The search's index and the runs of scenarios are then made by the tests that use them.
             services.Remove(services.Single(one => one.ImplementationFactory?.Method.ReturnType == typeof(Warmup)));
+
+            // Nothing reads or writes behind a test's back: those that need a look at the site take one.
+            services.Remove(services.Single(one => one.ImplementationFactory?.Method.ReturnType == typeof(SiteWatch)));
 
             // Hashing would take a quarter of the time of these tests; PasswordHashTests checks the real cost.
             services.Configure<PasswordHasherOptions>(hasher => hasher.IterationCount = 1);

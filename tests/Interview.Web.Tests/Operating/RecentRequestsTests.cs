@@ -1,4 +1,5 @@
 using Interview.Web.Features.Operating;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
 namespace Interview.Web.Tests.Operating;
@@ -25,13 +26,13 @@ public sealed class RecentRequestsTests
     [Fact]
     public void Errors_of_the_last_hour_count()
     {
-        using var errors = new RecentErrors(_clock);
+        using var errors = new RecentErrors(_clock, new HttpContextAccessor());
         errors.Log(LogLevel.Error, default, "old", exception: null, (text, _) => text);
         _clock.Seconds += 3601;
         errors.Log(LogLevel.Warning, default, "no error", exception: null, (text, _) => text);
         errors.Log(LogLevel.Critical, default, "new", exception: null, (text, _) => text);
 
-        Assert.Equal(1, errors.Count);
+        Assert.Equal((1, 2), (errors.OfLastHour()["background work"], errors.SinceStart()["background work"]));
     }
 
     private sealed class HandClock : TimeProvider

@@ -70,6 +70,7 @@ public sealed class PromisedSettingTests
             () => SiteAddress.Of(settings),
             () => AshbyAddress.Of(settings),
             () => settings.VisitorRetention(),
+            () => settings.MetricsToken(),
             () => settings.HstsIncludesSubDomains(),
             () => SecondFactorRule.Of(settings),
             () => (SignInRule.Of(settings), SignUpRule.Of(settings, sendsEmails: true)),

@@ -1,4 +1,6 @@
+using System.Diagnostics;
 using System.Net;
+using System.Text.Json;
 using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Startup;
@@ -17,10 +19,11 @@ public sealed class PublishedAppTests : IDisposable
         using var app = AppProcess.Start(
             Path.Combine(await PublishedApp.Folder(_folder), "Interview.Web.dll"),
             "--urls=http://127.0.0.1:0",
+            "--Logging:Console:FormatterName=json-lines",
             $"--ConnectionStrings:Interview=Data Source={Path.Combine(_folder, "data", "interview.db")}");
         try
         {
-            using var browser = new HttpClient { BaseAddress = await AppProcess.Address(app) };
+            using var browser = new HttpClient { BaseAddress = await AddressInJson(app) };
             await IsComplete(browser);
         }
         finally
@@ -28,6 +31,20 @@ public sealed class PublishedAppTests : IDisposable
             app.Kill();
             await app.WaitForExitAsync(CancellationToken.None);
         }
+    }
+
+    /// <summary>Every line is JSON, from the first one on.</summary>
+    private static async Task<Uri> AddressInJson(Process app)
+    {
+        const string Sign = "Interview is at ";
+        var message = "";
+        while (!message.StartsWith(Sign, StringComparison.Ordinal))
+        {
+            var line = await app.StandardOutput.ReadLineAsync(Cancel);
+            message = JsonSerializer.Deserialize<JsonElement>(line!).GetProperty("message").GetString()!;
+        }
+
+        return new Uri(message[Sign.Length..].Split(' ')[0]);
     }
 
     private static async Task IsComplete(HttpClient browser)

@@ -15,7 +15,7 @@ internal sealed record DocGroup(string Title, ImmutableArray<Document> Documents
         ("Hiring", ["teams", "inviting", "deciding", "records", "api"]),
         ("Writing and teaching",
             ["authoring", "question-files", "content-files", "scenario-files", "interviewer-files", "embedding"]),
-        ("Running the site", ["operating", "own-content", "runbook", "security", "speed"]),
+        ("Running the site", ["operating", "own-content", "monitoring", "runbook", "security", "speed"]),
         ("Building on the code", ["architecture", "simulation", "protocols", "data-formats", "releases"]),
     ];
 

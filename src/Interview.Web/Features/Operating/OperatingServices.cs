@@ -1,3 +1,6 @@
+using Interview.Web.Features.Operating.Announcing;
+using Interview.Web.Features.Operating.Watching;
+
 namespace Interview.Web.Features.Operating;
 
 /// <summary>Registers what the page for operators shows.</summary>
@@ -9,6 +12,10 @@ internal static class OperatingServices
         .AddSingleton<ILoggerProvider>(provider => provider.GetRequiredService<RecentErrors>())
         .AddSingleton<ProcessMeter>()
         .AddHostedService(provider => provider.GetRequiredService<ProcessMeter>())
+        .AddSingleton<ThisNode>()
+        .AddSingleton<SiteWatch>()
+        .AddHostedService(provider => provider.GetRequiredService<SiteWatch>())
+        .AddSingleton<AnnouncementEditor>()
         .AddScoped<OperatingReport>()
         .AddScoped<Operators>();
 }

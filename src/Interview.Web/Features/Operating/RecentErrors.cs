@@ -1,35 +1,49 @@
+using Microsoft.AspNetCore.Diagnostics;
+using Microsoft.Extensions.Logging.Abstractions;
+
 namespace Interview.Web.Features.Operating;
 
-/// <summary>Counts what the log calls an error, over the last hour.</summary>
-internal sealed class RecentErrors(TimeProvider time) : ILoggerProvider, ILogger
+/// <summary>Counts what the log calls an error, by the route of its page: an address may hold a key.</summary>
+internal sealed class RecentErrors(TimeProvider time, IHttpContextAccessor requests) : ILoggerProvider, ILogger
 {
     /// <summary>Beyond this, the number says no more than that something is very wrong.</summary>
-    public const int Most = 10_000;
+    private const int Most = 10_000;
+
+    private const string Background = "background work";
 
     private static readonly TimeSpan Window = TimeSpan.FromHours(1);
 
     private readonly Lock _lock = new();
-    private readonly Queue<long> _times = new();
+    private readonly Queue<(long At, string Page)> _latest = new();
+    private readonly Dictionary<string, long> _totals = new(StringComparer.Ordinal) { [Background] = 0 };
 
-    /// <summary>How many there were in the last hour, up to <see cref="Most"/>.</summary>
-    public int Count
+    /// <summary>How many each page had in the last hour.</summary>
+    public IReadOnlyDictionary<string, int> OfLastHour()
     {
-        get
+        lock (_lock)
         {
-            lock (_lock)
+            while (_latest.TryPeek(out var oldest) && time.GetElapsedTime(oldest.At) > Window)
             {
-                while (_times.TryPeek(out var oldest) && time.GetElapsedTime(oldest) > Window)
-                {
-                    _times.Dequeue();
-                }
-
-                return _times.Count;
+                _latest.Dequeue();
             }
+
+            return _latest.CountBy(error => error.Page, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal);
+        }
+    }
+
+    /// <summary>How many each page has had in this process.</summary>
+    public IReadOnlyDictionary<string, long> SinceStart()
+    {
+        lock (_lock)
+        {
+            return _totals.ToDictionary(StringComparer.Ordinal);
         }
     }
 
     /// <inheritdoc/>
-    public ILogger CreateLogger(string categoryName) => this;
+    /// <remarks>To health checks, a node that's starting or stopping is an error.</remarks>
+    public ILogger CreateLogger(string categoryName) =>
+        categoryName.Contains(".HealthChecks.", StringComparison.Ordinal) ? NullLogger.Instance : this;
 
     /// <inheritdoc/>
     public IDisposable? BeginScope<TState>(TState state)
@@ -51,14 +65,16 @@ internal sealed class RecentErrors(TimeProvider time) : ILoggerProvider, ILogger
             return;
         }
 
+        var page = Page();
         lock (_lock)
         {
-            if (_times.Count == Most)
+            if (_latest.Count == Most)
             {
-                _times.Dequeue();
+                _latest.Dequeue();
             }
 
-            _times.Enqueue(time.GetTimestamp());
+            _latest.Enqueue((time.GetTimestamp(), page));
+            _totals[page] = _totals.GetValueOrDefault(page) + 1;
         }
     }
 
@@ -66,5 +82,29 @@ internal sealed class RecentErrors(TimeProvider time) : ILoggerProvider, ILogger
     public void Dispose()
     {
         // It holds nothing but numbers.
+    }
+
+    private string Page()
+    {
+        try
+        {
+            if (requests.HttpContext is not { } context)
+            {
+                return Background;
+            }
+
+            // By the time that a failure is logged, its request has gone on to the error page.
+            var endpoint = context.Features.Get<IExceptionHandlerFeature>()?.Endpoint ?? context.GetEndpoint();
+            return (endpoint as RouteEndpoint)?.RoutePattern.RawText?.TrimStart('/') switch
+            {
+                null => "other requests",
+                var route when route.StartsWith("_blazor", StringComparison.Ordinal) => "live pages",
+                var route => $"/{route}",
+            };
+        }
+        catch (ObjectDisposedException)
+        {
+            return Background; // the work has outlived its request
+        }
     }
 }

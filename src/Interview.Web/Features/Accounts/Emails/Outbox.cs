@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Threading.Channels;
 using Interview.Data.Emails;
 using MailKit.Net.Smtp;
@@ -13,12 +14,16 @@ internal sealed class Outbox(EmailQueue queue, ILogger<Outbox> log, IDelivery? d
 
     private readonly Channel<bool> _news = Channel.CreateBounded<bool>(1);
     private int _lost;
+    private long _lostAt;
 
     /// <summary>Whether mails can be sent at all.</summary>
     public bool IsOpen => delivery is not null;
 
     /// <summary>How many mails were refused or given up in this process.</summary>
     public int Lost => Volatile.Read(ref _lost);
+
+    /// <summary>How long ago the latest of them was; null without one.</summary>
+    public TimeSpan? LostAgo => Lost > 0 ? Stopwatch.GetElapsedTime(Volatile.Read(ref _lostAt)) : null;
 
     /// <summary>What a developer is told about mails, or null.</summary>
     public string? Note => delivery?.Note;
@@ -52,7 +57,12 @@ internal sealed class Outbox(EmailQueue queue, ILogger<Outbox> log, IDelivery? d
         {
             var (state, goesOn) = await Try(due);
             await queue.Note(due.Id, state, CancellationToken.None);
-            Interlocked.Add(ref _lost, state is EmailState.Refused or EmailState.GivenUp ? 1 : 0);
+            if (state is EmailState.Refused or EmailState.GivenUp)
+            {
+                Volatile.Write(ref _lostAt, Stopwatch.GetTimestamp());
+                Interlocked.Increment(ref _lost);
+            }
+
             if (!goesOn)
             {
                 return false;

@@ -1,0 +1,125 @@
+using Interview.Data;
+using Interview.Data.Operating;
+using Microsoft.AspNetCore.Identity;
+
+namespace Interview.Web.Features.Operating.Watching;
+
+/// <summary>
+/// Reads the state of the site every few seconds, and reports that of this node. Pages and metrics get it from memory.
+/// </summary>
+internal sealed partial class SiteWatch(
+    SiteStates states, ThisNode node, IConfiguration configuration, TimeProvider time, ILogger<SiteWatch> log)
+    : Rounds(SiteStates.ReportEvery, time)
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan PatienceToLeave = TimeSpan.FromSeconds(2);
+
+    private readonly SemaphoreSlim _turn = new(1);
+    private readonly string[] _named = Array.ConvertAll(
+        Operators.Named(configuration), email => new UpperInvariantLookupNormalizer().NormalizeEmail(email));
+
+    private volatile SiteView _view = new();
+
+    /// <summary>What the latest look found.</summary>
+    public SiteView View => _view;
+
+    /// <inheritdoc/>
+    protected override TimeSpan First => TimeSpan.Zero;
+
+    /// <summary>Looks now. A database that fails is part of the view, and no exception.</summary>
+    public async Task Look(CancellationToken cancel)
+    {
+        await _turn.WaitAsync(cancel);
+        try
+        {
+            var before = _view;
+            _view = await ReadAndReport(before, cancel);
+            LogNews(before, _view);
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    /// <inheritdoc/>
+    public override async Task StopAsync(CancellationToken cancellationToken)
+    {
+        await base.StopAsync(cancellationToken);
+        if (_view is { State: not null, Failure: null })
+        {
+            // If it fails, the others report this node as silent.
+            await states.Leave(node.Id, cancellationToken).WaitAsync(PatienceToLeave, cancellationToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    /// <inheritdoc/>
+    public override void Dispose()
+    {
+        base.Dispose();
+        _turn.Dispose();
+    }
+
+    /// <inheritdoc/>
+    protected override Task Round(CancellationToken cancel) => Look(cancel);
+
+    [LoggerMessage(LogLevel.Warning, "The state of the site could not be read; it's tried again in ten seconds.")]
+    protected override partial void LogFailure(Exception reason);
+
+    private async Task<SiteView> ReadAndReport(SiteView before, CancellationToken cancel)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        limit.CancelAfter(Patience);
+        var view = before with { IsAway = true };
+        try
+        {
+            view = new SiteView
+            {
+                OperatorSignIns = await states.OperatorSignIns(_named, limit.Token),
+                State = await states.Read(limit.Token),
+                ReadAt = Time.GetUtcNow(),
+            };
+
+            // A stop waits for this: a report that came after the node had left would look like a crash.
+            using var toWrite = new CancellationTokenSource(Patience);
+            await states.Report(node.Id, node.Name, node.Figures(view.ClockAhead).ToJson(), toWrite.Token);
+            return view;
+        }
+        catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
+        {
+            return view with { Failure = "No response within ten seconds." };
+        }
+        catch (Exception reason) when (DatabaseUnavailableException.IsCauseOf(reason))
+        {
+            return view with { Failure = reason.GetBaseException().Message };
+        }
+    }
+
+    /// <summary>Once for each change, not every few seconds.</summary>
+    private void LogNews(SiteView before, SiteView now)
+    {
+        if (before.Failure is null && now.Failure is { } failure)
+        {
+            DatabaseFails(failure);
+        }
+        else if (before.Failure is not null && now.Failure is null)
+        {
+            DatabaseIsBack();
+        }
+
+        if (!Troubles.IsWrong(before.ClockAhead) && Troubles.IsWrong(now.ClockAhead))
+        {
+            ClockDiffers((long)now.ClockAhead.TotalSeconds);
+        }
+    }
+
+    [LoggerMessage(LogLevel.Warning, "The database can't be used: {Reason}")]
+    private partial void DatabaseFails(string reason);
+
+    [LoggerMessage(LogLevel.Information, "The database works again.")]
+    private partial void DatabaseIsBack();
+
+    [LoggerMessage(LogLevel.Warning, "This node's clock differs from the database's by {Seconds} seconds.")]
+    private partial void ClockDiffers(long seconds);
+}

@@ -1,0 +1,71 @@
+using Interview.Data.Operating;
+using Interview.Web.Features.Operating.Watching;
+using Interview.Web.Tests.Hosting;
+
+namespace Interview.Web.Tests.Operating;
+
+public sealed class TroubleTests(AppWithClock app) : IClassFixture<AppWithClock>
+{
+    private static readonly DateTimeOffset Now = new(2026, 3, 1, 9, 0, 0, TimeSpan.Zero);
+
+    private static readonly SiteState Well = new()
+    {
+        ClockAhead = TimeSpan.Zero,
+        Nodes = [],
+        Announcement = null,
+        DelayedEmails = 0,
+        LateWebhooks = 0,
+        LastBackup = Now.AddDays(-1),
+    };
+
+    [Fact]
+    public void A_site_that_is_well_has_no_troubles() => Assert.Empty(Troubles.Of(
+        new SiteView { State = Well }, [Node("a", new() { EmailFailedAgo = TimeSpan.FromDays(2) })], Now));
+
+    [Fact]
+    public async Task Each_trouble_is_named_and_leads_to_its_part_of_the_runbook()
+    {
+        var state = Well with { DelayedEmails = 3, LateWebhooks = 1, LastBackup = Now.AddDays(-3) };
+        var errors = new Dictionary<string, int>(StringComparer.Ordinal) { ["/account"] = 27 };
+        NodeLine[] nodes =
+        [
+            Node("a", new() { MemoryBytes = 95, MemoryLimitBytes = 100, Errors = errors, RefusedContent = "q.md:3" }),
+            Node("b", new() { ClockAhead = TimeSpan.FromSeconds(-9), Errors = errors }),
+            Node("c", new() { FailedEmails = 2, EmailFailedAgo = TimeSpan.FromHours(1) }),
+            Node("d", new()) with { Age = TimeSpan.FromMinutes(2) },
+        ];
+
+        var troubles = Troubles.Of(new SiteView { State = state, Failure = "disk full" }, nodes, Now);
+
+        Assert.Equal(
+            [
+                "Nothing can be saved", "The clock of b is 9 s behind", "d is silent", "a is short of memory",
+                "a refused a change of the content", "c gave up on 2 emails", "54 errors in /account",
+                "The mail server didn't take 3 emails", "1 late webhook", "The last backup was 3 days ago",
+            ],
+            troubles.Select(trouble => trouble.Title));
+        var runbook = await app.CreateClient().Page("/docs/runbook");
+        var away = Troubles.Of(new SiteView { IsAway = true, Failure = "refused" }, [], Now);
+        Assert.All(troubles.Concat(away), trouble => Assert.Equal(
+            trouble.Help, runbook.GetElementById(trouble.HelpAddress(App.WholeBank.Value).Split('#')[1])?.TextContent));
+    }
+
+    [Fact]
+    public async Task A_clock_that_is_ahead_closes_an_exam_and_it_opens_again_once_the_clock_is_right()
+    {
+        var browser = app.CreateClient();
+        var exam = await browser.StartQuiz(mode: "exam");
+
+        app.Pass(TimeSpan.FromHours(2));
+        using var closed = await browser.GetAsync(
+            new Uri(exam, UriKind.Relative), TestContext.Current.CancellationToken);
+        var result = await browser.Page(closed.Headers.Location!.AbsolutePath);
+        app.Pass(TimeSpan.FromHours(-2));
+
+        Assert.StartsWith("Result: ", result.Title, StringComparison.Ordinal);
+        Assert.NotNull((await browser.Page(exam)).QuerySelector(".quiz-title"));
+    }
+
+    private static NodeLine Node(string name, NodeFigures figures) =>
+        new(name, NodeFigures.Read(figures.ToJson()), TimeSpan.Zero, IsThisOne: false);
+}
