@@ -95,10 +95,7 @@ internal static class InterviewApp
             context => LongPages.Any(page => context.Request.Path.StartsWithSegments(page, StringComparison.Ordinal))
                 || (context.Request.Path.Value is "/questions" or "/mock" && !context.Request.QueryString.HasValue),
             pages => pages.UseResponseCompression());
-        app.UseStatusCodePagesWithReExecute("/not-found", createScopeForStatusCodePages: true);
-        app.UseMiddleware<FailurePages>();
-        app.UseApiProblems();
-        app.UseMiddleware<ReadingWithoutDatabase>();
+        UseFailurePages(app);
         app.UseVisitorLocale();
         app.UseMiddleware<OperatingWithoutDatabase>();
         app.UseRouting();
@@ -112,6 +109,14 @@ internal static class InterviewApp
         app.UseAuthorization();
         UseForms(app);
         MapPages(app);
+    }
+
+    private static void UseFailurePages(WebApplication app)
+    {
+        app.UseStatusCodePagesWithReExecute("/not-found", createScopeForStatusCodePages: true);
+        app.UseMiddleware<FailurePages>();
+        app.UseApiProblems();
+        app.UseMiddleware<ReadingWithoutDatabase>();
     }
 
     private static void UseVisitors(WebApplication app)
