@@ -109,13 +109,13 @@ public abstract partial class CrashUnderLoadTests(Chromium chromium, AppProcess 
         var labels = await page.Bar.Locator("button").EvaluateAllAsync<string[]>("all => all.map(b => b.ariaLabel)");
         return [.. labels.Select(label => Marked().Match(label)).Where(match => match.Success).Select(match =>
             (int.Parse(match.Groups["number"].Value, CultureInfo.InvariantCulture) - 1,
-                match.Groups["state"].Value == "right"))];
+                match.Groups["state"].Value == "correct"))];
     }
 
     private async Task<HashSet<(int Place, bool IsRight)>> Stored(IPage page) =>
         [.. (await Answers(new QuizPage(page).Session)).Select(answer => (answer.Place, answer.Score >= 1))];
 
-    [GeneratedRegex("^Question (?<number>[0-9]+), (?<state>right|wrong)$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("^Question (?<number>[0-9]+), (?<state>correct|missed)$", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex Marked();
 }
 

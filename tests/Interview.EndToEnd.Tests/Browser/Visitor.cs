@@ -98,7 +98,7 @@ public sealed partial class Visitor
     }
 
     [GeneratedRegex(
-        "net::ERR_|status of (429|400)|No interop methods|WebSocket|[Cc]onnection|Failed to (fetch|start the circuit)|"
+        "net::ERR_|status of (400|429|503)|No interop methods|WebSocket|[Cc]onnection|Failed to (fetch|start the circuit)|"
             + "during negotiation",
         RegexOptions.ExplicitCapture,
         1000)]

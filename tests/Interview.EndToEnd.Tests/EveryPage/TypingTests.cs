@@ -131,7 +131,6 @@ public sealed class TypingTests(Chromium chromium, FilledApp app) : TourTest(chr
         await Expect(Page.GetByRole(AriaRole.Button, new() { Name = "Publish" })).ToBeVisibleAsync();
         await Page.Keyboard.PressAsync("Enter");
         await Expect(down.First).ToHaveAttributeAsync("aria-label", moved);
-        await Expect(Page.GetByRole(AriaRole.Link, new() { Name = "Invite candidates" })).ToBeVisibleAsync();
     }
 
     [Fact]

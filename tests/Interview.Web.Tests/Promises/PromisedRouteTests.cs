@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.RegularExpressions;
 using Interview.Architecture.Tests;
 using Interview.Web.Features.Errors;
+using Interview.Web.Features.Search;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Components.Endpoints;
@@ -21,6 +22,7 @@ public sealed partial class PromisedRouteTests(App app) : IClassFixture<App>
     {
         var browser = app.CreateClient();
         await browser.Register();
+        app.Services.GetRequiredService<BankSearch>().Prepare(); // until then, the node isn't ready
         var offered = new List<string>();
         foreach (var route in Routes())
         {
