@@ -46,8 +46,7 @@ public static class DataServices
 {
     /// <summary>
     /// Adds sessions, practice cards, learners with and without accounts, their settings and Data Protection keys. The
-    /// container must hold a <see cref="QuestionBank"/> (or another <see cref="IQuestionSource"/>) and a
-    /// <see cref="TimeProvider"/>.
+    /// container must hold a <see cref="QuestionBank"/> (or another <see cref="IQuestionSource"/>).
     /// </summary>
     /// <param name="services">The container.</param>
     /// <param name="options">Which database.</param>
@@ -55,6 +54,7 @@ public static class DataServices
     public static IServiceCollection AddInterviewData(this IServiceCollection services, DatabaseOptions options)
     {
         AddDatabase(services, options);
+        services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton<IQuestionSource>(provider => provider.GetRequiredService<QuestionBank>());
         services.TryAddSingleton<IJudgeQueue, NoJudgeQueue>();
         AddSessions(services);

@@ -15,4 +15,8 @@ public sealed class DatabaseUnavailableException(string message, Exception inner
     /// <summary>Whether something failed in the database, which may be away, busy, or full.</summary>
     public static bool IsCauseOf(Exception reason) =>
         reason is DatabaseUnavailableException || Preparation.Cause(reason) is DbException;
+
+    /// <summary>Whether the database's server couldn't be reached, or asked to try again later.</summary>
+    public static bool IsOutage(Exception? reason) =>
+        reason is DbException { IsTransient: true } || (reason is not null && IsOutage(reason.InnerException));
 }

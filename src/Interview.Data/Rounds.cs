@@ -43,6 +43,10 @@ public abstract class Rounds(TimeSpan between, TimeProvider time) : BackgroundSe
             {
                 return;
             }
+            catch (Exception reason) when (DatabaseUnavailableException.IsOutage(reason))
+            {
+                // The log has an outage once, not once for each round that it holds up.
+            }
             catch (Exception reason)
             {
                 LogFailure(reason);

@@ -10,7 +10,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} doesn't respond, or can't write to its database."
-          runbook: The database is gone
+          runbook: Start and stop, or The database is gone
 
       # A page has no series before its first error, so increase() alone would miss a burst.
       - alert: InterviewPageFails

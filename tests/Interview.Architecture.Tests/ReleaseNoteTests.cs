@@ -34,6 +34,7 @@ public sealed class ReleaseNoteTests
         {
             WorkingDirectory = folder.FullName,
             RedirectStandardOutput = true,
+            UseShellExecute = false,
         })!;
 
         var notes = await bash.StandardOutput.ReadToEndAsync(cancel);

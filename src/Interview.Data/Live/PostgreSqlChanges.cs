@@ -25,7 +25,7 @@ internal sealed class PostgreSqlChanges(PostgreSqlServer server, LiveChanges cha
             }
             catch (Exception reason) when (reason is NpgsqlException or IOException)
             {
-                log.LogWarning("Changes of other servers are not heard for a moment: {Reason}", reason.Message);
+                log.LogWarning("Lost the connection for updates from other nodes: {Reason}", reason.Message);
             }
 
             await Task.Delay(Patience, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -54,7 +54,7 @@ internal sealed class PostgreSqlChanges(PostgreSqlServer server, LiveChanges cha
         if (!await Hears(connection, address.ConnectionString, cancel))
         {
             log.LogWarning(
-                "Changes of other servers are not heard, so partners in a mock interview may not see each other's "
+                "Updates from other nodes don't arrive, so partners in a mock interview may not see each other's "
                 + "work. {Advice}",
                 PostgreSqlServer.PoolerAdvice);
         }

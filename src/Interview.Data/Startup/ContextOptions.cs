@@ -29,6 +29,9 @@ internal static class ContextOptions
         .ConfigureWarnings(warnings => warnings
             // A line for every statement would bury all other news.
             .Log((RelationalEventId.CommandExecuted, LogLevel.Debug))
+            // These are thrown, too, and whoever catches them says what they mean.
+            .Log((RelationalEventId.ConnectionError, LogLevel.Debug))
+            .Log((CoreEventId.QueryIterationFailed, LogLevel.Debug))
             // A test holds the model against the migrations; to do so at every start takes as long as all else here.
             .Ignore(RelationalEventId.PendingModelChangesWarning));
 }

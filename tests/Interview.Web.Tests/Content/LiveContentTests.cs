@@ -37,7 +37,7 @@ public sealed partial class LiveContentTests : IAsyncDisposable
         Content.Refresh();
 
         Assert.StartsWith("5 questions", await Heading(browser, "/practice"), StringComparison.Ordinal);
-        Assert.Equal("1 question", await Heading(browser, "/questions?q=orders"));
+        Assert.NotNull((await browser.Page("/questions?q=orders")).QuerySelector($"a[href^='/questions/{Id}']"));
         Assert.Equal("Correct", (await browser.Answer(Id, ("answer", "1"))).QuerySelector(".verdict")!.TextContent);
     }
 

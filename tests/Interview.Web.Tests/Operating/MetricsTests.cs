@@ -67,6 +67,7 @@ public sealed partial class MetricsTests
             WorkingDirectory = Prometheus.Files,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            UseShellExecute = false,
         };
 
         using var check = Process.Start(start)!;

@@ -41,7 +41,7 @@ public sealed class OperatingPageTests : IAsyncDisposable
         Assert.Equal("SQLite", figures["Kind"]);
         Assert.Equal(("1", "2"), (figures["Accounts"], figures["Visitors without an account"]));
         Assert.Equal(("1", "1"), (figures["Answers in the last hour"], figures["Answers in the last 24 hours"]));
-        Assert.Equal("1", figures["Open quizzes of the last 24 hours"]);
+        Assert.Equal("1", figures["Open quizzes, last 24 hours"]);
         Assert.Matches("^[0-9,.]+ [MG]B$", figures["Disk space left"]);
         Assert.Equal("no mail server", figures["Emails waiting"]);
         Assert.Equal("a moment ago, verified", figures["Last backup"]);
@@ -81,7 +81,7 @@ public sealed class OperatingPageTests : IAsyncDisposable
         // The first request runs into the failure, and the second one knows of it.
         foreach (var page in new[] { await browser.Page(Page), await browser.Page(Page) })
         {
-            Assert.Equal("The database doesn't respond", Texts(page, ".troubles strong")[0]);
+            Assert.Equal("The database is down", Texts(page, ".troubles strong")[0]);
             Assert.Single(page.QuerySelectorAll(".nodes tbody tr"));
         }
 

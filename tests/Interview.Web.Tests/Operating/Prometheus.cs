@@ -43,6 +43,7 @@ internal sealed class Prometheus : IAsyncDisposable
         {
             WorkingDirectory = _folder.FullName,
             RedirectStandardError = true,
+            UseShellExecute = false,
         })!;
         var log = new List<string>();
         while (await _process.StandardError.ReadLineAsync(Cancel) is { } line)

@@ -1,4 +1,5 @@
 using Interview.Data.Operating;
+using Interview.Web.Features.Operating;
 using Interview.Web.Features.Operating.Watching;
 using Interview.Web.Tests.Hosting;
 
@@ -26,11 +27,11 @@ public sealed class TroubleTests(AppWithClock app) : IClassFixture<AppWithClock>
     public async Task Each_trouble_is_named_and_leads_to_its_part_of_the_runbook()
     {
         var state = Well with { DelayedEmails = 3, LateWebhooks = 1, LastBackup = Now.AddDays(-3) };
-        var errors = new Dictionary<string, int>(StringComparer.Ordinal) { ["/account"] = 27 };
+        var errors = new Dictionary<string, int>(StringComparer.Ordinal) { ["/account"] = 27, [RecentErrors.Outage] = 1 };
         NodeLine[] nodes =
         [
             Node("a", new() { MemoryBytes = 95, MemoryLimitBytes = 100, Errors = errors, RefusedContent = "q.md:3" }),
-            Node("b", new() { ClockAhead = TimeSpan.FromSeconds(-9), Errors = errors }),
+            Node("b", new() { ClockAhead = TimeSpan.FromSeconds(-9), Errors = errors, RefusedContent = "q.md:3" }),
             Node("c", new() { FailedEmails = 2, EmailFailedAgo = TimeSpan.FromHours(1) }),
             Node("d", new()) with { Age = TimeSpan.FromMinutes(2) },
         ];
@@ -40,8 +41,9 @@ public sealed class TroubleTests(AppWithClock app) : IClassFixture<AppWithClock>
         Assert.Equal(
             [
                 "Nothing can be saved", "The clock of b is 9 s behind", "d is silent", "a is short of memory",
-                "a refused a change of the content", "c gave up on 2 emails", "54 errors in /account",
-                "The mail server didn't take 3 emails", "1 late webhook", "The last backup was 3 days ago",
+                "c gave up on 2 emails", "a, b rejected a content update", "54 errors in /account",
+                "2 errors while the database was down", "3 delayed emails", "1 late webhook",
+                "The last backup was 3 days ago",
             ],
             troubles.Select(trouble => trouble.Title));
         var runbook = await app.CreateClient().Page("/docs/runbook");

@@ -26,20 +26,20 @@ internal sealed class OperatingReport(
             [
                 new("Kind", options.Provider == DatabaseProvider.Sqlite ? "SQLite" : "PostgreSQL"),
                 new("Size", Sizes.Text(figures.Bytes)),
-                new("Disk space left", DiskLeft(options) is { } left ? Sizes.Text(left) : "see its server"),
+                new("Disk space left", DiskLeft(options) is { } left ? Sizes.Text(left) : "see the server"),
                 new("Last backup", time.GetUtcNow() - figures.LastBackup is { } age
                     ? $"{Times.Ago(age)}, verified"
                     : "No backup yet"),
-                new("Migrations", $"{figures.Migrations}, up to {figures.LastMigration.Split('_')[^1]}"),
+                new("Migrations", $"{figures.Migrations} (latest: {figures.LastMigration.Split('_')[^1]})"),
             ]);
     }
 
     private static OperatingGroup Use(DatabaseFigures figures) => new(
-        "Use",
+        "Usage",
         [
             new("Answers in the last hour", Numbers.Count(figures.AnswersOfHour)),
             new("Answers in the last 24 hours", Numbers.Count(figures.AnswersOfDay)),
-            new("Open quizzes of the last 24 hours", Numbers.Count(figures.RunningSessions)),
+            new("Open quizzes, last 24 hours", Numbers.Count(figures.RunningSessions)),
             new("Accounts", Numbers.Count(figures.Accounts)),
             new("Visitors without an account", Numbers.Count(figures.Visitors)),
         ]);
@@ -49,7 +49,7 @@ internal sealed class OperatingReport(
         [
             new("Emails waiting", outbox.IsOpen ? Numbers.Count(figures.WaitingEmails) : "no mail server"),
             new("Webhooks to retry", Numbers.Count(figures.LateDeliveries)),
-            new("Webhooks given up", Numbers.Count(figures.LostDeliveries)),
+            new("Failed webhooks", Numbers.Count(figures.LostDeliveries)),
         ]);
 
     /// <summary>Where PostgreSQL keeps its files is not ours to see.</summary>

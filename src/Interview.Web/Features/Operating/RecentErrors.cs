@@ -1,3 +1,4 @@
+using Interview.Data;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -6,6 +7,9 @@ namespace Interview.Web.Features.Operating;
 /// <summary>Counts what the log calls an error, by the route of its page: an address may hold a key.</summary>
 internal sealed class RecentErrors(TimeProvider time, IHttpContextAccessor requests) : ILoggerProvider, ILogger
 {
+    /// <summary>Stands in for the page where the database was down, since that's no page's fault.</summary>
+    public const string Outage = "database outages";
+
     /// <summary>Beyond this, the number says no more than that something is very wrong.</summary>
     private const int Most = 10_000;
 
@@ -65,7 +69,7 @@ internal sealed class RecentErrors(TimeProvider time, IHttpContextAccessor reque
             return;
         }
 
-        var page = Page();
+        var page = DatabaseUnavailableException.IsOutage(exception) ? Outage : Page();
         lock (_lock)
         {
             if (_latest.Count == Most)

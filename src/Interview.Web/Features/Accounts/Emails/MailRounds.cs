@@ -17,7 +17,7 @@ internal sealed partial class MailRounds(Outbox outbox, TimeProvider time, ILogg
             return base.StartAsync(cancellationToken);
         }
 
-        log.LogWarning("Mails cannot be sent, so nobody can reset a forgotten password: set Mail:Host.");
+        log.LogWarning("Email is off, so users can't reset their own passwords. Set Mail:Host.");
         return Task.CompletedTask;
     }
 
@@ -38,6 +38,6 @@ internal sealed partial class MailRounds(Outbox outbox, TimeProvider time, ILogg
         }
     }
 
-    [LoggerMessage(LogLevel.Warning, "Mails are late; it is tried again in a few seconds.")]
+    [LoggerMessage(LogLevel.Warning, "Emails are delayed; retrying in a few seconds.")]
     protected override partial void LogFailure(Exception reason);
 }

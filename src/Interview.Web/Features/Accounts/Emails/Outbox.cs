@@ -76,7 +76,7 @@ internal sealed class Outbox(EmailQueue queue, ILogger<Outbox> log, IDelivery? d
     {
         if (due.Email is not { } email)
         {
-            log.LogWarning("A mail was given up: the mail server didn't take it in time.");
+            log.LogWarning("An email expired before the mail server accepted it.");
             return (EmailState.GivenUp, true);
         }
 
@@ -93,7 +93,7 @@ internal sealed class Outbox(EmailQueue queue, ILogger<Outbox> log, IDelivery? d
 
             // Neither the text nor the address, which a server may quote.
             var said = reason.Message.Replace(email.Address, "…", StringComparison.OrdinalIgnoreCase);
-            log.LogWarning("A mail could not be sent ({State}): {Reason}", state, said);
+            log.LogWarning("An email couldn't be sent ({State}): {Reason}", state, said);
             return (state, goesOn);
         }
     }

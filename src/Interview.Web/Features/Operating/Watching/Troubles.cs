@@ -22,6 +22,7 @@ internal static class Troubles
     [
         .. OfDatabase(view)
             .Concat(nodes.SelectMany(OfNode))
+            .Concat(OfContent(nodes))
             .Concat(view.IsAway ? [] : OfPages(nodes)) // without the database, every page fails
             .Concat(view.State is { } state ? OfSite(state, now - state.ClockAhead) : [])
             .OrderByDescending(trouble => trouble.IsUrgent),
@@ -30,7 +31,7 @@ internal static class Troubles
     private static Trouble[] OfDatabase(SiteView view) => view switch
     {
         { Failure: null } => [],
-        { IsAway: true } => [new("The database doesn't respond", view.Failure, "The database is gone", IsUrgent: true)],
+        { IsAway: true } => [new("The database is down", view.Failure, "The database is gone", IsUrgent: true)],
         _ => [new("Nothing can be saved", view.Failure, "The disk is full", IsUrgent: true)],
     };
 
@@ -65,12 +66,13 @@ internal static class Troubles
             var latest = $"Refused or expired, most recently {Times.Ago(ago)}. The log has the reason.";
             yield return new($"{name} gave up on {Some(figures.FailedEmails, "email")}", latest, "Emails don't arrive");
         }
-
-        if (figures.RefusedContent is { } fault)
-        {
-            yield return new($"{name} refused a change of the content", fault, "Content was refused");
-        }
     }
+
+    private static IEnumerable<Trouble> OfContent(IReadOnlyList<NodeLine> nodes) => nodes
+        .Where(node => !node.IsSilent && node.Figures.RefusedContent is not null)
+        .GroupBy(node => node.Figures.RefusedContent!, node => node.Name, StringComparer.Ordinal)
+        .Select(same => new Trouble(
+            $"{string.Join(", ", same)} rejected a content update", same.Key, "Content was refused"));
 
     private static IEnumerable<Trouble> OfPages(IReadOnlyList<NodeLine> nodes) => nodes
         .SelectMany(node => node.Figures.Errors.Select(page => (Page: page.Key, Count: page.Value, node.Name)))
@@ -78,16 +80,17 @@ internal static class Troubles
         .OrderByDescending(page => page.Sum(errors => errors.Count))
         .Take(PagesShown)
         .Select(page => new Trouble(
-            $"{Some(page.Sum(errors => errors.Count), "error")} in {page.Key}",
+            $"{Some(page.Sum(errors => errors.Count), "error")} "
+                + (page.Key == RecentErrors.Outage ? "while the database was down" : $"in {page.Key}"),
             $"In the last hour. See the log of {string.Join(", ", page.Select(errors => errors.Name))}.",
-            "A page fails"));
+            page.Key == RecentErrors.Outage ? "The database is gone" : "A page fails"));
 
     private static IEnumerable<Trouble> OfSite(SiteState state, DateTimeOffset now)
     {
         if (state.DelayedEmails > 0)
         {
             yield return new(
-                $"The mail server didn't take {Some(state.DelayedEmails, "email")}",
+                Some(state.DelayedEmails, "delayed email"),
                 "The app keeps trying. The log has the server's response.",
                 "Emails don't arrive");
         }
