@@ -27,7 +27,11 @@ public sealed class TroubleTests(AppWithClock app) : IClassFixture<AppWithClock>
     public async Task Each_trouble_is_named_and_leads_to_its_part_of_the_runbook()
     {
         var state = Well with { DelayedEmails = 3, LateWebhooks = 1, LastBackup = Now.AddDays(-3) };
-        var errors = new Dictionary<string, int>(StringComparer.Ordinal) { ["/account"] = 27, [RecentErrors.Outage] = 1 };
+        var errors = new Dictionary<string, int>(StringComparer.Ordinal)
+        {
+            ["/account"] = 27,
+            [RecentErrors.Outage] = 1,
+        };
         NodeLine[] nodes =
         [
             Node("a", new() { MemoryBytes = 95, MemoryLimitBytes = 100, Errors = errors, RefusedContent = "q.md:3" }),
