@@ -1,0 +1,91 @@
+using System.Collections.Immutable;
+
+namespace Interview.Practice.Partners;
+
+/// <summary>Who fits whom, and when. What someone wants to practice never stands in the way.</summary>
+/// <remarks>content/docs/partners.md has the rules of this folder in words.</remarks>
+internal static class Fit
+{
+    private static readonly TimeSpan HalfHour = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
+
+    /// <summary>The notice for two who share nothing later.</summary>
+    public static TimeSpan ShortNotice { get; } = TimeSpan.FromHours(2);
+
+    /// <summary>Whether two may meet at all: a team's members never meet its candidates.</summary>
+    public static bool MayMeet(Seeker one, Seeker other) =>
+        one.Id != other.Id
+        && Share(one.Circles, other.Circles)
+        && !Share(one.Teams, other.Applications)
+        && !Share(other.Teams, one.Applications);
+
+    /// <summary>How many rounds two would have, if they found a time; 0 if they don't fit.</summary>
+    public static int Rounds(Seeker one, Seeker other) =>
+        (one.Languages & other.Languages) != 0
+        && MayMeet(one, other)
+        && !one.Avoids.Contains(other.Id)
+        && !other.Avoids.Contains(one.Id)
+            ? (one.WantsToAsk && other.WantsToAnswer ? 1 : 0) + (other.WantsToAsk && one.WantsToAnswer ? 1 : 0)
+            : 0;
+
+    /// <summary>When two would meet: the longest, then the earliest. Null if they don't fit.</summary>
+    public static Offer? Offer(Seeker one, Seeker other, DateTimeOffset now)
+    {
+        if (Rounds(one, other) is not (> 0 and var rounds) || one.Free.And(other.Free) is not { Periods: [_, ..] } both)
+        {
+            return null;
+        }
+
+        return (Best(both, rounds, now + Notice(one, other)) ?? Best(both, rounds, now + ShortNotice)) is { } slot
+            ? new Offer(one, other, slot) { LastStart = both.Periods.Last(time => time.Length >= Hour).End - Hour }
+            : null;
+    }
+
+    /// <summary>Everyone who fits, the best first.</summary>
+    public static IEnumerable<Offer> Offers(Seeker seeker, IEnumerable<Seeker> others, DateTimeOffset now) =>
+        others.Select(other => Offer(seeker, other, now)).OfType<Offer>().OrderBy(offer => offer.Rank);
+
+    /// <summary>How long before a round both have to hear of it.</summary>
+    public static TimeSpan Notice(Seeker one, Seeker other) =>
+        TimeSpan.FromHours(one.GetsEmails && other.GetsEmails ? 4 : 12);
+
+    /// <summary>The slots in some free time, one for each hour, from some time on.</summary>
+    public static IEnumerable<Slot> Slots(FreeTime free, int rounds, DateTimeOffset earliest) =>
+        from period in free.Periods
+        let rest = From(period, earliest)
+        from hours in Enumerable.Range(0, Math.Max(0, (int)rest.Length.TotalHours))
+        select Slot.Within(rest with { Start = rest.Start.AddHours(hours) }, rounds)!.Value;
+
+    private static Slot? Best(FreeTime free, int rounds, DateTimeOffset earliest)
+    {
+        Slot? best = null;
+        foreach (var period in free.Periods)
+        {
+            var slot = Slot.Within(From(period, earliest), rounds);
+            best = slot?.Minutes > (best?.Minutes ?? 0) ? slot : best;
+        }
+
+        return best;
+    }
+
+    /// <summary>The rest of a period, from the next :00 or :30 of UTC on.</summary>
+    private static Period From(Period period, DateTimeOffset earliest)
+    {
+        var ticks = Math.Max(period.Start.UtcTicks, earliest.UtcTicks) + HalfHour.Ticks - 1;
+        return period with { Start = new DateTimeOffset(ticks - (ticks % HalfHour.Ticks), TimeSpan.Zero) };
+    }
+
+    /// <summary>A loop, since pairing 1,000 people asks this a million times.</summary>
+    private static bool Share<T>(ImmutableArray<T> some, ImmutableArray<T> others)
+    {
+        for (var place = 0; place < some.Length; place++)
+        {
+            if (others.Contains(some[place]))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+}

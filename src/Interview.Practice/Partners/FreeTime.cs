@@ -1,0 +1,62 @@
+using System.Collections.Immutable;
+
+namespace Interview.Practice.Partners;
+
+/// <summary>When someone can meet.</summary>
+/// <param name="Periods">In order, and none touches the next.</param>
+internal sealed record FreeTime(ImmutableArray<Period> Periods)
+{
+    private static readonly TimeSpan HalfHour = TimeSpan.FromMinutes(30);
+
+    public static FreeTime None { get; } = new([]);
+
+    /// <summary>Hours as clocks in a zone show them. One they skip doesn't exist, and one they repeat counts twice.</summary>
+    public static FreeTime Of(IEnumerable<DateTime> hours, TimeZoneInfo zone)
+    {
+        var starts =
+            from hour in hours.Distinct()
+            from half in new[] { hour, hour + HalfHour } // some clocks move by half an hour
+            where !zone.IsInvalidTime(half)
+            from offset in zone.IsAmbiguousTime(half) ? zone.GetAmbiguousTimeOffsets(half) : [zone.GetUtcOffset(half)]
+            select new DateTimeOffset(half, offset).ToUniversalTime();
+        var periods = new List<Period>();
+        foreach (var start in starts.Order())
+        {
+            if (periods is [.., var last] && last.End == start)
+            {
+                periods[^1] = last with { End = start + HalfHour };
+            }
+            else
+            {
+                periods.Add(new Period(start, start + HalfHour));
+            }
+        }
+
+        return new FreeTime([.. periods]);
+    }
+
+    /// <summary>When both can.</summary>
+    public FreeTime And(FreeTime other)
+    {
+        ImmutableArray<Period> common = [];
+        for (var (mine, theirs) = (0, 0); mine < Periods.Length && theirs < other.Periods.Length;)
+        {
+            var (one, two) = (Periods[mine], other.Periods[theirs]);
+            var endsFirst = one.End < two.End;
+            if (one.Overlaps(two))
+            {
+                common = common.Add(new(one.Start > two.Start ? one.Start : two.Start, endsFirst ? one.End : two.End));
+            }
+
+            (mine, theirs) = endsFirst ? (mine + 1, theirs) : (mine, theirs + 1);
+        }
+
+        return common.IsEmpty ? None : new FreeTime(common);
+    }
+
+    /// <summary>What's left beside some periods that are taken.</summary>
+    public FreeTime Without(IEnumerable<Period> taken) => taken.Aggregate(this, (free, one) =>
+        free.And(new([new(DateTimeOffset.MinValue, one.Start), new(one.End, DateTimeOffset.MaxValue)])));
+
+    public bool Contains(Period period) => Periods.Any(free => free.Contains(period));
+}

@@ -1,0 +1,42 @@
+using System.Runtime.InteropServices;
+
+namespace Interview.Practice.Partners;
+
+/// <summary>When two people meet, and for how long.</summary>
+/// <param name="Start">When the first round starts.</param>
+/// <param name="Rounds">Two if they interview each other, or else one.</param>
+/// <param name="Minutes">How long each round is.</param>
+[StructLayout(LayoutKind.Auto)]
+internal readonly record struct Slot(DateTimeOffset Start, int Rounds, int Minutes)
+{
+    public const int Long = 45;
+    public const int Short = 25;
+
+    /// <summary>The minutes after each round, for the feedback.</summary>
+    public const int Break = 5;
+
+    private const int Step = 5;
+    private const int Shortest = 10;
+
+    /// <summary>No one is late before this is over.</summary>
+    public static TimeSpan Grace { get; } = TimeSpan.FromMinutes(5);
+
+    public DateTimeOffset End => Start.AddMinutes(Rounds * (Minutes + Break));
+
+    public Period Period => new(Start, End);
+
+    /// <summary>The longest that fits into some time; null for less than an hour.</summary>
+    public static Slot? Within(Period free, int rounds) => free.Length.TotalHours switch
+    {
+        < 1 => null,
+        < 2 when rounds == 2 => new Slot(free.Start, rounds, Short),
+        _ => new Slot(free.Start, rounds, Long),
+    };
+
+    /// <summary>How long each round is if they begin at some time: the end stays. Null once that's too short.</summary>
+    public int? MinutesFrom(DateTimeOffset begin)
+    {
+        var each = ((int)Math.Ceiling((End - begin).TotalMinutes) / Rounds) - Break;
+        return begin < Start + Grace ? Minutes : each < Shortest ? null : each / Step * Step;
+    }
+}

@@ -1,0 +1,26 @@
+namespace Interview.Practice.Partners;
+
+/// <summary>Those who want a partner right now.</summary>
+internal static class WaitingLine
+{
+    /// <summary>After this, the app interviews.</summary>
+    public static TimeSpan Patience { get; } = TimeSpan.FromMinutes(3);
+
+    /// <summary>How long both have to say yes.</summary>
+    public static TimeSpan ToAnswer { get; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>How many levels away someone's partner may be: one more after each minute.</summary>
+    public static int Reach(DateTimeOffset since, DateTimeOffset now) => Math.Max(0, (int)(now - since).TotalMinutes);
+
+    /// <summary>The best partner in the line, or null. <see cref="Seeker.Since"/> is when each one got in line.</summary>
+    public static Offer? Offer(Seeker seeker, IEnumerable<Seeker> line, DateTimeOffset now) =>
+        (from other in line
+         let rounds = Fit.Rounds(seeker, other)
+         where rounds > 0
+         let free = new FreeTime([new(now, now.AddHours(2))]).Without(seeker.Taken.Concat(other.Taken))
+         let slot = free.Periods is [var first, ..] && first.Start == now ? Slot.Within(first, rounds) : null
+         where slot is not null
+         select new Offer(seeker, other, slot.Value))
+        .Where(offer => offer.Gap <= Math.Min(Reach(seeker.Since, now), Reach(offer.Partner.Since, now)))
+        .MinBy(offer => offer.Rank);
+}
