@@ -4,10 +4,13 @@
 import "./room/clock.js";
 import { Layout } from "./room/layout.js";
 import { replace, shape, tokens } from "./room/parts.js";
+import { attendScript } from "./room/script.js";
 import { Turns } from "./room/turns.js";
 import { openVersions } from "./room/versions.js";
 
-const parts = ["task", "stages", "clock", "moves", "Notes", "Sizing", "exercise", "code"];
+const parts = [
+  "task", "stages", "clock", "partner", "next", "heard", "asks", "moves", "Notes", "Sizing", "exercise", "code",
+];
 const togetherMs = 100; // changes that come within it are fetched together
 const retryMs = 3000;
 const turnMostMs = 20000;
@@ -46,6 +49,11 @@ class MockRoom extends HTMLElement {
     this.addEventListener("keydown", (event) => this.#sayOnEnter(event), { signal });
     // Timers and streams rest while a phone sleeps.
     document.addEventListener("visibilitychange", () => document.hidden || this.#refresh(), { signal });
+    this.addEventListener("stale", (event) => {
+      event.preventDefault();
+      this.#refresh();
+    }, { signal });
+    attendScript(this, () => this.#refresh(), signal);
     this.#tieBoard(signal);
     this.#layout = new Layout(this.querySelector(".room"), () => this.#scroll(), signal);
     this.#turns = new Turns(this, (address, body) => this.#turn(address, body), signal);
@@ -191,7 +199,8 @@ class MockRoom extends HTMLElement {
       if (answer?.ok) {
         this.#show(answer.text);
       } else if (answer?.status === 404) {
-        location.reload(); // it was deleted, or the person has signed out
+        // It was deleted, the person has signed out, or their match is over.
+        this.dataset.home ? location.assign(this.dataset.home) : location.reload();
       }
     }
 

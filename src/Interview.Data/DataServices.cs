@@ -9,6 +9,7 @@ using Interview.Data.Live;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Data.Operating;
+using Interview.Data.Partners;
 using Interview.Data.Plans;
 using Interview.Data.Preferences;
 using Interview.Data.Problems;
@@ -56,10 +57,12 @@ public static class DataServices
         AddDatabase(services, options);
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton<IQuestionSource>(provider => provider.GetRequiredService<QuestionBank>());
+        services.TryAddSingleton(new PartnerOptions());
         services.TryAddSingleton<IJudgeQueue, NoJudgeQueue>();
         AddSessions(services);
         AddCode(services);
         AddLearners(services);
+        AddPartners(services);
         AddTeams(services);
         AddAssessments(services);
         AddIntegrations(services);
@@ -117,6 +120,17 @@ public static class DataServices
         .AddService<PlanCalendars>()
         .AddService<ReviewReminders>()
         .AddHostedService<RatingRounds>();
+
+    private static void AddPartners(IServiceCollection services) => services
+        .AddService<MatchDoor>()
+        .AddService<PartnerProfiles>()
+        .AddService<Matchmaker>()
+        .AddService<PartnerLine>()
+        .AddService<Matches>()
+        .AddService<MatchRooms>()
+        .AddService<MatchFeedback>()
+        .AddService<PartnerReports>()
+        .AddService<MatchUpkeep>();
 
     private static void AddTeams(IServiceCollection services) => services
         .AddService<TeamDoor>()

@@ -36,6 +36,7 @@ internal static class KnownMeasurements
         ("bank", BankLoad.Measure),
         ("judge", (_, cancel) => JudgeSpeed.Measure(cancel)),
         ("matching", (_, cancel) => MatchingSpeed.Measure(cancel)),
+        ("pairing", PairingSpeed.Measure),
         ("today", YearOfAnswers.MeasureToday),
         ("year", YearOfAnswers.Measure),
         ("simulation", SimulationSpeed.Measure),

@@ -76,9 +76,7 @@ function carryOver(before, after, exchange) {
   }
 
   const used = before.querySelector(":focus");
-  const scrolled = [...before.querySelectorAll("[data-scrolls]")].map((one) => [placeOf(one), one.scrollTop]);
   const part = exchange();
-  part.querySelectorAll("[data-scrolls]").forEach((one) => { one.scrollTop = new Map(scrolled).get(placeOf(one)); });
   if (used && !used.isConnected) {
     const say = part.querySelector(".say textarea");
     const typing = matchMedia("(pointer: coarse)").matches ? null : say; // a phone's keyboard would hide the answer
@@ -91,9 +89,6 @@ function carryOver(before, after, exchange) {
 // Many have the same summary, such as "Answer", each below its question.
 const nameOf = (details) =>
   `${details.closest("li")?.firstElementChild.textContent} ${details.firstElementChild.textContent}`;
-
-// [data-scrolls="stage"]: a list that stays where it was scrolled to, until the next stage.
-const placeOf = (details) => `${details.dataset.scrolls} ${nameOf(details)}`;
 
 // In the interviewer's lists, one goes on from the button that was pressed.
 function sameButton(part, used) {

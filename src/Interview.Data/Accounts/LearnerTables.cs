@@ -4,6 +4,7 @@ using Interview.Data.Drafts;
 using Interview.Data.Emails;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
+using Interview.Data.Partners;
 using Interview.Data.Questions;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Members;
@@ -92,6 +93,25 @@ internal static class LearnerTables
             LearnerMocks.HeldBy,
             row => new { row.Id, row.Mock, row.Level, row.Minutes, row.ScheduledFor, row.CreatedAt },
             nameof(MockSessionRow.CandidateId)),
+        new LearnerTable<PartnerRow>(
+            "profile for partners",
+            (db, learner) => db.Partners.Where(row => row.UserId == learner),
+            row => new { row.Name, row.Level, row.Languages, row.Turns, row.Wish, row.IsAdult, row.TimeZone, row.Hours }),
+        new LearnerTable<MatchSeatRow>(
+            "matches with partners",
+            (db, learner) => db.MatchSeats.Where(row => row.UserId == learner),
+            row => new
+            {
+                row.Match.StartsAt,
+                row.Match.State,
+                row.ArrivedAt,
+                row.IsKept,
+                row.Excuse,
+                row.IsNeverAgain,
+                row.Report,
+                row.ReportText,
+                Feedback = row.FeedbackShownAt == null ? null : row.Feedback,
+            }),
         new LearnerTable<OwnPictureRow>(
             "own pictures",
             OwnPictures.OwnedBy,
@@ -157,6 +177,7 @@ internal static class LearnerTables
         await KeptItems.Join(db, visitor, account);
         await FormDrafts.Join(db, visitor, account);
         await AssessmentSeats.MoveAll(db, visitor, account);
+        await LearnerMatches.Join(db, visitor, account);
         await LearnerMocks.MoveInterviewed(db, visitor, account);
         foreach (var table in All)
         {
@@ -187,6 +208,7 @@ internal static class LearnerTables
         await AssessmentSeats.Forget(db, learner);
         await TeamEnds.LeaveAll(db, learner);
         await LearnerMocks.Leave(db, learner);
+        await LearnerMatches.Forget(db, learner);
         await DeleteRows(db, learner);
     }
 

@@ -62,7 +62,8 @@ internal static class MockRules
         MockEventKind.Started => !session.IsStarted && (session.IsAlone || session.HasPartner),
         MockEventKind.Marked => session.IsStarted && !session.IsApplicant && (!session.IsAlone || IsMarked(session)),
         MockEventKind.Reviewed => session is { IsAlone: true, IsEnded: true } && !IsMarked(session),
-        MockEventKind.Swapped => session is { IsEnded: true, HasPartner: true, IsAssessed: false, NextRound: null },
+        MockEventKind.Swapped =>
+            session is { IsEnded: true, HasPartner: true, IsAssessed: false, NextRound: null, Match: null },
         _ when !session.IsStarted || session.IsEnded => false,
         MockEventKind.Judged => session.Stage == 0
             && session.Events.Count(one => one.Kind == MockEventKind.Judged) < CodingRounds.AttemptsMost,

@@ -20,6 +20,7 @@ internal static class MockSeats
     {
         var closed = TeamEnds.ClosedRooms(db);
         return db.MockSessions.Where(row => row.InviteKey == inviteKey
+            && row.MatchId == null
             && (row.CandidateId == null || row.InterviewerId == null)
             && !closed.Any(id => id == row.Id)
             && !db.MockEvents.Any(one => one.SessionId == row.Id && one.Kind == MockEventKind.Ended));

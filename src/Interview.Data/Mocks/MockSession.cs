@@ -31,6 +31,9 @@ public sealed record MockSession(
     /// <summary>The hiring team that holds it; null for a rehearsal.</summary>
     public MockHost? Host { get; init; }
 
+    /// <summary>The match that it's a round of; null unless the app found the partner.</summary>
+    public Guid? Match { get; init; }
+
     /// <summary>Whether it is held for a hiring team.</summary>
     public bool IsAssessed => Host is not null;
 

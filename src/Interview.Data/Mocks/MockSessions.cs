@@ -202,20 +202,19 @@ public sealed class MockSessions
     /// <param name="next">What happens, given the interview as it is; nothing where nothing should.</param>
     /// <param name="cancel">Stops waiting, not the commit.</param>
     /// <returns>False where the person has no seat, or something of it cannot happen: then nothing is noted.</returns>
-    public async Task<bool> Add(
+    public Task<bool> Add(
         Guid user, Guid id, Func<MockSession, IEnumerable<NewMockEvent>> next, CancellationToken cancel = default)
     {
         var now = _time.Now();
-        return await _transactions.Run(async db =>
-        {
-            if (!await Lock(db, user, id) || await SessionOf(db, user, id, CancellationToken.None) is not { } session)
-            {
-                return false;
-            }
-
-            return await Append(db, session, [.. next(session)], now);
-        }, cancel);
+        return _transactions.Run(db => Add(db, user, id, next, now), cancel);
     }
+
+    /// <summary>Notes what happens, within a transaction that does more.</summary>
+    internal static async Task<bool> Add(
+        InterviewDb db, Guid user, Guid id, Func<MockSession, IEnumerable<NewMockEvent>> next, DateTimeOffset now) =>
+        await Lock(db, user, id)
+        && await SessionOf(db, user, id, CancellationToken.None) is { } session
+        && await Append(db, session, [.. next(session)], now);
 
     /// <summary>Writes a paper.</summary>
     /// <param name="user">Who writes.</param>
@@ -449,6 +448,7 @@ public sealed class MockSessions
         [.. events])
         {
             Host = host,
+            Match = row.MatchId,
         };
 
     /// <summary>Adds events, or none where one of them cannot happen.</summary>

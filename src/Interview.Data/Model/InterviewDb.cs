@@ -100,6 +100,12 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
 
     public DbSet<MockVersionRow> MockVersions => Set<MockVersionRow>();
 
+    public DbSet<PartnerRow> Partners => Set<PartnerRow>();
+
+    public DbSet<MatchRow> Matches => Set<MatchRow>();
+
+    public DbSet<MatchSeatRow> MatchSeats => Set<MatchSeatRow>();
+
     public DbSet<NodeRow> Nodes => Set<NodeRow>();
 
     public DbSet<AnnouncementRow> Announcements => Set<AnnouncementRow>();
@@ -115,6 +121,9 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
 
     /// <summary>Lets nobody else add to what a learner has until the transaction ends.</summary>
     public abstract Task LockUser(Guid user);
+
+    /// <summary>Lets no one else change partners and their matches until the transaction ends.</summary>
+    public abstract Task LockMatches();
 
     /// <summary>Tells those who follow something, once the transaction is committed, that it has changed.</summary>
     public Task Announce(Guid id)
@@ -169,6 +178,7 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
         IntegrationTables.Describe(modelBuilder);
         RecordTables.Describe(modelBuilder);
         MockTables.Describe(modelBuilder);
+        PartnerTables.Describe(modelBuilder);
         AccountTables.Describe(modelBuilder);
         EmailTable.Describe(modelBuilder);
         NoticeTable.Describe(modelBuilder);

@@ -33,6 +33,9 @@ internal sealed class MockSessionRow
     /// <summary>Whether it is held for a hiring team, which keeps the interviewer's marks to itself.</summary>
     public bool IsAssessed { get; init; }
 
+    /// <summary>The match that it's a round of; null unless the app found the partner.</summary>
+    public Guid? MatchId { get; init; }
+
     /// <summary>The number of its latest change, of events and papers alike.</summary>
     public int LastChange { get; init; }
 }

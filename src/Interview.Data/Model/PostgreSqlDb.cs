@@ -25,6 +25,10 @@ internal sealed class PostgreSqlDb(DbContextOptions<PostgreSqlDb> options) : Int
         Database.ExecuteSqlAsync($"SELECT 1 FROM users WHERE id = {user} FOR UPDATE");
 
     /// <inheritdoc/>
+    public override Task LockMatches() =>
+        Database.ExecuteSqlAsync($"SELECT pg_advisory_xact_lock(hashtext('interview matches'))");
+
+    /// <inheritdoc/>
     protected override Task TellOtherServers(Guid id) =>
         Database.ExecuteSqlAsync($"SELECT pg_notify({PostgreSqlChanges.Channel}, {id.ToString()})");
 

@@ -38,6 +38,9 @@ internal sealed class SqliteDb(DbContextOptions<SqliteDb> options) : InterviewDb
     public override Task LockUser(Guid user) => Task.CompletedTask;
 
     /// <inheritdoc/>
+    public override Task LockMatches() => Task.CompletedTask;
+
+    /// <inheritdoc/>
     /// <remarks>There is one server, which knows already.</remarks>
     protected override Task TellOtherServers(Guid id) => Task.CompletedTask;
 

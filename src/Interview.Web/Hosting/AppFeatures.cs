@@ -17,6 +17,7 @@ using Interview.Web.Features.Mocks.Room;
 using Interview.Web.Features.Mocks.Speech;
 using Interview.Web.Features.Offline;
 using Interview.Web.Features.Operating;
+using Interview.Web.Features.Partners;
 using Interview.Web.Features.Plans;
 using Interview.Web.Features.Practice;
 using Interview.Web.Features.Problems;
@@ -50,6 +51,7 @@ internal static class AppFeatures
             .AddTeams()
             .AddTeamApi()
             .AddMockReports()
+            .AddPartners(configuration)
             .AddAiInterviewer(configuration)
             .AddSpeech(configuration)
             .AddOperating()
@@ -83,6 +85,7 @@ internal static class AppFeatures
         routes.MapMocks();
         routes.MapMockCalendar();
         routes.MapMockReports();
+        routes.MapPartners();
         routes.MapHiring();
         routes.MapPaperVersions();
         routes.MapSpeech();

@@ -31,8 +31,8 @@ internal static class SettingNames
         ["Retention"] = ["VisitorDays"],
         ["Site"] =
         [
-            "Address", "Curators", "HstsIncludeSubDomains", "Operators", "RequireSecondFactor", "RequireSignIn",
-            "SignUp",
+            "Address", "Curators", "HstsIncludeSubDomains", "MeetingLink", "Operators", "Partners",
+            "RequireSecondFactor", "RequireSignIn", "SignUp",
         ],
         ["Uploads"] = ["VirusScanner"],
         ["Webhooks"] = ["AllowPrivateNetworks", "AshbyAddress"],

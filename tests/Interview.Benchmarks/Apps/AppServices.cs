@@ -1,4 +1,5 @@
 using Interview.Data;
+using Interview.Data.Partners;
 using Interview.Questions;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -18,6 +19,7 @@ internal static class AppServices
             .AddLogging()
             .AddSingleton(TimeProvider.System)
             .AddSingleton(bank)
+            .AddSingleton(new PartnerOptions(PartnerScope.Everyone))
             .AddInterviewData(database)
             .BuildServiceProvider();
         await services.PrepareInterviewDatabase(cancel);

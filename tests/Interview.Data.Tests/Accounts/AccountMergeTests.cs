@@ -8,6 +8,7 @@ using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Partners;
 using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Teams;
 using Interview.Practice.Planning;
@@ -134,6 +135,7 @@ public abstract class AccountMergeTests(Database database)
         await Acts.Do(UserAct.Export, user, user, Cancel);
         await Team.SignsIn(database, user, email: null);
         await TurnOnApp(user);
+        await Club.HasMet(database, user);
         await using var db = database.Context();
         db.AddRange([.. OwnRows(user), .. TeamRows(user, team.Id, assessment, candidate.Candidate)]);
         await db.SaveChangesAsync(Cancel);

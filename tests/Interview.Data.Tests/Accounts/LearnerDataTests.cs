@@ -6,6 +6,7 @@ using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Mocks;
+using Interview.Data.Tests.Partners;
 using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Teams;
 using Interview.Practice.Planning;
@@ -100,6 +101,7 @@ public abstract class LearnerDataTests(Database database)
         await database.SignIn(owner.User);
         await database.Emails.Add(new("name@example.org", "Hi", "Hi"), owner.User, TimeSpan.Zero, Learner.Cancel);
         await HasTeamWithNews(owner.User);
+        await Club.HasMet(database, owner.User);
         await database.Change(owner.User, async (accounts, account) =>
         {
             await accounts.ResetAuthenticatorKeyAsync(account);

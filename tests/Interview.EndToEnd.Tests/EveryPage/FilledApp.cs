@@ -1,4 +1,5 @@
 using Interview.Data;
+using Interview.Data.Partners;
 using Interview.Data.Tests.Databases;
 using Interview.EndToEnd.Tests.App;
 using Microsoft.Extensions.DependencyInjection;
@@ -14,7 +15,10 @@ public class FilledApp : AppProcess
 
     /// <inheritdoc/>
     protected override IEnumerable<string> Settings =>
-        ["--Site:Operators", Tour.EmailOf(Tour.Owner), "--Site:Curators", Tour.EmailOf(Tour.Owner)];
+    [
+        "--Site:Operators", Tour.EmailOf(Tour.Owner), "--Site:Curators", Tour.EmailOf(Tour.Owner),
+        "--Site:Partners", nameof(PartnerScope.Everyone),
+    ];
 
     /// <summary>Where the app keeps its data.</summary>
     protected virtual DatabaseOptions Options => new(DatabaseProvider.Sqlite, $"Data Source={Database.File}");
@@ -27,6 +31,7 @@ public class FilledApp : AppProcess
             .AddLogging()
             .AddSingleton(TimeProvider.System)
             .AddSingleton(Repository.Bank)
+            .AddSingleton(new PartnerOptions(PartnerScope.Everyone))
             .AddInterviewData(Options)
             .BuildServiceProvider();
         Tour = await Tour.Prepare(_services);

@@ -11,6 +11,7 @@ using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Partners;
 using Interview.Data.Visitors;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Pages;
@@ -88,6 +89,7 @@ internal sealed partial class Tour(IServiceProvider services)
         tour._owner = await tour.Register(Owner);
         await tour.Practice();
         await tour.Rehearse();
+        await tour.MeetPartner();
         await tour.FoundTeam();
         await tour.Assess();
         return tour;
@@ -146,6 +148,12 @@ internal sealed partial class Tour(IServiceProvider services)
         Assert.Null(await Of<CodingRounds>().Try(_owner, coding, exercise.Mistakes[0].Code, Cancel));
         _samples["/mock/sessions/{}"] = [$"/mock/sessions/{running}", $"/mock/sessions/{coding}"];
         _samples["/mock/sessions/{}/report"] = [$"/mock/sessions/{over}/report", $"/mock/sessions/{coding}/report"];
+    }
+
+    private async Task MeetPartner()
+    {
+        var match = await new QuickMatch(services).Hold(interviewer: _owner, candidate: await Register("Partner"));
+        _samples["/partners/{}"] = [$"/partners/{match}"];
     }
 
     private async Task Note(Guid interview, params MockEventKind[] kinds)

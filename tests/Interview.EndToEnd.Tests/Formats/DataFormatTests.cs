@@ -1,6 +1,8 @@
 using Interview.Data;
 using Interview.Data.Learning;
 using Interview.Data.Operating;
+using Interview.Data.Partners;
+using Interview.Data.Tests.Partners;
 using Interview.EndToEnd.Tests.Accounts;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
@@ -58,10 +60,13 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
             .AddLogging()
             .AddSingleton(TimeProvider.System)
             .AddSingleton(Repository.Bank)
+            .AddSingleton(new PartnerOptions(PartnerScope.Everyone))
             .AddInterviewData(new(DatabaseProvider.Sqlite, $"Data Source={App.Database.File}"))
             .BuildServiceProvider();
         await services.GetRequiredService<QuestionRatings>().Rebuild(TestContext.Current.CancellationToken);
         await new Company(services).UseAll();
+        var partners = new QuickMatch(services);
+        await partners.Hold(await partners.Account(), await partners.Account());
         await services.GetRequiredService<SiteStates>()
             .Report(Guid.NewGuid(), "node-1:8080", "{}", TestContext.Current.CancellationToken);
         await services.GetRequiredService<Announcements>().Set(

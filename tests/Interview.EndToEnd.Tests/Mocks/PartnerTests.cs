@@ -27,7 +27,7 @@ public sealed class PartnerTests(Chromium chromium, AppProcess app) : BrowserTes
     {
         var candidate = await Meet();
         var (interviewer, address) = (new RoomPage(Page), Page.Url);
-        var met = Page.Locator("#moves [data-mark=met]").First;
+        var met = Page.Locator("#heard [data-mark=met]").First;
         await met.ClickAsync();
         await Expect(met).ToHaveAttributeAsync("aria-pressed", "true");
 

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Hosting;
 
 /// <summary>The app with a clock that begins at noon, far from the end of a day, and that tests put forward.</summary>
-public sealed class AppWithClock : App
+public class AppWithClock : App
 {
     private readonly Later _clock = new();
     private Uri? _address;

@@ -10,6 +10,7 @@ using Interview.Web.Features.Curating;
 using Interview.Web.Features.Mocks.Ai;
 using Interview.Web.Features.Mocks.Speech;
 using Interview.Web.Features.Operating;
+using Interview.Web.Features.Partners;
 using Interview.Web.Features.Questions.Own;
 using Interview.Web.Features.Teams.Webhooks;
 using Interview.Web.Hosting;
@@ -76,6 +77,7 @@ public sealed class PromisedSettingTests
             () => (SignInRule.Of(settings), SignUpRule.Of(settings, sendsEmails: true)),
             () => string.Join(' ', Curators.Named(settings)),
             () => string.Join(' ', Operators.Named(settings)),
+            () => PartnerSettings.Of(settings),
             () => AiSettings.Of(settings),
             () => SpeechSettings.Of(settings),
             () => VirusScanner.Server(settings),

@@ -1095,6 +1095,201 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.ToTable("markers");
                 });
 
+            modelBuilder.Entity("Interview.Data.Model.MatchRow", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("uuid")
+                        .HasColumnName("id");
+
+                    b.Property<DateTimeOffset>("AnswerBy")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("answer_by");
+
+                    b.Property<string>("CallKey")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("call_key");
+
+                    b.Property<DateTimeOffset?>("EndedAt")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("ended_at");
+
+                    b.Property<string>("Kind")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("kind");
+
+                    b.Property<string>("Link")
+                        .HasColumnType("text")
+                        .HasColumnName("link");
+
+                    b.Property<int>("Minutes")
+                        .HasColumnType("integer")
+                        .HasColumnName("minutes");
+
+                    b.Property<int>("Moves")
+                        .HasColumnType("integer")
+                        .HasColumnName("moves");
+
+                    b.Property<int>("Rounds")
+                        .HasColumnType("integer")
+                        .HasColumnName("rounds");
+
+                    b.Property<DateTimeOffset>("StartsAt")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("starts_at");
+
+                    b.Property<string>("State")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("state");
+
+                    b.Property<DateTimeOffset?>("WaitsSince")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("waits_since");
+
+                    b.HasKey("Id")
+                        .HasName("pk_matches");
+
+                    b.HasIndex("State", "EndedAt")
+                        .HasDatabaseName("ix_matches_state_ended_at");
+
+                    b.ToTable("matches");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.MatchSeatRow", b =>
+                {
+                    b.Property<Guid>("MatchId")
+                        .HasColumnType("uuid")
+                        .HasColumnName("match_id");
+
+                    b.Property<Guid>("UserId")
+                        .HasColumnType("uuid")
+                        .HasColumnName("user_id");
+
+                    b.Property<DateTimeOffset?>("ArrivedAt")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("arrived_at");
+
+                    b.Property<bool>("AsksFirst")
+                        .HasColumnType("boolean")
+                        .HasColumnName("asks_first");
+
+                    b.Property<string>("Excuse")
+                        .HasColumnType("text")
+                        .HasColumnName("excuse");
+
+                    b.Property<string>("Feedback")
+                        .HasColumnType("text")
+                        .HasColumnName("feedback");
+
+                    b.Property<DateTimeOffset?>("FeedbackDueAt")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("feedback_due_at");
+
+                    b.Property<DateTimeOffset?>("FeedbackShownAt")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("feedback_shown_at");
+
+                    b.Property<bool>("HasAgreed")
+                        .HasColumnType("boolean")
+                        .HasColumnName("has_agreed");
+
+                    b.Property<bool>("HasEnded")
+                        .HasColumnType("boolean")
+                        .HasColumnName("has_ended");
+
+                    b.Property<bool>("HasSentFeedback")
+                        .HasColumnType("boolean")
+                        .HasColumnName("has_sent_feedback");
+
+                    b.Property<bool?>("IsKept")
+                        .HasColumnType("boolean")
+                        .HasColumnName("is_kept");
+
+                    b.Property<bool>("IsNeverAgain")
+                        .HasColumnType("boolean")
+                        .HasColumnName("is_never_again");
+
+                    b.Property<bool>("IsReminded")
+                        .HasColumnType("boolean")
+                        .HasColumnName("is_reminded");
+
+                    b.Property<bool>("IsReportUnread")
+                        .HasColumnType("boolean")
+                        .HasColumnName("is_report_unread");
+
+                    b.Property<string>("Level")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("level");
+
+                    b.Property<string>("Mock")
+                        .HasColumnType("text")
+                        .HasColumnName("mock");
+
+                    b.Property<bool>("MustConfirm")
+                        .HasColumnType("boolean")
+                        .HasColumnName("must_confirm");
+
+                    b.Property<string>("News")
+                        .HasColumnType("text")
+                        .HasColumnName("news");
+
+                    b.Property<string>("Note")
+                        .HasColumnType("text")
+                        .HasColumnName("note");
+
+                    b.Property<bool>("OwesInterview")
+                        .HasColumnType("boolean")
+                        .HasColumnName("owes_interview");
+
+                    b.Property<DateTimeOffset?>("RemindAt")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("remind_at");
+
+                    b.Property<string>("Report")
+                        .HasColumnType("text")
+                        .HasColumnName("report");
+
+                    b.Property<string>("ReportText")
+                        .HasColumnType("text")
+                        .HasColumnName("report_text");
+
+                    b.Property<Guid?>("RoundId")
+                        .HasColumnType("uuid")
+                        .HasColumnName("round_id");
+
+                    b.Property<DateTimeOffset?>("SeenAt")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("seen_at");
+
+                    b.Property<bool>("WasLooking")
+                        .HasColumnType("boolean")
+                        .HasColumnName("was_looking");
+
+                    b.HasKey("MatchId", "UserId")
+                        .HasName("pk_match_seats");
+
+                    b.HasIndex("FeedbackDueAt")
+                        .HasDatabaseName("ix_match_seats_feedback_due_at")
+                        .HasFilter("feedback_due_at IS NOT NULL");
+
+                    b.HasIndex("IsReportUnread")
+                        .HasDatabaseName("ix_match_seats_is_report_unread")
+                        .HasFilter("is_report_unread");
+
+                    b.HasIndex("News")
+                        .HasDatabaseName("ix_match_seats_news")
+                        .HasFilter("news IS NOT NULL");
+
+                    b.HasIndex("UserId")
+                        .HasDatabaseName("ix_match_seats_user_id");
+
+                    b.ToTable("match_seats");
+                });
+
             modelBuilder.Entity("Interview.Data.Model.MemberInvitationRow", b =>
                 {
                     b.Property<Guid>("Id")
@@ -1268,6 +1463,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .IsRequired()
                         .HasColumnType("text")
                         .HasColumnName("level");
+
+                    b.Property<Guid?>("MatchId")
+                        .HasColumnType("uuid")
+                        .HasColumnName("match_id");
 
                     b.Property<int>("Minutes")
                         .HasColumnType("integer")
@@ -1499,6 +1698,102 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasDatabaseName("ix_own_questions_owner_id_id");
 
                     b.ToTable("own_questions");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.PartnerRow", b =>
+                {
+                    b.Property<Guid>("UserId")
+                        .HasColumnType("uuid")
+                        .HasColumnName("user_id");
+
+                    b.Property<DateTimeOffset>("ActiveUntil")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("active_until");
+
+                    b.Property<DateTimeOffset>("AskedAroundAt")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("asked_around_at");
+
+                    b.Property<DateTimeOffset>("AskedAt")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("asked_at");
+
+                    b.Property<string>("CalendarKey")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("calendar_key");
+
+                    b.Property<string>("Hours")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("hours");
+
+                    b.Property<DateTimeOffset>("InLineSince")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("in_line_since");
+
+                    b.Property<DateTimeOffset>("InLineUntil")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("in_line_until");
+
+                    b.Property<bool>("IsAdult")
+                        .HasColumnType("boolean")
+                        .HasColumnName("is_adult");
+
+                    b.Property<bool>("IsLooking")
+                        .HasColumnType("boolean")
+                        .HasColumnName("is_looking");
+
+                    b.Property<int>("Languages")
+                        .HasColumnType("integer")
+                        .HasColumnName("languages");
+
+                    b.Property<string>("Level")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("level");
+
+                    b.Property<string>("Name")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("name");
+
+                    b.Property<bool>("TakesQuestions")
+                        .HasColumnType("boolean")
+                        .HasColumnName("takes_questions");
+
+                    b.Property<string>("TimeZone")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("time_zone");
+
+                    b.Property<string>("Turns")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("turns");
+
+                    b.Property<DateTimeOffset?>("WaitsSince")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("waits_since");
+
+                    b.Property<string>("Wish")
+                        .HasColumnType("text")
+                        .HasColumnName("wish");
+
+                    b.HasKey("UserId")
+                        .HasName("pk_partners");
+
+                    b.HasIndex("ActiveUntil")
+                        .HasDatabaseName("ix_partners_active_until");
+
+                    b.HasIndex("CalendarKey")
+                        .IsUnique()
+                        .HasDatabaseName("ix_partners_calendar_key");
+
+                    b.HasIndex("InLineUntil")
+                        .HasDatabaseName("ix_partners_in_line_until");
+
+                    b.ToTable("partners");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.ProblemReportRow", b =>
@@ -2427,6 +2722,25 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasConstraintName("fk_markers_assessments_assessment_id");
                 });
 
+            modelBuilder.Entity("Interview.Data.Model.MatchSeatRow", b =>
+                {
+                    b.HasOne("Interview.Data.Model.MatchRow", "Match")
+                        .WithMany("Seats")
+                        .HasForeignKey("MatchId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired()
+                        .HasConstraintName("fk_match_seats_matches_match_id");
+
+                    b.HasOne("Interview.Data.Model.UserRow", null)
+                        .WithMany()
+                        .HasForeignKey("UserId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired()
+                        .HasConstraintName("fk_match_seats_users_user_id");
+
+                    b.Navigation("Match");
+                });
+
             modelBuilder.Entity("Interview.Data.Model.MemberInvitationRow", b =>
                 {
                     b.HasOne("Interview.Data.Model.OrganizationRow", null)
@@ -2507,6 +2821,16 @@ namespace Interview.Data.Migrations.PostgreSql
                         .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired()
                         .HasConstraintName("fk_notices_members_organization_id_user_id");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.PartnerRow", b =>
+                {
+                    b.HasOne("Interview.Data.Model.UserRow", null)
+                        .WithOne()
+                        .HasForeignKey("Interview.Data.Model.PartnerRow", "UserId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired()
+                        .HasConstraintName("fk_partners_users_user_id");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.QuestionSetRow", b =>
@@ -2686,6 +3010,11 @@ namespace Interview.Data.Migrations.PostgreSql
                         .OnDelete(DeleteBehavior.Restrict)
                         .IsRequired()
                         .HasConstraintName("fk_account_tokens_accounts_user_id");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.MatchRow", b =>
+                {
+                    b.Navigation("Seats");
                 });
 #pragma warning restore 612, 618
         }

@@ -1090,6 +1090,201 @@ namespace Interview.Data.Migrations.Sqlite
                     b.ToTable("markers");
                 });
 
+            modelBuilder.Entity("Interview.Data.Model.MatchRow", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("id");
+
+                    b.Property<long>("AnswerBy")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("answer_by");
+
+                    b.Property<string>("CallKey")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("call_key");
+
+                    b.Property<long?>("EndedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("ended_at");
+
+                    b.Property<string>("Kind")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("kind");
+
+                    b.Property<string>("Link")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("link");
+
+                    b.Property<int>("Minutes")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("minutes");
+
+                    b.Property<int>("Moves")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("moves");
+
+                    b.Property<int>("Rounds")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("rounds");
+
+                    b.Property<long>("StartsAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("starts_at");
+
+                    b.Property<string>("State")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("state");
+
+                    b.Property<long?>("WaitsSince")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("waits_since");
+
+                    b.HasKey("Id")
+                        .HasName("pk_matches");
+
+                    b.HasIndex("State", "EndedAt")
+                        .HasDatabaseName("ix_matches_state_ended_at");
+
+                    b.ToTable("matches");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.MatchSeatRow", b =>
+                {
+                    b.Property<Guid>("MatchId")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("match_id");
+
+                    b.Property<Guid>("UserId")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("user_id");
+
+                    b.Property<long?>("ArrivedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("arrived_at");
+
+                    b.Property<bool>("AsksFirst")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("asks_first");
+
+                    b.Property<string>("Excuse")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("excuse");
+
+                    b.Property<string>("Feedback")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("feedback");
+
+                    b.Property<long?>("FeedbackDueAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("feedback_due_at");
+
+                    b.Property<long?>("FeedbackShownAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("feedback_shown_at");
+
+                    b.Property<bool>("HasAgreed")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("has_agreed");
+
+                    b.Property<bool>("HasEnded")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("has_ended");
+
+                    b.Property<bool>("HasSentFeedback")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("has_sent_feedback");
+
+                    b.Property<bool?>("IsKept")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("is_kept");
+
+                    b.Property<bool>("IsNeverAgain")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("is_never_again");
+
+                    b.Property<bool>("IsReminded")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("is_reminded");
+
+                    b.Property<bool>("IsReportUnread")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("is_report_unread");
+
+                    b.Property<string>("Level")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("level");
+
+                    b.Property<string>("Mock")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("mock");
+
+                    b.Property<bool>("MustConfirm")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("must_confirm");
+
+                    b.Property<string>("News")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("news");
+
+                    b.Property<string>("Note")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("note");
+
+                    b.Property<bool>("OwesInterview")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("owes_interview");
+
+                    b.Property<long?>("RemindAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("remind_at");
+
+                    b.Property<string>("Report")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("report");
+
+                    b.Property<string>("ReportText")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("report_text");
+
+                    b.Property<Guid?>("RoundId")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("round_id");
+
+                    b.Property<long?>("SeenAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("seen_at");
+
+                    b.Property<bool>("WasLooking")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("was_looking");
+
+                    b.HasKey("MatchId", "UserId")
+                        .HasName("pk_match_seats");
+
+                    b.HasIndex("FeedbackDueAt")
+                        .HasDatabaseName("ix_match_seats_feedback_due_at")
+                        .HasFilter("feedback_due_at IS NOT NULL");
+
+                    b.HasIndex("IsReportUnread")
+                        .HasDatabaseName("ix_match_seats_is_report_unread")
+                        .HasFilter("is_report_unread");
+
+                    b.HasIndex("News")
+                        .HasDatabaseName("ix_match_seats_news")
+                        .HasFilter("news IS NOT NULL");
+
+                    b.HasIndex("UserId")
+                        .HasDatabaseName("ix_match_seats_user_id");
+
+                    b.ToTable("match_seats");
+                });
+
             modelBuilder.Entity("Interview.Data.Model.MemberInvitationRow", b =>
                 {
                     b.Property<Guid>("Id")
@@ -1263,6 +1458,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .IsRequired()
                         .HasColumnType("TEXT")
                         .HasColumnName("level");
+
+                    b.Property<Guid?>("MatchId")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("match_id");
 
                     b.Property<int>("Minutes")
                         .HasColumnType("INTEGER")
@@ -1494,6 +1693,102 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasDatabaseName("ix_own_questions_owner_id_id");
 
                     b.ToTable("own_questions");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.PartnerRow", b =>
+                {
+                    b.Property<Guid>("UserId")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("user_id");
+
+                    b.Property<long>("ActiveUntil")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("active_until");
+
+                    b.Property<long>("AskedAroundAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("asked_around_at");
+
+                    b.Property<long>("AskedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("asked_at");
+
+                    b.Property<string>("CalendarKey")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("calendar_key");
+
+                    b.Property<string>("Hours")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("hours");
+
+                    b.Property<long>("InLineSince")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("in_line_since");
+
+                    b.Property<long>("InLineUntil")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("in_line_until");
+
+                    b.Property<bool>("IsAdult")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("is_adult");
+
+                    b.Property<bool>("IsLooking")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("is_looking");
+
+                    b.Property<int>("Languages")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("languages");
+
+                    b.Property<string>("Level")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("level");
+
+                    b.Property<string>("Name")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("name");
+
+                    b.Property<bool>("TakesQuestions")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("takes_questions");
+
+                    b.Property<string>("TimeZone")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("time_zone");
+
+                    b.Property<string>("Turns")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("turns");
+
+                    b.Property<long?>("WaitsSince")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("waits_since");
+
+                    b.Property<string>("Wish")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("wish");
+
+                    b.HasKey("UserId")
+                        .HasName("pk_partners");
+
+                    b.HasIndex("ActiveUntil")
+                        .HasDatabaseName("ix_partners_active_until");
+
+                    b.HasIndex("CalendarKey")
+                        .IsUnique()
+                        .HasDatabaseName("ix_partners_calendar_key");
+
+                    b.HasIndex("InLineUntil")
+                        .HasDatabaseName("ix_partners_in_line_until");
+
+                    b.ToTable("partners");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.ProblemReportRow", b =>
@@ -2420,6 +2715,25 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasConstraintName("fk_markers_assessments_assessment_id");
                 });
 
+            modelBuilder.Entity("Interview.Data.Model.MatchSeatRow", b =>
+                {
+                    b.HasOne("Interview.Data.Model.MatchRow", "Match")
+                        .WithMany("Seats")
+                        .HasForeignKey("MatchId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired()
+                        .HasConstraintName("fk_match_seats_matches_match_id");
+
+                    b.HasOne("Interview.Data.Model.UserRow", null)
+                        .WithMany()
+                        .HasForeignKey("UserId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired()
+                        .HasConstraintName("fk_match_seats_users_user_id");
+
+                    b.Navigation("Match");
+                });
+
             modelBuilder.Entity("Interview.Data.Model.MemberInvitationRow", b =>
                 {
                     b.HasOne("Interview.Data.Model.OrganizationRow", null)
@@ -2500,6 +2814,16 @@ namespace Interview.Data.Migrations.Sqlite
                         .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired()
                         .HasConstraintName("fk_notices_members_organization_id_user_id");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.PartnerRow", b =>
+                {
+                    b.HasOne("Interview.Data.Model.UserRow", null)
+                        .WithOne()
+                        .HasForeignKey("Interview.Data.Model.PartnerRow", "UserId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired()
+                        .HasConstraintName("fk_partners_users_user_id");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.QuestionSetRow", b =>
@@ -2679,6 +3003,11 @@ namespace Interview.Data.Migrations.Sqlite
                         .OnDelete(DeleteBehavior.Restrict)
                         .IsRequired()
                         .HasConstraintName("fk_account_tokens_accounts_user_id");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.MatchRow", b =>
+                {
+                    b.Navigation("Seats");
                 });
 #pragma warning restore 612, 618
         }

@@ -29,6 +29,16 @@ internal static class Times
     public static string Moment(DateTimeOffset moment) =>
         $"{Day(DayOf(moment))}, {TimeOfDay(moment, Clock)}";
 
+    /// <summary>A moment of the coming week, such as <c>Thursday, 6:00 PM</c>.</summary>
+    public static string Weekday(DateTimeOffset moment) => $"{Local(moment).DayOfWeek}, {Minute(moment)}";
+
+    /// <summary>The time of day of a moment.</summary>
+    public static string Minute(DateTimeOffset moment) => TimeOfDay(moment, Clock);
+
+    /// <summary>An hour of the day, such as <c>6 PM</c> or <c>18:00</c>.</summary>
+    public static string Hour(int hour) =>
+        new TimeOnly(hour, 0).ToString(Clock.StartsWith('h') ? "h tt" : Clock, CultureInfo.InvariantCulture);
+
     /// <summary>A moment of today to the second.</summary>
     public static string Second(DateTimeOffset moment) => TimeOfDay(moment, Clock + ":ss");
 

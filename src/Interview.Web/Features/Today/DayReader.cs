@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Data.Learning;
 using Interview.Data.Mocks;
+using Interview.Data.Partners;
 using Interview.Data.Plans;
 using Interview.Data.Preferences;
 using Interview.Data.Questions;
@@ -24,6 +25,7 @@ internal sealed class DayReader(
     FollowedPlans plans,
     OwnQuestions ownQuestions,
     MockSessions mocks,
+    MatchFeedback feedback,
     TimeProvider time)
 {
     /// <summary>Stands in the place of a study plan's slug.</summary>
@@ -42,10 +44,17 @@ internal sealed class DayReader(
         var (learner, own) = (await learners.Read(user, cancel), await ownQuestions.Of(user, cancel));
         var here = VisitorLocale.TimeZone ?? TimeZones.Find(learner.Settings.TimeZone ?? plan?.TimeZone);
         var (ticks, today) = (new PlanTicks(plan), DayOf(time.GetUtcNow()));
-        var (timed, advice) = await Held(user, DayOf, cancel);
+        var rounds = (await mocks.Of(user, cancel)).RemoveAll(one => one is not { IsEnded: true, IsAssessed: false });
+        var (timed, advice) = await Held(user, rounds, DayOf, cancel);
         var (all, goal) = (syllabus.With(own), GoalOf(plan, ticks, learner, today));
         var history = HistoryOf(learner, ticks, timed, own, DayOf) with { LessTime = ticks.LessTimeOn(today) };
-        history = history with { Gaps = [.. history.Gaps, .. advice.Select(one => one.Gap)] };
+        var asked = rounds.Where(one => one.Role == MockRole.Interviewer)
+            .Select(one => new Deed(DayOf(one.CreatedAt), DeedKind.ReadDesign, one.Mock));
+        history = history with
+        {
+            Deeds = [.. history.Deeds, .. asked],
+            Gaps = [.. history.Gaps, .. advice.Select(one => one.Gap)],
+        };
         return new LearnersDay
         {
             User = user,
@@ -117,13 +126,15 @@ internal sealed class DayReader(
     }
 
     private async Task<(ImmutableArray<TimedDesign>, ImmutableArray<MockAdvice>)> Held(
-        Guid user, Func<DateTimeOffset, DateOnly> dayOf, CancellationToken cancel)
+        Guid user, ImmutableArray<MockSummary> rounds, Func<DateTimeOffset, DateOnly> dayOf, CancellationToken cancel)
     {
-        var held = (await mocks.Of(user, cancel))
-            .RemoveAll(one => one is not { IsEnded: true, IsAssessed: false, Role: MockRole.Candidate });
+        var held = rounds.RemoveAll(one => one.Role != MockRole.Candidate);
+        var told = held.IsEmpty ? [] : await feedback.Received(user, cancel);
         var marks = held.IsEmpty ? null : await mocks.Marks(user, cancel);
         var advice = held.Reverse()
             .SelectMany(one => MockAdvice.Of(new ReviewLog(marks![one.Id]), dayOf))
+            .Concat(told.Select(one =>
+                MockAdvice.Of(dayOf(one.At), one.Feedback, isStage: spoken.Stage(one.Feedback.Subject) is not null)))
             .Where(one => spoken.Stage(one.Step.Subject) is not null
                 || bank.Guides.Any(guide => guide.Topic == one.Step.Subject));
         ImmutableArray<TimedDesign> timed =

@@ -14,7 +14,7 @@ internal sealed class SignInGate(RequestDelegate next, SignInRule rule)
     [
         "/account", "/error", "/not-found", "/offline", "/keys", "/healthz", "/metrics", "/_blazor", "/_framework",
         "/assess", "/reports", "/mock/room", "/mock/sessions", "/mock/reports", "/plans/calendar", "/emails/off",
-        "/api/v1", "/api/{documentName}",
+        "/partners/calendar/{key}.ics", "/api/v1", "/api/{documentName}",
     ];
 
     /// <summary>Assessments and rooms need these, and have given their guests a cookie by then.</summary>

@@ -37,7 +37,7 @@ internal static class Timekeeping
 
         // Who came into a stage late still gets half of its time.
         var stage = round.Mock.Stages[round.Stage];
-        var spent = now - round.Made(Move.Stage).Last().At;
+        var spent = now - round.Made(Move.Open, Move.Stage).Last().At;
         if (now < EndOf(round, round.Stage) || spent < StageTimes.Of(round.Mock, round.Session, stage) / 2)
         {
             return null;

@@ -43,15 +43,18 @@ internal static class RoomActions
 
     /// <summary>Sets up an interview and leads to its room; without a partner, its clock starts.</summary>
     public static async Task<IResult> Open(
-        MockSessions sessions, Guid user, string mock, InterviewLevel level, int minutes, Partner? partner)
-    {
-        var id = await sessions.Create(user, mock, level, minutes, partner);
-        if (partner is null)
-        {
-            await sessions.Add(user, id, _ => Agenda.Start);
-        }
+        MockSessions sessions, Guid user, string mock, InterviewLevel level, int minutes, Partner? partner) =>
+        TypedResults.LocalRedirect(Address(partner is null
+            ? await sessions.StartAlone(user, mock, level, minutes)
+            : await sessions.Create(user, mock, level, minutes, partner)));
 
-        return TypedResults.LocalRedirect(Address(id));
+    /// <summary>Starts an interview with the app as the interviewer, and gives its id.</summary>
+    public static async Task<Guid> StartAlone(
+        this MockSessions sessions, Guid user, string mock, InterviewLevel level, int minutes)
+    {
+        var id = await sessions.Create(user, mock, level, minutes, partner: null);
+        await sessions.Add(user, id, _ => Agenda.Start);
+        return id;
     }
 
     private static async Task<IResult> Start(

@@ -8,9 +8,12 @@ namespace Interview.Web.Features.Mocks.Room;
 /// <param name="Shown">The part that a phone shows when the stage begins.</param>
 internal sealed record RoomFocus(string Large, string Shown)
 {
+    /// <summary>Differs from stage to stage, and before and after the round.</summary>
+    public string Stage { get; private init; } = "";
+
     /// <summary>The parts that a phone shows one at a time, with their names.</summary>
     public static (string Part, string Name)[] Tabs(MockSession session) => session.Role == MockRole.Interviewer
-        ? [("talk", "Talk"), ("guide", "Questions"), ("board", "Whiteboard"), ("paper", "Notes")]
+        ? [("guide", "Script"), ("talk", "Talk"), ("board", "Whiteboard"), ("paper", "Notes")]
         : [("talk", "Talk"), ("board", "Whiteboard"), ("paper", "Notes"), ("sizing", "Sizing")];
 
     public static RoomFocus Of(MockInterview mock, MockSession session)
@@ -24,6 +27,11 @@ internal sealed record RoomFocus(string Large, string Shown)
             "What if" => new RoomFocus("talk", "talk"),
             _ => new RoomFocus("board", "talk"),
         };
-        return session.Role == MockRole.Interviewer ? focus with { Shown = "talk" } : focus;
+        var isRunning = session is { IsStarted: true, IsEnded: false };
+        return focus with
+        {
+            Stage = isRunning ? $"{session.Stage}" : "none",
+            Shown = session.Role == MockRole.Candidate ? focus.Shown : isRunning ? "guide" : "talk",
+        };
     }
 }

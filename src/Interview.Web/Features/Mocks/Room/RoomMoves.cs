@@ -4,6 +4,7 @@ using Interview.Web.Components;
 using Interview.Web.Features.Mocks.Coding;
 using Interview.Web.Features.Mocks.Conduct;
 using Interview.Web.Features.Mocks.Report;
+using Interview.Web.Features.Partners.Meeting;
 using Interview.Web.Features.Visitors;
 
 namespace Interview.Web.Features.Mocks.Room;
@@ -18,6 +19,7 @@ internal static class RoomMoves
         MockSessions sessions,
         MockRuns runs,
         InterviewerTurns turns,
+        TimeProvider time,
         HttpContext context)
     {
         var cancel = context.RequestAborted;
@@ -34,9 +36,11 @@ internal static class RoomMoves
         }
 
         var papers = await Papers(sessions, user, session, move, cancel);
-        var step = ClockStep(move.Act) ?? (round is null
-            ? now => CodingRound.Of(now, bank)!.Step(move.Act, FormText.Lines(move.Text))
-            : Step(round, move, bank, runs, cancel) is { } design ? now => design(Round.Of(bank, now, papers)!) : null);
+        var design = round is null ? null : ScriptStep(round, move, time) ?? Step(round, move, bank, runs, cancel);
+        var step = design is not null ? now => design(Round.Of(bank, now, now.Role == MockRole.Candidate ? papers : null)!)
+            : ClockStep(move.Act) ?? (round is null
+                ? now => CodingRound.Of(now, bank)!.Step(move.Act, FormText.Lines(move.Text))
+                : null);
         if (step is null || !await sessions.Add(user, id, step))
         {
             return TypedResults.Conflict();
@@ -48,7 +52,7 @@ internal static class RoomMoves
             await turns.Take(user, id, TimeSpan.Zero, cancel);
         }
 
-        return TypedResults.LocalRedirect(move.Act == "end" ? MockReportActions.Address(id) : RoomActions.Address(id));
+        return TypedResults.LocalRedirect(move.Act == "end" ? AfterEnd(session) : RoomActions.Address(id));
     }
 
     /// <summary>Leads to the room where the interviewer has said something, and else has no content.</summary>
@@ -79,6 +83,23 @@ internal static class RoomMoves
                 ? await sessions.Papers(session, cancel: cancel)
                 : papers;
     }
+
+    private static string AfterEnd(MockSession session) => session is { Match: { } match, Role: MockRole.Interviewer }
+        ? $"{MatchActions.Address(match)}/feedback"
+        : MockReportActions.Address(session.Id);
+
+    /// <summary>What a button of a partner's script stands for; null for any other.</summary>
+    private static Func<Round, NewMockEvent[]>? ScriptStep(Round before, RoomMove move, TimeProvider time) =>
+        (before.Session.Role, move.Act) switch
+        {
+            (MockRole.Interviewer, "end") => Prompter.Finish,
+            (MockRole.Interviewer, "said" or "skip") when before.Session.IsStarted => round =>
+                Prompter.Lines(round, MockTimes.Of(round.Session, time.GetUtcNow()).Total)
+                    .FirstOrDefault(line => line.Key == move.Place) is { } line
+                    ? move.Act == "said" ? line.Said : line.Skipped
+                    : [],
+            _ => null,
+        };
 
     /// <summary>What a button of the clock stands for; null for any other.</summary>
     private static Func<MockSession, IEnumerable<NewMockEvent>>? ClockStep(string? act) => act switch

@@ -1,0 +1,62 @@
+using Interview.Data.Model;
+using Interview.Practice.Partners;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Partners;
+
+/// <summary>Feedback between partners. Each sees theirs once both have sent it, or after a day.</summary>
+public sealed class MatchFeedback
+{
+    private readonly MatchDoor _door;
+
+    internal MatchFeedback(MatchDoor door)
+    {
+        _door = door;
+    }
+
+    /// <summary>Sends feedback on the round that someone has led, once.</summary>
+    /// <returns>False if they owe none, or if it isn't whole.</returns>
+    public Task<bool> Send(Guid user, Guid match, PartnerFeedback feedback, CancellationToken cancel = default) =>
+        _door.Change(user, match, async (work, seat) =>
+        {
+            var view = await MatchViews.Of(work, seat);
+            if (view.RoundToRate is null || !feedback.IsWhole)
+            {
+                return false;
+            }
+
+            // It looks sent to someone who was reported, so that they don't learn of the report.
+            seat.HasSentFeedback = true;
+            if (seat.Other is { Report: null } reader)
+            {
+                reader.Feedback = (feedback with { From = view.OwnName }).ToJson();
+                reader.FeedbackDueAt = work.Now + Deadlines.ToSendFeedback;
+            }
+
+            if (seat.Match.Seats.TrueForAll(one => one.HasSentFeedback || !one.Asks))
+            {
+                seat.Match.Seats.ForEach(one => Show(one, work.Now));
+            }
+
+            return true;
+        }, cancel);
+
+    /// <summary>The feedback that someone can read, oldest first, each with when it was shown.</summary>
+    public Task<List<(DateTimeOffset At, PartnerFeedback Feedback)>> Received(
+        Guid user, CancellationToken cancel = default) => _door.Read(
+        async work => (await work.Db.MatchSeats
+                .Where(seat => seat.UserId == user && seat.FeedbackShownAt != null)
+                .OrderBy(seat => seat.FeedbackShownAt)
+                .ToListAsync(cancel))
+            .ConvertAll(seat => (seat.FeedbackShownAt!.Value, PartnerFeedback.Read(seat.Feedback!))),
+        cancel);
+
+    /// <summary>Shows the feedback that waits on a seat, if any does.</summary>
+    internal static void Show(MatchSeatRow seat, DateTimeOffset now)
+    {
+        if (seat.FeedbackDueAt is not null)
+        {
+            (seat.FeedbackDueAt, seat.FeedbackShownAt) = (null, now);
+        }
+    }
+}

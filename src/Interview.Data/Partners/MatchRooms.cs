@@ -1,0 +1,133 @@
+using Interview.Data.Model;
+using Interview.Practice.Partners;
+
+namespace Interview.Data.Partners;
+
+/// <summary>Coming to a match, being there, and leaving it.</summary>
+public sealed class MatchRooms
+{
+    private readonly MatchDoor _door;
+
+    internal MatchRooms(MatchDoor door)
+    {
+        _door = door;
+    }
+
+    /// <summary>Lets someone into the room, from ten minutes before the start.</summary>
+    /// <returns>The round that's on; null if the room isn't open.</returns>
+    public Task<Guid?> Enter(Guid user, Guid match, CancellationToken cancel = default) =>
+        _door.Change(user, match, async (work, seat) =>
+        {
+            if (seat.Match.State != MatchState.Agreed || work.Now < seat.Match.StartsAt - Deadlines.ToPrepare)
+            {
+                return null;
+            }
+
+            if (await work.Both(seat) is not var (own, other) || !Fit.MayMeet(own.Seeker, other.Seeker))
+            {
+                await MatchRounds.Dissolve(work, seat.Match, stays: null);
+                await Booking.End(work, seat.Match, MatchState.Canceled);
+                return null;
+            }
+
+            seat.SeenAt = work.Now;
+            if (seat.ArrivedAt is null)
+            {
+                (seat.ArrivedAt, seat.RemindAt, seat.Note) = (work.Now, null, null);
+                await MatchRounds.Seat(work, seat, seat.Match.Slot.MinutesFrom(work.Now)!.Value);
+            }
+
+            return (await MatchRounds.Current(work.Db, seat.Match))?.Id;
+        }, cancel);
+
+    /// <summary>
+    /// Notes that someone's page is open. If their partner's has gone silent, the clock stops, and after three minutes
+    /// the app takes over.
+    /// </summary>
+    public Task Pulse(Guid user, Guid match, CancellationToken cancel = default) =>
+        _door.Change(user, match, async (work, seat) =>
+        {
+            if (seat is { ArrivedAt: not null, Match.State: MatchState.Agreed })
+            {
+                seat.SeenAt = work.Now;
+                await Watch(work, seat);
+            }
+
+            return true;
+        }, cancel);
+
+    /// <summary>Says no to a proposal, cancels a match, stops waiting for a partner, or leaves the room.</summary>
+    public Task Leave(Guid user, Guid match, CancellationToken cancel = default) =>
+        _door.Change(user, match, async (work, seat) =>
+        {
+            await Leave(work, seat, canMiss: true);
+            return true;
+        }, cancel);
+
+    internal static bool IsHere(MatchSeatRow? seat, DateTimeOffset now) => now < seat?.SeenAt + Deadlines.Silence;
+
+    /// <summary>Whether canceling now is a miss. It's not if the partner hasn't said "Still good" for an hour.</summary>
+    internal static bool IsTooLateToCancel(MatchSeatRow seat, DateTimeOffset now) =>
+        seat.Match.Kind != MatchOrigin.Now && now > seat.Match.StartsAt - Deadlines.ToCancel && !IsSilent(seat.Other, now);
+
+    internal static bool IsSilent(MatchSeatRow? seat, DateTimeOffset now) =>
+        seat?.RemindAt is { } asked && now >= Deadlines.ConfirmBy(asked);
+
+    internal static async Task Leave(MatchWork work, MatchSeatRow seat, bool canMiss)
+    {
+        var (match, now) = (seat.Match, work.Now);
+        if (match.State == MatchState.Proposed)
+        {
+            await Booking.End(work, match, seat.HasAgreed ? MatchState.Withdrawn : MatchState.Declined, by: seat);
+        }
+        else if (match is { State: MatchState.Agreed, HaveMet: true })
+        {
+            await Part(work, leaves: IsHere(seat.Other, now) ? seat : seat.Other!);
+        }
+        else if (match.State == MatchState.Agreed && seat.ArrivedAt is not null && now >= match.StartsAt + Slot.Grace)
+        {
+            await MatchClock.Miss(work, match);
+        }
+        else if (match.State == MatchState.Agreed)
+        {
+            seat.IsKept = canMiss && IsTooLateToCancel(seat, now) ? false : null;
+            await MatchRounds.Dissolve(work, match, stays: null);
+            await Booking.End(work, match, MatchState.Canceled, by: IsSilent(seat.Other, now) ? seat.Other : seat);
+            seat.Other!.News = match.Kind == MatchOrigin.Now ? null : MatchNews.Canceled;
+            seat.News = null;
+        }
+    }
+
+    private static async Task Watch(MatchWork work, MatchSeatRow seat)
+    {
+        var (match, isHere) = (seat.Match, IsHere(seat.Other, work.Now));
+        if ((isHere && match.WaitsSince is null)
+            || await MatchRounds.Current(work.Db, match) is not { IsStarted: true } round)
+        {
+            return;
+        }
+
+        var interviewer = round.Candidate.Other!.UserId;
+        if (isHere || match.WaitsSince is null)
+        {
+            match.WaitsSince = isHere ? null : work.Now;
+            await MatchRounds.SetClock(work, round, interviewer, runs: isHere);
+            await MatchRounds.Announce(work.Db, match);
+        }
+        else if (work.Now >= match.WaitsSince + Deadlines.ToReturn)
+        {
+            await Part(work, leaves: seat.Other!);
+        }
+    }
+
+    /// <summary>Both came, so both have kept it: a lost connection never counts.</summary>
+    private static async Task Part(MatchWork work, MatchSeatRow leaves)
+    {
+        var match = leaves.Match;
+        leaves.OwesInterview = await MatchRounds.Of(work.Db, match) is [{ IsStarted: true } first, { IsStarted: false }]
+            && first.Candidate == leaves;
+        match.Seats.ForEach(seat => seat.IsKept = true);
+        await MatchRounds.Dissolve(work, match, stays: leaves.Other);
+        await Booking.End(work, match, MatchState.Left, by: leaves);
+    }
+}

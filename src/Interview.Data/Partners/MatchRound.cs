@@ -1,0 +1,11 @@
+using Interview.Data.Model;
+
+namespace Interview.Data.Partners;
+
+/// <summary>A round of a match, and how far it is.</summary>
+/// <param name="Id">The mock interview.</param>
+/// <param name="Candidate">Who is interviewed in it.</param>
+/// <param name="IsStarted">Whether its clock was started.</param>
+/// <param name="IsEnded">Whether it's over.</param>
+/// <param name="IsAlone">Whether the app has taken over.</param>
+internal sealed record MatchRound(Guid Id, MatchSeatRow Candidate, bool IsStarted, bool IsEnded, bool IsAlone);

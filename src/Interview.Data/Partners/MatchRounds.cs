@@ -1,0 +1,114 @@
+using Interview.Data.Mocks;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Partners;
+
+/// <summary>The mock interviews of a match: one for each of the two who is interviewed.</summary>
+internal static class MatchRounds
+{
+    /// <summary>A remark of the app as the interviewer: its cue, and its words.</summary>
+    private const string Takeover = "Talk: Your partner has left, so I'll take it from here. Pick up where you were.";
+
+    /// <summary>Those that exist, in their order.</summary>
+    public static async Task<List<MatchRound>> Of(InterviewDb db, MatchRow match)
+    {
+        var seats = match.Seats.Where(seat => seat.RoundId is not null).OrderBy(seat => seat.AsksFirst).ToList();
+        var ids = seats.ConvertAll(seat => seat.RoundId!.Value);
+        var rounds = ids.Count == 0 ? [] : await db.MockSessions
+            .Where(row => ids.Contains(row.Id))
+            .Select(row => new
+            {
+                row.Id,
+                IsStarted = db.MockEvents.Any(one => one.SessionId == row.Id && one.Kind == MockEventKind.Started),
+                IsEnded = db.MockEvents.Any(one => one.SessionId == row.Id && one.Kind == MockEventKind.Ended),
+                IsAlone = row.InviteKey == null,
+            })
+            .ToListAsync();
+        return
+        [
+            .. from seat in seats
+               join round in rounds on seat.RoundId equals round.Id
+               select new MatchRound(round.Id, seat, round.IsStarted, round.IsEnded, round.IsAlone),
+        ];
+    }
+
+    /// <summary>The first that isn't over; null if there is none.</summary>
+    public static async Task<MatchRound?> Current(InterviewDb db, MatchRow match) =>
+        (await Of(db, match)).Find(round => !round.IsEnded);
+
+    /// <summary>Gives someone their seats. A clock can start once both have theirs.</summary>
+    public static async Task Seat(MatchWork work, MatchSeatRow seat, int minutes)
+    {
+        var db = work.Db;
+        foreach (var candidate in seat.Match.Seats.Where(one => one is { Mock: not null, RoundId: null }))
+        {
+            candidate.RoundId = Guid.CreateVersion7(work.Now);
+            db.MockSessions.Add(new MockSessionRow
+            {
+                Id = candidate.RoundId.Value,
+                Mock = candidate.Mock!,
+                Level = candidate.Level,
+                Minutes = minutes,
+                InviteKey = MockSessions.NewKey(),
+                MatchId = seat.MatchId,
+                CreatedAt = work.Now,
+            });
+        }
+
+        await db.SaveChangesAsync();
+        var (user, own, other) = (seat.UserId, seat.RoundId, seat.Other?.RoundId);
+        await db.MockSessions.Where(row => row.Id == own).ExecuteUpdateAsync(rows =>
+            rows.SetProperty(row => row.CandidateId, user).SetProperty(row => row.Minutes, minutes));
+        await db.MockSessions.Where(row => row.Id == other).ExecuteUpdateAsync(rows =>
+            rows.SetProperty(row => row.InterviewerId, user).SetProperty(row => row.Minutes, minutes));
+        await Announce(db, seat.Match);
+    }
+
+    /// <summary>Has the open rooms of a match look at it again.</summary>
+    public static Task Announce(InterviewDb db, MatchRow match)
+    {
+        var ids = match.Seats.ConvertAll(seat => seat.RoundId ?? Guid.Empty);
+        return MockSeats.Announce(db, db.MockSessions.Where(row => ids.Contains(row.Id)));
+    }
+
+    /// <summary>Stops a round's clock, or lets it go on, unless it does already.</summary>
+    /// <returns>Whether that changed it.</returns>
+    public static Task<bool> SetClock(MatchWork work, MatchRound round, Guid by, bool runs) =>
+        MockSessions.Add(
+            work.Db,
+            by,
+            round.Id,
+            _ => [new(MockRole.Interviewer, runs ? MockEventKind.Resumed : MockEventKind.Paused)],
+            work.Now);
+
+    /// <summary>
+    /// The app takes over a round that's running, at the same point and with the same papers, and one that hasn't
+    /// started is deleted. The clock runs only for a candidate who's there.
+    /// </summary>
+    public static async Task Dissolve(MatchWork work, MatchRow match, MatchSeatRow? stays)
+    {
+        var db = work.Db;
+        await Announce(db, match);
+        foreach (var round in (await Of(db, match)).Where(round => round is { IsEnded: false, IsAlone: false }))
+        {
+            var session = db.MockSessions.Where(row => row.Id == round.Id);
+            if (!round.IsStarted)
+            {
+                await session.ExecuteDeleteAsync();
+                continue;
+            }
+
+            await db.MockPapers.Where(row => row.SessionId == round.Id && row.Paper == MockPaper.Private)
+                .ExecuteDeleteAsync();
+            await session.ExecuteUpdateAsync(rows => rows
+                .SetProperty(row => row.InviteKey, (string?)null)
+                .SetProperty(row => row.InterviewerId, (Guid?)null)
+                .SetProperty(row => row.MatchId, (Guid?)null));
+            var candidate = round.Candidate.UserId;
+            await SetClock(work, round, candidate, runs: round.Candidate == stays);
+            await MockSessions.Add(
+                db, candidate, round.Id, _ => [new(MockRole.Interviewer, MockEventKind.Remarked, Takeover)], work.Now);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Partners;
+
+/// <summary>One reading or one change of matches.</summary>
+internal sealed class MatchWork(InterviewDb db, PartnerOptions options, DateTimeOffset now, bool isChange)
+{
+    public InterviewDb Db => db;
+
+    public PartnerOptions Options => options;
+
+    public DateTimeOffset Now => now;
+
+    public PersonReader People { get; } = new(db, options, now) { IsTracking = isChange };
+
+    /// <summary>All matches, with their seats.</summary>
+    public IQueryable<MatchRow> Matches => db.Matches.Include(match => match.Seats)
+        .AsTracking(isChange ? QueryTrackingBehavior.TrackAll : QueryTrackingBehavior.NoTracking);
+
+    /// <summary>The matches in which someone has a seat.</summary>
+    public IQueryable<MatchRow> MatchesOf(Guid user) => Matches.Where(match =>
+        db.MatchSeats.Where(seat => seat.UserId == user).Select(seat => seat.MatchId).Contains(match.Id));
+
+    /// <summary>Someone's seat in a match; null if they have none.</summary>
+    public async Task<MatchSeatRow?> Seat(Guid user, Guid match) =>
+        (await Matches.SingleOrDefaultAsync(row => row.Id == match))?.Seats.Find(seat => seat.UserId == user);
+
+    /// <summary>The one with a seat, and their partner; null if that one has deleted their account.</summary>
+    public async Task<(Person Own, Person Other)?> Both(MatchSeatRow seat)
+    {
+        var (own, other) = (seat.UserId, seat.Other?.UserId);
+        return await People.Read(row => row.UserId == own || row.UserId == other) is [var one, var two]
+            ? one.Id == own ? (one, two) : (two, one)
+            : null;
+    }
+}

@@ -1,0 +1,134 @@
+using Interview.Data.Preferences;
+using Interview.Practice.Partners;
+
+namespace Interview.Data.Partners;
+
+/// <summary>Finds partners for those who look for one.</summary>
+public sealed class Matchmaker
+{
+    private readonly MatchDoor _door;
+
+    internal Matchmaker(MatchDoor door)
+    {
+        _door = door;
+    }
+
+    /// <summary>How long someone is matched and asked after they last looked.</summary>
+    internal static TimeSpan Week { get; } = TimeSpan.FromDays(7);
+
+    /// <summary>Has the app look for a partner for someone, and asks the one they chose, if they're still there.</summary>
+    /// <param name="user">Who looks.</param>
+    /// <param name="chosen">The time and the partner's level of an offer; null to leave it to the app.</param>
+    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <returns>The match that was proposed; null if none was.</returns>
+    public async Task<Guid?> Look(
+        Guid user, (DateTimeOffset Start, InterviewLevel Level)? chosen = null, CancellationToken cancel = default)
+    {
+        var partner = chosen is null ? null : await _door.Read(Chosen, cancel);
+        return await _door.Change(async work =>
+        {
+            var people = await work.People.Read(row => row.UserId == user || row.UserId == partner);
+            if (people.Find(one => one.Id == user) is not { Access: PartnerAccess.Open, CanBook: true } own)
+            {
+                return null;
+            }
+
+            (own.Row.IsLooking, own.Row.ActiveUntil) = (true, work.Now + Week);
+            own.Row.WaitsSince ??= work.Now;
+            return people.Find(one => one.Id == partner) is { IsWaiting: true } other && own.IsWaiting
+                && Fit.Offer(own.Seeker, other.Seeker, work.Now) is { } offer && offer.Slot.Start == chosen?.Start
+                    ? Booking.Propose(work, MatchOrigin.Paired, (own, other), offer.Slot, isWanted: true).Id
+                    : (Guid?)null;
+        }, cancel);
+
+        async Task<Guid?> Chosen(MatchWork work)
+        {
+            var all = await work.People.Read(row => row.UserId == user || row.ActiveUntil > work.Now);
+            return all.Find(one => one.Id == user) is { } own
+                ? Fit.Offers(own.Seeker, all.Where(one => one.IsWaiting).Select(one => one.Seeker), work.Now)
+                    .FirstOrDefault(offer => (offer.Slot.Start, (InterviewLevel)offer.Partner.Level) == chosen)?.Partner.Id
+                : null;
+        }
+    }
+
+    /// <summary>Stops looking for someone, and withdraws what's proposed to them. Agreed matches stay.</summary>
+    public Task Stop(Guid user, CancellationToken cancel = default) => _door.Change(async work =>
+    {
+        if (await work.People.Find(user) is not { } own)
+        {
+            return false;
+        }
+
+        foreach (var seat in own.Seats.Where(seat => seat.Match.State == MatchState.Proposed))
+        {
+            await Booking.End(work, seat.Match, MatchState.Withdrawn, by: seat);
+        }
+
+        (own.Row.IsLooking, own.Row.WaitsSince, own.Row.ActiveUntil) = (false, null, work.Now);
+        return true;
+    }, cancel);
+
+    /// <summary>Pairs those who wait, and asks around for the rest. Any number of nodes can do so at the same time.</summary>
+    /// <remarks>The search holds up no writer: the transaction only checks that each result still holds.</remarks>
+    public async Task Match(CancellationToken cancel = default)
+    {
+        var (pairs, alone, questions) = await _door.Read(Search, cancel);
+        List<Guid> ids = [.. alone, .. pairs.Concat(questions).SelectMany(one => new[] { one.Seeker.Id, one.Partner.Id })];
+        if (ids.Count == 0)
+        {
+            return;
+        }
+
+        await _door.Change(async work =>
+        {
+            var people = (await work.People.Read(row => ids.Contains(row.UserId))).ToDictionary(one => one.Id);
+            var asking = alone.Where(id => people.TryGetValue(id, out var one) && IsDueToAsk(one, work.Now)).ToHashSet();
+            foreach (var offer in pairs)
+            {
+                Pair(work, people.GetValueOrDefault(offer.Seeker.Id), people.GetValueOrDefault(offer.Partner.Id));
+            }
+
+            foreach (var question in questions.Where(one => asking.Contains(one.Seeker.Id)))
+            {
+                Ask(work, people[question.Seeker.Id], people.GetValueOrDefault(question.Partner.Id), question.Slot);
+            }
+
+            asking.ToList().ForEach(id => people[id].Row.AskedAroundAt = work.Now);
+            return true;
+        }, cancel);
+    }
+
+    private static async Task<(IReadOnlyList<Offer>, List<Guid>, IReadOnlyList<Offer>)> Search(MatchWork work)
+    {
+        var (people, now) = (await work.People.Active(), work.Now);
+        var pairs = Pairing.Pair([.. people.Where(one => one.IsWaiting).Select(one => one.Seeker)], now);
+        var paired = pairs.SelectMany(pair => new[] { pair.Seeker.Id, pair.Partner.Id }).ToHashSet();
+        var rest = people.FindAll(one => !paired.Contains(one.Id));
+        var alone = rest.Where(one => IsDueToAsk(one, now)).Select(one => one.Seeker).ToList();
+        var questions = AskingAround.Questions(alone, rest.Where(one => one.CanBeAsked(now)).Select(one => one.Seeker), now);
+
+        // Someone with no one to ask isn't made to wait six hours for the next person who comes.
+        return (pairs, [.. questions.Select(question => question.Seeker.Id).Distinct()], questions);
+    }
+
+    private static bool IsDueToAsk(Person person, DateTimeOffset now) =>
+        person.IsWaiting && now >= person.Row.AskedAroundAt + AskingAround.Every;
+
+    private static void Pair(MatchWork work, Person? one, Person? other)
+    {
+        if (one is { IsWaiting: true } && other is { IsWaiting: true }
+            && Fit.Offer(one.Seeker, other.Seeker, work.Now) is { } offer)
+        {
+            Booking.Propose(work, MatchOrigin.Paired, (one, other), offer.Slot, isWanted: false);
+        }
+    }
+
+    private static void Ask(MatchWork work, Person seeker, Person? other, Slot slot)
+    {
+        if (other?.CanBeAsked(work.Now) == true && Fit.Rounds(seeker.Seeker, other.Seeker) == slot.Rounds)
+        {
+            other.Row.AskedAt = work.Now;
+            Booking.Propose(work, MatchOrigin.Asked, (seeker, other), slot, isWanted: true);
+        }
+    }
+}

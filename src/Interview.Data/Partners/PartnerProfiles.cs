@@ -1,0 +1,138 @@
+using Interview.Data.Mocks;
+using Interview.Data.Model;
+using Interview.Data.Preferences;
+using Interview.Practice.Partners;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Partners;
+
+/// <summary>Who practices with partners, and when they can.</summary>
+public sealed class PartnerProfiles
+{
+    private const int OffersMost = 4;
+
+    /// <summary>Hours can be marked for the next seven days, in any time zone.</summary>
+    private static readonly TimeSpan Ahead = TimeSpan.FromDays(9);
+
+    private readonly MatchDoor _door;
+
+    internal PartnerProfiles(MatchDoor door)
+    {
+        _door = door;
+    }
+
+    /// <summary>What someone sees when they look for a partner.</summary>
+    public Task<PartnerHome> Home(Guid? user, CancellationToken cancel = default) => _door.Read(async work =>
+    {
+        if (work.Options.Scope == PartnerScope.Off || user is not { } id)
+        {
+            return new PartnerHome(work.Options.Scope == PartnerScope.Off ? PartnerAccess.Off : PartnerAccess.NoAccount);
+        }
+
+        var now = work.Now;
+        var all = await work.People.Read(row => row.UserId == id || row.ActiveUntil > now || row.InLineUntil > now);
+        return all.Find(person => person.Id == id) is { } own
+            ? Home(own, all.FindAll(other => Fit.Rounds(own.Seeker, other.Seeker) > 0), now)
+            : new PartnerHome(await work.People.AccessOfNewcomer(id));
+    }, cancel);
+
+    /// <summary>Saves what someone has chosen.</summary>
+    /// <returns>What's wrong with it, as a sentence; null if it's saved.</returns>
+    public Task<string?> Save(Guid user, PartnerProfile profile, CancellationToken cancel = default) =>
+        _door.Change(async work =>
+        {
+            if (await Fault(work, user, profile) is { } fault)
+            {
+                return fault;
+            }
+
+            var row = await Own(work, user)
+                ?? work.Db.Partners.Add(new() { UserId = user, Name = "", CalendarKey = MockSessions.NewKey() }).Entity;
+            (row.Name, row.Level, row.Languages) = (profile.Name, profile.Level, profile.Languages);
+            (row.Turns, row.Wish, row.TakesQuestions) = (profile.Turns, profile.Wish, profile.TakesQuestions);
+            row.IsAdult = profile.IsAdult;
+            return null;
+        }, cancel);
+
+    /// <summary>Replaces the hours in which someone can. Those outside of the next days are left out.</summary>
+    /// <returns>False without a profile, or for an unknown time zone.</returns>
+    public Task<bool> Mark(Guid user, IEnumerable<DateTime> hours, string zone, CancellationToken cancel = default) =>
+        _door.Change(async work =>
+        {
+            if (TimeZones.Find(zone) is not { } clocks || await Own(work, user) is not { } row)
+            {
+                return false;
+            }
+
+            var there = TimeZoneInfo.ConvertTime(work.Now, clocks).DateTime;
+            var coming = hours.Where(hour => hour > there && hour < there + Ahead);
+            row.Hours = string.Join(' ', coming.Order().Select(MarkedHours.Name).Distinct(StringComparer.Ordinal));
+            (row.TimeZone, row.ActiveUntil) = (zone, row.IsLooking ? work.Now + Matchmaker.Week : row.ActiveUntil);
+            return true;
+        }, cancel);
+
+    /// <summary>Gives someone's calendar a new address; the old one stops working.</summary>
+    public Task ReplaceCalendarKey(Guid user, CancellationToken cancel = default)
+    {
+        var key = MockSessions.NewKey();
+        return _door.Change(
+            work => work.Db.Partners.Where(row => row.UserId == user)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.CalendarKey, key)),
+            cancel);
+    }
+
+    /// <summary>The matches in a calendar: those that are agreed or took place. Null if there's no such calendar.</summary>
+    public Task<List<MatchSummary>?> Calendar(string key, CancellationToken cancel = default) => _door.Read(
+        async work => await work.People.Read(row => row.CalendarKey == key)
+            is [{ Access: not PartnerAccess.NoAccount } owner]
+            ? Summaries(owner, work.Now).FindAll(match => match.State is MatchState.Agreed or MatchState.Held)
+            : null,
+        cancel);
+
+    private static Task<PartnerRow?> Own(MatchWork work, Guid user) =>
+        work.Db.Partners.AsTracking().SingleOrDefaultAsync(row => row.UserId == user);
+
+    private static async Task<string?> Fault(MatchWork work, Guid user, PartnerProfile profile) => profile switch
+    {
+        _ when await work.People.AccessOfNewcomer(user) != PartnerAccess.NoProfile => "You can't find partners here.",
+        { HasName: false } => $"Enter a name of up to {PartnerProfile.NameMost} letters, without digits or links.",
+        { Languages: <= Languages.None } => "Choose at least one language.",
+        _ when !Enum.IsDefined(profile.Level) || !Enum.IsDefined(profile.Turns) => "Choose a level and your role.",
+        { IsAdult: false } when work.Options.Scope == PartnerScope.Everyone => "You have to be 18 or older.",
+        _ => null,
+    };
+
+    private static List<MatchSummary> Summaries(Person person, DateTimeOffset now) =>
+        [.. person.Seats.Select(seat => MatchSummary.Of(seat, now)).OrderBy(match => match.Time.Start)];
+
+    private static PartnerHome Home(Person own, List<Person> fitting, DateTimeOffset now)
+    {
+        var row = own.Row;
+        var waiting = fitting.Where(other => other.IsWaiting && other.Row.ActiveUntil > now).ToDictionary(one => one.Id);
+        var profile = new PartnerProfile(row.Name, row.Level, row.Languages)
+        {
+            Turns = row.Turns,
+            Wish = row.Wish,
+            IsAdult = row.IsAdult,
+            TakesQuestions = row.TakesQuestions,
+        };
+        var offers = Fit.Offers(own.Seeker, waiting.Values.Select(other => other.Seeker), now)
+            .DistinctBy(offer => (offer.Slot.Start, offer.Partner.Level))
+            .Select(offer => new PartnerOffer(MatchTime.Of(offer.Slot), PartnerCard.Of(waiting[offer.Partner.Id], own)));
+        return new PartnerHome(own.Access, profile)
+        {
+            TimeZone = row.TimeZone,
+            Hours = [.. MarkedHours.Read(row.Hours.Split(' '))],
+            Others = [.. waiting.Values.Select(other => other.Seeker.Free.Periods.Select(one => (one.Start, one.End)).ToList())],
+            Offers = own.CanBook && own.IsUndecided ? [.. offers.Take(OffersMost)] : [],
+            IsLooking = row.IsLooking && row.ActiveUntil > now,
+            CanBook = own.CanBook,
+            OnlyNowUntil = own.Reliability.OnlyNowUntil,
+            Record = (own.Reliability.Kept, own.Reliability.Count),
+            Matches = Summaries(own, now),
+            InLine = fitting.Count(other => other.Row.InLineUntil > now),
+            GetsEmails = own.Seeker.GetsEmails,
+            CalendarKey = row.CalendarKey,
+        };
+    }
+}

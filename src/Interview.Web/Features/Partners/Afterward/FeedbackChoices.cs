@@ -1,0 +1,60 @@
+using Interview.Data.Mocks;
+using Interview.Data.Partners;
+using Interview.Data.Preferences;
+using Interview.Questions.Scripts;
+using Interview.Web.Features.Mocks.Conduct;
+using Interview.Web.Features.Mocks.Report;
+using Interview.Web.Features.Preferences;
+using Interview.Web.Features.Speaking;
+
+namespace Interview.Web.Features.Partners.Afterward;
+
+/// <summary>What an interviewer can tap in the feedback: the points of the rubric, as they've marked them.</summary>
+internal sealed class FeedbackChoices
+{
+    private const int StrengthsLeast = 4;
+
+    private static readonly string[] Manners =
+        ["Thinks out loud.", "Explains trade-offs clearly.", "Takes hints well.", "Keeps track of time."];
+
+    private readonly Round _round;
+
+    public FeedbackChoices(Round round)
+    {
+        var marks = MockMarks.Of(round.Session.Events);
+        var heard = round.Script.Points.ToLookup(point => marks.By(MockRole.Interviewer, Findings.PlaceOf(point)) == true);
+        _round = round;
+        Strengths =
+        [
+            .. heard[true].Select(point => point.Text),
+            .. Manners.Take(Math.Max(2, StrengthsLeast - heard[true].Count())),
+        ];
+
+        // The stages that they never got to come last. Someone who made every point can still go deeper.
+        Changes = [.. (heard[false].Any() ? heard[false] : heard[true]).OrderBy(point => point.Stage > round.Stage)];
+    }
+
+    public IReadOnlyList<string> Strengths { get; }
+
+    public IReadOnlyList<RubricPoint> Changes { get; }
+
+    public static string Sentence(HireCall hire, InterviewLevel level) => hire switch
+    {
+        HireCall.Yes => $"Yes, I'd hire you as a {LevelWords.Of(level)} engineer.",
+        HireCall.LeanYes => $"I'd lean yes, as a {LevelWords.Of(level)} engineer.",
+        _ => $"Not as a {LevelWords.Of(level)} engineer yet.",
+    };
+
+    /// <summary>The feedback that a form says; null if it names something that isn't offered.</summary>
+    public PartnerFeedback? Read(HireCall? hire, string[] strengths, string? change, string words) =>
+        hire is not null
+        && strengths.All(Strengths.Contains)
+        && Changes.FirstOrDefault(point => $"{Findings.PlaceOf(point)}" == change) is { } point
+            ? new PartnerFeedback(
+                hire.Value,
+                [.. strengths],
+                point.Text,
+                point.Read ?? SpokenQuestions.IdOf(_round.Mock, _round.Mock.Stages[point.Stage]),
+                words)
+            : null;
+}

@@ -1,0 +1,79 @@
+using Interview.Data.Partners;
+using Interview.Web.Components.Kit;
+
+namespace Interview.Web.Features.Partners.Meeting;
+
+/// <summary>How a match stands, in words.</summary>
+/// <param name="Lead">The small line above the title.</param>
+/// <param name="Title">The title.</param>
+/// <param name="Text">What follows it.</param>
+internal sealed record MatchStory(string Lead, string Title, string Text)
+{
+    public static MatchStory Of(MatchView match) => match.State switch
+    {
+        MatchState.Proposed => Proposed(match),
+        MatchState.Agreed => Agreed(match),
+        _ => Over(match),
+    };
+
+    private static string Day(MatchView match) => Times.NearDay(Times.DayOf(match.Time.Start));
+
+    private static MatchStory Proposed(MatchView match)
+    {
+        var (when, who) = (Times.Weekday(match.Time.Start), PartnerWords.Engineer(match.Partner.Level));
+        var facts = $"{PartnerWords.Length(match.Time)}, in {PartnerWords.Of(match.Partner.Languages)}."
+            + (match.Time.Rounds == 2 ? " " : match.AsksFirst ? " You interview them. " : " They interview you. ")
+            + PartnerWords.Experience(match.Partner);
+        return match switch
+        {
+            { Kind: MatchOrigin.Now, HasAgreed: true } => new("Right now", "Waiting for their yes", facts),
+            { Kind: MatchOrigin.Now } => new("Right now", $"{who} is waiting", facts),
+            { HasAgreed: true } => new(
+                $"You asked for {Day(match)}",
+                when,
+                $"You'll know by {Times.Weekday(match.AnswerBy)}. If they can't, we'll ask the next person."),
+            { Partner.Name: { } name } => new($"{name} suggests another time: {Day(match)}", $"{when}?", facts),
+            { Kind: MatchOrigin.Asked } => new($"{who} needs a partner on {Day(match)}", $"Could you on {when}?", facts),
+            _ => new($"{who} is free on {Day(match)}, like you", $"{when}?", facts),
+        };
+    }
+
+    private static MatchStory Agreed(MatchView match) => match switch
+    {
+        { IsOpen: true, IsPartnerHere: true } => new("The room is open", $"{match.Subject()} is here", ""),
+        { IsOpen: true } => new("The room is open", Times.Weekday(match.Time.Start), ""),
+        { NeedsConfirming: true } => new(
+            $"With {match.Name()}, {Day(match)}",
+            $"Still good for {Times.Weekday(match.Time.Start)}?",
+            match.MustConfirm ? "Confirm at least two hours before the start, or we'll cancel it." : ""),
+        _ => new(
+            $"You both said yes to {Day(match)}",
+            Times.Weekday(match.Time.Start),
+            match.IsPartnerSilent ? $"{match.Subject()} hasn't confirmed. You can wait, or look for someone else." : ""),
+    };
+
+    private static MatchStory Over(MatchView match)
+    {
+        var (title, text) = match switch
+        {
+            { HasReported: true } => ("Thanks for telling us", "The operator will read your report. You two won't be matched again."),
+            { State: MatchState.Held } => ("That's a wrap", match switch
+            {
+                { RoundToRate: not null } => $"One thing is left: tell {match.Name()} how it went.",
+                { Feedback: null, Answers: true } => $"You'll see the feedback here once {match.Name()} has sent it.",
+                _ => $"You practiced with {match.Name()}.",
+            }),
+            { State: MatchState.Left, HasEnded: true } => ("You left early", "It doesn't count as a miss."),
+            { State: MatchState.Left } => ($"{match.Subject()} has left", "It doesn't count against you."),
+            { State: MatchState.Missed, HasArrived: true } => ($"{match.Subject()} didn't come", "Sorry about that. It doesn't count against you."),
+            { State: MatchState.Missed, HasPartnerArrived: true } => ("You missed it", $"{match.Subject()} waited, and has moved on."),
+            { State: MatchState.Missed } => ("You missed it", "The room has closed."),
+            { State: MatchState.Canceled, HasEnded: true } => ("Canceled", $"We've told {match.Name()}."),
+            { State: MatchState.Canceled } => ("This one is off", "If you were looking for a partner, we're looking again."),
+            { HasEnded: true } => ("No problem", "You won't meet at this time."),
+            { Kind: MatchOrigin.Now } => ("That didn't work out", "One of you didn't say yes in time."),
+            _ => ("That time didn't work out", "If you were looking for a partner, we still are."),
+        };
+        return new MatchStory($"{Day(match)}, {Times.Minute(match.Time.Start)}", title, text);
+    }
+}

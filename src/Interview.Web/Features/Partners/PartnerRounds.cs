@@ -1,0 +1,42 @@
+using Interview.Data;
+using Interview.Data.Partners;
+using Interview.Web.Features.Accounts.Emails;
+
+namespace Interview.Web.Features.Partners;
+
+/// <summary>Keeps matches on time, pairs those who wait, and sends the emails about it.</summary>
+internal sealed partial class PartnerRounds(
+    MatchUpkeep upkeep,
+    Matchmaker matchmaker,
+    PartnerOptions options,
+    Outbox outbox,
+    SiteAddress site,
+    TimeProvider time,
+    ILogger<PartnerRounds> log)
+    : Rounds(TimeSpan.FromSeconds(30), time)
+{
+    /// <summary>Does what's due now.</summary>
+    public async Task Run(CancellationToken cancel)
+    {
+        await upkeep.Advance(cancel);
+        await matchmaker.Match(cancel);
+        foreach (var letter in await upkeep.TakeNews(CancellationToken.None))
+        {
+            var useful = letter.Match.Time.Start - Time.GetUtcNow();
+            if (options.SendsEmails && useful > TimeSpan.Zero)
+            {
+                await outbox.Send(PartnerEmails.Write(letter, site.Address!), letter.User, useful);
+            }
+        }
+    }
+
+    /// <inheritdoc/>
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        options.Scope == PartnerScope.Off ? Task.CompletedTask : base.ExecuteAsync(stoppingToken);
+
+    /// <inheritdoc/>
+    protected override Task Round(CancellationToken cancel) => Run(cancel);
+
+    [LoggerMessage(LogLevel.Warning, "Partners couldn't be matched; retrying in 30 seconds.")]
+    protected override partial void LogFailure(Exception reason);
+}

@@ -1,0 +1,30 @@
+using Interview.Data.Partners;
+using Interview.Web.Features.Accounts.Emails;
+using Interview.Web.Features.Partners.Finding;
+using Interview.Web.Features.Partners.Meeting;
+
+namespace Interview.Web.Features.Partners;
+
+/// <summary>Registers how people find partners.</summary>
+internal static class PartnerServices
+{
+    public static IServiceCollection AddPartners(this IServiceCollection services, IConfiguration configuration)
+    {
+        var settings = PartnerSettings.Of(configuration);
+        return services
+            .AddSingleton(settings)
+            .AddSingleton(provider => new PartnerOptions(
+                settings.Scope,
+                provider.GetRequiredService<Outbox>().IsOpen
+                    && provider.GetRequiredService<SiteAddress>().Address is not null))
+            .AddSingleton<PartnerRounds>()
+            .AddHostedService(provider => provider.GetRequiredService<PartnerRounds>());
+    }
+
+    public static void MapPartners(this IEndpointRouteBuilder routes)
+    {
+        routes.MapFinding();
+        routes.MapMatches();
+        routes.MapPartnerCalendar();
+    }
+}

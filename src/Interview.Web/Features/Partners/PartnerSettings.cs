@@ -1,0 +1,38 @@
+using Interview.Data.Partners;
+using Interview.Web.Hosting;
+
+namespace Interview.Web.Features.Partners;
+
+/// <summary>Among whom people find partners, and where they talk.</summary>
+/// <param name="Scope"><c>Site:Partners</c>.</param>
+/// <param name="MeetingLink"><c>Site:MeetingLink</c>: an address with <c>{room}</c> in it, or null.</param>
+internal sealed record PartnerSettings(PartnerScope Scope, string? MeetingLink)
+{
+    private const string Room = "{room}";
+
+    /// <summary>Reads the settings.</summary>
+    /// <exception cref="SettingException">One of them can't be used.</exception>
+    public static PartnerSettings Of(IConfiguration configuration)
+    {
+        var name = configuration["Site:Partners"] is { Length: > 0 } text ? text : nameof(PartnerScope.Off);
+        if (!Enum.TryParse<PartnerScope>(name, ignoreCase: true, out var scope) || !Enum.IsDefined(scope))
+        {
+            throw new SettingException($"Site:Partners is \"{name}\"; it can be Off, Team, Company, or Everyone.");
+        }
+
+        var link = configuration["Site:MeetingLink"] is { Length: > 0 } pattern ? pattern : null;
+        return link is null || IsPattern(link)
+            ? new PartnerSettings(scope, link)
+            : throw new SettingException(
+                $"Site:MeetingLink is \"{link}\"; it should look like https://meet.example.org/{Room}.");
+    }
+
+    /// <summary>Where the two of a match talk: the link that one has pasted, or else a room of their own.</summary>
+    public Uri? CallOf(MatchView match) =>
+        (match.Link ?? (match.CallKey is { } key ? MeetingLink?.Replace(Room, key, StringComparison.Ordinal) : null))
+        is { } link ? new Uri(link) : null;
+
+    private static bool IsPattern(string link) => link.Contains(Room, StringComparison.Ordinal)
+        && Uri.TryCreate(link.Replace(Room, "room", StringComparison.Ordinal), UriKind.Absolute, out var uri)
+        && uri.Scheme is "http" or "https";
+}

@@ -1,0 +1,136 @@
+using Interview.Data.Accounts;
+using Interview.Data.Mocks;
+using Interview.Data.Partners;
+using Interview.Data.Preferences;
+using Interview.Data.Tests.Databases;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Data.Tests.Partners;
+
+/// <summary>A site on which people find partners, in words that tests read well with. Times are hours of UTC.</summary>
+internal sealed class Club : IAsyncDisposable
+{
+    /// <summary>Tomorrow at 6 PM.</summary>
+    public const int Evening = 42;
+
+    private static readonly string[] Designs = ["shortener", "limiter", "feed"];
+
+    private readonly Database _database;
+    private readonly ServiceProvider _services;
+    private readonly DateTimeOffset _midnight;
+
+    private Club(Database database, ServiceProvider services)
+    {
+        (_database, _services) = (database, services);
+        _midnight = new DateTimeOffset(database.Clock.Now.UtcDateTime.Date.AddDays(20), TimeSpan.Zero);
+        PassTo(9);
+    }
+
+    public Matches Matches => Of<Matches>();
+
+    public MatchRooms Rooms => Of<MatchRooms>();
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    /// <summary>Opens at 9 AM, so long after earlier tests that their people have stopped looking.</summary>
+    public static async Task<Club> Open(Database database, PartnerScope scope = PartnerScope.Everyone, bool emails = true)
+    {
+        var club = new Club(database, await Node(database, scope, emails));
+        await club.Of<MatchUpkeep>().Advance(Cancel);
+        await club.Of<MatchUpkeep>().TakeNews(Cancel);
+        return club;
+    }
+
+    public static Task<ServiceProvider> Node(Database database, PartnerScope scope, bool emails = true) =>
+        database.Start(services => services.AddSingleton(new PartnerOptions(scope, emails)));
+
+    /// <summary>Gives an account a profile and a match.</summary>
+    public static async Task HasMet(Database database, Guid user)
+    {
+        await using var node = await Node(database, PartnerScope.Everyone);
+        var match = new QuickMatch(node);
+        await match.Hold(user, await match.Account());
+    }
+
+    public T Of<T>()
+        where T : notnull => _services.GetRequiredService<T>();
+
+    public DateTimeOffset At(double hour) => _midnight.AddHours(hour);
+
+    public void PassTo(double hour, int minutes = 0) =>
+        _database.Clock.Advance(At(hour).AddMinutes(minutes) - _database.Clock.Now);
+
+    public async Task<Guid> Account(string domain = "example.org") =>
+        (await Of<UserActs>().Add($"{Guid.NewGuid():n}@{domain}", by: null, Cancel))!.Value;
+
+    /// <summary>Someone with a profile; a senior engineer, unless it says otherwise.</summary>
+    public async Task<Guid> Member(string name, InterviewLevel level = InterviewLevel.Senior, Guid? account = null)
+    {
+        var user = account ?? await Account();
+        Assert.Null(await Of<PartnerProfiles>().Save(user, new(name, level) { IsAdult = true }, Cancel));
+        return user;
+    }
+
+    /// <summary>Marks two hours from each of some times on, and looks for a partner.</summary>
+    public async Task<Guid> Looks(Guid user, params int[] starts)
+    {
+        var hours = starts.SelectMany(start => new[] { At(start).DateTime, At(start + 1).DateTime });
+        Assert.True(await Of<PartnerProfiles>().Mark(user, hours, "UTC", Cancel));
+        await Of<Matchmaker>().Look(user, cancel: Cancel);
+        _database.Clock.Advance(TimeSpan.FromMilliseconds(1)); // so that they've waited longer than the next one
+        return user;
+    }
+
+    public async Task<Guid> Seeker(string name, params int[] starts) => await Looks(await Member(name), starts);
+
+    /// <summary>Does what the app does in the background, and gives the emails.</summary>
+    public async Task<List<MatchLetter>> Tick()
+    {
+        await Of<MatchUpkeep>().Advance(Cancel);
+        await Of<Matchmaker>().Match(Cancel);
+        return await Of<MatchUpkeep>().TakeNews(Cancel);
+    }
+
+    public Task<PartnerHome> Home(Guid user) => Of<PartnerProfiles>().Home(user, Cancel);
+
+    public async Task<List<MatchSummary>> Open(Guid user) =>
+        [.. (await Home(user)).Matches.Where(match => match.State <= MatchState.Agreed)];
+
+    public async Task<MatchView> View(Guid user, Guid match) => (await Matches.Find(user, match, Cancel))!;
+
+    public Task<bool> Yes(Guid user, Guid match) => Matches.Agree(user, match, Designs, cancel: Cancel);
+
+    /// <summary>Has the first ask the second for a time, who agrees.</summary>
+    public async Task<Guid> Book(Guid one, Guid other, int start = Evening)
+    {
+        await Looks(other, start, start + 24);
+        await Looks(one, start, start + 24);
+        var offer = (await Home(one)).Offers[0];
+        var match = (await Of<Matchmaker>().Look(one, (offer.Time.Start, offer.Partner.Level), Cancel))!.Value;
+        Assert.True(await Yes(other, match));
+        return match;
+    }
+
+    /// <summary>Two with a match for tomorrow evening, in which Ana interviews first.</summary>
+    public async Task<(Guid Ana, Guid Ben, Guid Match)> Pair()
+    {
+        var (ana, ben) = (await Member("Ana"), await Member("Ben"));
+        return (ana, ben, await Book(ana, ben));
+    }
+
+    /// <summary>Both enter, and the interviewer starts the clock of the round that's on.</summary>
+    public async Task<Guid> Start(Guid interviewer, Guid candidate, Guid match)
+    {
+        await Rooms.Enter(candidate, match, Cancel);
+        var round = (await Rooms.Enter(interviewer, match, Cancel))!.Value;
+        Assert.True(await Note(interviewer, round, MockEventKind.Started));
+        return round;
+    }
+
+    public Task<bool> Note(Guid interviewer, Guid round, MockEventKind kind) =>
+        Of<MockSessions>().Add(interviewer, round, _ => [new(MockRole.Interviewer, kind)], Cancel);
+
+    public Task<MockSession?> Round(Guid user, Guid round) => Of<MockSessions>().Find(user, round, Cancel);
+
+    public ValueTask DisposeAsync() => _services.DisposeAsync();
+}

@@ -1,0 +1,148 @@
+using Interview.Data.Mocks;
+using Interview.Data.Partners;
+using Interview.Data.Preferences;
+using Interview.Data.Tests.Databases;
+using static Interview.Data.Tests.Partners.Club;
+
+namespace Interview.Data.Tests.Partners;
+
+/// <summary>From the room of a match to its feedback.</summary>
+public abstract class MeetingTests(Database database)
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private static PartnerFeedback Feedback => new(HireCall.LeanYes, ["One", "Two"], "Three", "load/cache", "Say why.");
+
+    [Theory]
+    [InlineData(-10, 45)]
+    [InlineData(10, 40)]
+    [InlineData(25, 30)]
+    public async Task The_room_opens_ten_minutes_early_and_both_rounds_shrink_for_a_latecomer(int late, int minutes)
+    {
+        await using var club = await Open(database);
+        var (ana, ben, match) = await club.Pair();
+        club.PassTo(Evening, minutes: -11);
+        Assert.Null(await club.Rooms.Enter(ana, match, Cancel));
+        club.PassTo(Evening, minutes: -10);
+        var first = (await club.Rooms.Enter(ana, match, Cancel))!.Value;
+        Assert.False(await club.Note(ana, first, MockEventKind.Started));
+
+        club.PassTo(Evening, late);
+        Assert.Equal(late > 5, (await club.View(ana, match)).IsPartnerLate);
+        await club.Note(ana, await club.Start(ana, ben, match), MockEventKind.Ended);
+        var second = await club.Start(ben, ana, match);
+
+        Assert.Equal((minutes, minutes), ((await club.Round(ben, first))!.Minutes, (await club.Round(ben, second))!.Minutes));
+    }
+
+    [Fact]
+    public async Task Who_stops_waiting_has_kept_the_match_and_the_latecomer_has_missed_it()
+    {
+        await using var club = await Open(database);
+        var (ana, ben, match) = await club.Pair();
+        club.PassTo(Evening);
+        var round = (await club.Rooms.Enter(ana, match, Cancel))!.Value;
+        club.PassTo(Evening, minutes: 5);
+
+        await club.Rooms.Leave(ana, match, Cancel);
+
+        Assert.Null(await club.Rooms.Enter(ben, match, Cancel));
+        Assert.Null(await club.Round(ana, round));
+        Assert.Equal(((1, 1), (0, 1)), ((await club.Home(ana)).Record, (await club.Home(ben)).Record));
+        Assert.True(await club.View(ben, match) is { State: MatchState.Missed, OwnMock: not null });
+    }
+
+    [Fact]
+    public async Task The_clock_waits_three_minutes_and_then_the_app_takes_over_with_the_same_board()
+    {
+        await using var club = await Open(database);
+        var (ana, ben, match) = await club.Pair();
+        club.PassTo(Evening);
+        var round = await club.Start(ana, ben, match);
+        await club.Of<MockSessions>().Write(ben, round, MockPaper.Board, "boxes", basedOn: null, Cancel);
+
+        Assert.True((await Pulse(2, ben)).IsPaused);
+        Assert.False((await Pulse(4, ana, ben)).IsPaused);
+        Assert.True((await Pulse(6, ben)).IsPaused);
+        Assert.False((await Pulse(8, ben)).IsAlone);
+        var alone = await Pulse(9, ben);
+
+        Assert.True(alone is { IsAlone: true, IsPaused: false, IsEnded: false });
+        Assert.Equal(TimeSpan.FromMinutes(4), MockTimes.Of(alone, database.Clock.Now).Total);
+        Assert.Equal("boxes", (await club.Of<MockSessions>().Papers(alone, cancel: Cancel))[MockPaper.Board].Text);
+        Assert.Null(await club.Round(ana, round));
+        Assert.Equal((1, 1), (await club.Home(ana)).Record);
+
+        async Task<MockSession> Pulse(int minute, params Guid[] people)
+        {
+            club.PassTo(Evening, minute);
+            foreach (var person in people.Reverse())
+            {
+                await club.Rooms.Pulse(person, match, Cancel);
+            }
+
+            return (await club.Round(ben, round))!;
+        }
+    }
+
+    [Fact]
+    public async Task Who_leaves_before_their_turn_to_interview_goes_first_next_time()
+    {
+        await using var club = await Open(database);
+        var (ana, ben, match) = await club.Pair();
+        club.PassTo(Evening);
+        await club.Note(ana, await club.Start(ana, ben, match), MockEventKind.Ended);
+
+        await club.Rooms.Leave(ben, match, Cancel);
+
+        var next = await club.Book(await club.Member("Sol", InterviewLevel.Staff), ben, Evening + 48);
+        Assert.True((await club.View(ben, next)).AsksFirst);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Feedback_is_shown_once_both_have_sent_theirs_or_after_a_day(bool bothSend)
+    {
+        await using var club = await Open(database);
+        var (ana, ben, match) = await club.Pair();
+        var feedback = club.Of<MatchFeedback>();
+        club.PassTo(Evening);
+        var round = await club.Start(ana, ben, match);
+        Assert.False(await feedback.Send(ana, match, Feedback, Cancel));
+        await club.Note(ana, round, MockEventKind.Ended);
+        Assert.False(await feedback.Send(ana, match, Feedback with { Strengths = ["One"] }, Cancel));
+        Assert.True(await feedback.Send(ana, match, Feedback, Cancel));
+        Assert.False(await feedback.Send(ana, match, Feedback, Cancel));
+        await club.Note(ben, await club.Start(ben, ana, match), MockEventKind.Ended);
+        club.PassTo(Evening + 24, minutes: -1);
+        await club.Tick();
+        Assert.Null((await club.View(ben, match)).Feedback);
+        Assert.Empty(await feedback.Received(ben, Cancel));
+
+        club.PassTo(Evening + 24, minutes: bothSend ? -1 : 0);
+        await (bothSend ? feedback.Send(ben, match, Feedback, Cancel) : (Task)club.Tick());
+
+        Assert.True(await club.View(ben, match) is { State: MatchState.Held, Feedback: { From: "Ana", Words: "Say why." } });
+        Assert.Single(await feedback.Received(ben, Cancel));
+    }
+
+    [Fact]
+    public async Task A_partner_who_deletes_their_account_cancels_the_match()
+    {
+        await using var club = await Open(database);
+        var (ana, ben, match) = await club.Pair();
+        await club.Tick();
+
+        await database.Data.Delete(ana, Cancel);
+
+        Assert.True(await club.View(ben, match) is { State: MatchState.Canceled, Partner.Name: null });
+        Assert.Equal(MatchNews.Canceled, (await club.Tick()).Single().News);
+        Assert.True((await club.Home(ben)).IsLooking);
+    }
+}
+
+public sealed class MeetingOnSqlite(SqliteDatabase database) : MeetingTests(database), IClassFixture<SqliteDatabase>;
+
+public sealed class MeetingOnPostgreSql(PostgreSqlDatabase database)
+    : MeetingTests(database), IClassFixture<PostgreSqlDatabase>;

@@ -1,0 +1,40 @@
+using Interview.Data.Accounts;
+using Interview.Data.Mocks;
+using Interview.Data.Partners;
+using Interview.Data.Preferences;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Data.Tests.Partners;
+
+/// <summary>Has two people meet by the line, which takes no time. The services must allow everyone.</summary>
+internal sealed class QuickMatch(IServiceProvider services)
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public async Task<Guid> Account() =>
+        (await Of<UserActs>().Add($"{Guid.NewGuid():n}@example.org", by: null, Cancel))!.Value;
+
+    /// <summary>One round, from its start to its end. The interviewer still owes the feedback.</summary>
+    public async Task<Guid> Hold(Guid interviewer, Guid candidate)
+    {
+        var profile = new PartnerProfile("Sam", InterviewLevel.Senior) { IsAdult = true };
+        Assert.Null(await Of<PartnerProfiles>().Save(interviewer, profile with { Turns = Turns.Interviewer }, Cancel));
+        Assert.Null(await Of<PartnerProfiles>().Save(candidate, profile, Cancel));
+        await Of<PartnerLine>().Stay(interviewer, Cancel);
+        var match = (await Of<PartnerLine>().Stay(candidate, Cancel))!.Match!.Value;
+        Assert.True(await Of<Matches>().Agree(interviewer, match, ["url-shortener"], cancel: Cancel));
+        Assert.True(await Of<Matches>().Agree(candidate, match, ["url-shortener"], cancel: Cancel));
+        await Of<MatchRooms>().Enter(candidate, match, Cancel);
+        var round = (await Of<MatchRooms>().Enter(interviewer, match, Cancel))!.Value;
+        Assert.True(await Of<MockSessions>().Add(
+            interviewer,
+            round,
+            _ => [new(MockRole.Interviewer, MockEventKind.Started), new(MockRole.Interviewer, MockEventKind.Ended)],
+            Cancel));
+        await Of<MatchUpkeep>().Advance(Cancel);
+        return match;
+    }
+
+    private T Of<T>()
+        where T : notnull => services.GetRequiredService<T>();
+}

@@ -1,0 +1,206 @@
+using System.Text.Json;
+using Interview.Data.Accounts;
+using Interview.Data.Crash;
+using Interview.Data.Mocks;
+using Interview.Data.Partners;
+using Interview.Data.Preferences;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Teams;
+using static Interview.Data.Tests.Partners.Club;
+
+namespace Interview.Data.Tests.Partners;
+
+/// <summary>Who may take part, what each sees, and what a report does.</summary>
+public abstract class SafetyTests(Database database)
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task The_name_comes_after_both_have_agreed_and_the_account_never_does()
+    {
+        await using var club = await Open(database);
+        var ana = await club.Seeker("Anastasia", Evening);
+        var ben = await club.Seeker("Ben", Evening);
+        var offered = JsonSerializer.Serialize((await club.Home(ben)).Offers);
+        var match = (await club.Tick())[0].Match.Id;
+        await club.Yes(ana, match);
+        var before = await Seen();
+
+        await club.Yes(ben, match);
+
+        var after = await Seen();
+        Assert.Contains("Interviews", offered, StringComparison.Ordinal);
+        Assert.DoesNotContain("Anastasia", offered + before, StringComparison.Ordinal);
+        Assert.Contains("Anastasia", after, StringComparison.Ordinal);
+        Assert.All(
+            [$"{ana}", "example.org"],
+            secret => Assert.DoesNotContain(secret, offered + before + after, StringComparison.Ordinal));
+
+        async Task<string> Seen() => JsonSerializer.Serialize(new object[] { await club.View(ben, match), await club.Home(ben) });
+    }
+
+    [Fact]
+    public async Task No_one_else_sees_or_changes_a_match_or_gets_into_its_room()
+    {
+        await using var club = await Open(database);
+        var (ana, _, match) = await club.Pair();
+        var eve = await club.Member("Eve");
+        club.PassTo(Evening);
+        var round = (await club.Round(ana, (await club.Rooms.Enter(ana, match, Cancel))!.Value))!;
+
+        await club.Rooms.Leave(eve, match, Cancel);
+
+        Assert.Null(await club.Matches.Find(eve, match, Cancel));
+        Assert.Null(await club.Rooms.Enter(eve, match, Cancel));
+        Assert.Null(await club.Of<MockSessions>().Join(eve, round.InviteKey!, Cancel));
+        Assert.False(await club.Of<PartnerReports>().Send(eve, match, ReportReason.Rude, "", Cancel));
+        Assert.Equal(MatchState.Agreed, (await club.View(ana, match)).State);
+    }
+
+    [Theory]
+    [InlineData("Zoë O’Neil-Ng", true, true)]
+    [InlineData("प्रिया", true, true)]
+    [InlineData("Ana", false, false)]
+    [InlineData("", true, false)]
+    [InlineData("call 5550100", true, false)]
+    [InlineData("ana@example.org", true, false)]
+    [InlineData("example.org", true, false)]
+    public async Task Strangers_are_18_and_their_names_carry_no_contact_details(string name, bool isAdult, bool isSaved)
+    {
+        await using var club = await Open(database);
+
+        var fault = await club.Of<PartnerProfiles>().Save(
+            await club.Account(), new(name, InterviewLevel.Mid) { IsAdult = isAdult }, Cancel);
+
+        Assert.Equal(isSaved, fault is null);
+    }
+
+    [Theory]
+    [InlineData(PartnerScope.Off, PartnerAccess.Off, PartnerAccess.Off)]
+    [InlineData(PartnerScope.Team, PartnerAccess.NoAccount, PartnerAccess.NoTeam)]
+    [InlineData(PartnerScope.Company, PartnerAccess.NoAccount, PartnerAccess.NoCompany)]
+    public async Task Who_may_not_take_part_is_told_why(PartnerScope scope, PartnerAccess ofVisitor, PartnerAccess ofAccount)
+    {
+        await using var club = await Open(database, scope);
+        var (visitor, account) = (await database.Visitors.Create(Cancel), await club.Account("gmail.com"));
+
+        Assert.Equal((ofVisitor, ofAccount), ((await club.Home(visitor)).Access, (await club.Home(account)).Access));
+        Assert.NotNull(await club.Of<PartnerProfiles>().Save(account, new("Ana", InterviewLevel.Mid), Cancel));
+        Assert.Null(await club.Of<PartnerLine>().Stay(account, Cancel));
+    }
+
+    [Theory]
+    [InlineData(PartnerScope.Team)]
+    [InlineData(PartnerScope.Company)]
+    public async Task Colleagues_meet_only_each_other_and_may_paste_a_link(PartnerScope scope)
+    {
+        await using var club = await Open(database, scope);
+        var (team, other) = (await Team.Create(database), await Team.Create(database));
+        await team.ConfirmsAddresses();
+        var outsider = scope == PartnerScope.Team ? other.Owner : await club.Account("other.example");
+        await club.Looks(await club.Member("Oz", account: outsider), Evening);
+        var (ana, ben) = (await club.Member("Ana", account: team.Owner), await club.Member("Ben", account: team.Viewer));
+        Assert.Empty((await club.Home(await club.Looks(ana, Evening))).Others);
+
+        var match = await club.Book(ana, ben);
+
+        Assert.False(await club.Matches.SetLink(ana, match, "javascript:alert(1)", Cancel));
+        Assert.True(await club.Matches.SetLink(ana, match, "https://meet.example/abc", Cancel));
+        Assert.Equal("https://meet.example/abc", (await club.View(ben, match)).Link);
+    }
+
+    [Fact]
+    public async Task Strangers_cannot_paste_a_link()
+    {
+        await using var club = await Open(database);
+        var (ana, _, match) = await club.Pair();
+
+        Assert.False(await club.Matches.SetLink(ana, match, "https://meet.example/abc", Cancel));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_reviewer_never_meets_a_candidate_of_their_team_even_if_they_were_matched_before(bool byAddress)
+    {
+        await using var club = await Open(database);
+        var (team, address) = (await Team.Create(database), $"{Guid.NewGuid():n}@example.org");
+        var reviewer = await club.Member("Ana", account: team.Reviewer);
+        var applicant = await club.Member("Ben", account: await club.Of<UserActs>().Add(address, by: null, Cancel));
+        var match = await club.Book(reviewer, applicant);
+        var asked = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a"));
+        var assessment = await team.Assesses(await team.Publishes(new FixedPart(asked.Id)));
+
+        var invited = new NewCandidate("Some Name", byAddress ? address.ToUpperInvariant() : "other@example.org");
+        var link = (await database.Candidates.Invite(team.Curator, team.Id, assessment, [invited], Cancel))!.Single();
+        await (byAddress ? Task.CompletedTask : database.Seats.Start(link.Key, applicant, Cancel));
+        await club.Tick();
+
+        Assert.Equal(MatchState.Canceled, (await club.View(reviewer, match)).State);
+        club.PassTo(Evening + 48);
+        await Task.WhenAll(club.Looks(reviewer, Evening + 72), club.Looks(applicant, Evening + 72));
+        Assert.Empty(await club.Tick());
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Two_who_have_met_can_meet_again_after_a_month_unless_one_said_never(bool isNever)
+    {
+        await using var club = await Open(database);
+        var (ana, ben, match) = await club.Pair();
+        club.PassTo(Evening);
+        await club.Start(ana, ben, match);
+        await club.Rooms.Leave(ana, match, Cancel);
+        await club.Matches.NeverAgain(ana, match, isNever, Cancel);
+
+        Assert.Empty(await OffersOn(day: 29));
+        Assert.Equal(isNever ? 0 : 1, (await OffersOn(day: 31)).Count);
+        Assert.False((await club.View(ben, match)).IsNeverAgain);
+
+        async Task<IReadOnlyList<PartnerOffer>> OffersOn(int day)
+        {
+            club.PassTo(Evening + (24 * day));
+            await club.Looks(ana, Evening + (24 * (day + 1)));
+            return (await club.Home(await club.Looks(ben, Evening + (24 * (day + 1))))).Offers;
+        }
+    }
+
+    [Fact]
+    public async Task A_report_ends_the_round_looks_like_leaving_and_two_pause_the_account_until_they_are_read()
+    {
+        await using var club = await Open(database);
+        var (reports, hal) = (club.Of<PartnerReports>(), await club.Member("Hal"));
+        var first = await Report(await club.Member("Ana"), Evening);
+        Assert.Equal(PartnerAccess.Open, (await club.Home(hal)).Access);
+        await Report(await club.Member("Ben"), Evening + 48);
+
+        var (view, unread) = (await club.View(hal, first), (await reports.Unread(Cancel)).FindAll(one => one.About == hal));
+
+        Assert.True(view is { State: MatchState.Left, HasReported: false, IsNeverAgain: false });
+        Assert.DoesNotContain("Sold", JsonSerializer.Serialize(await database.Data.Of(hal)["matches with partners"].ToListAsync(Cancel)), StringComparison.Ordinal);
+        Assert.Equal(["Sold a course", "Sold a course"], unread.Select(report => report.Text));
+        Assert.Equal(PartnerAccess.Paused, (await club.Home(hal)).Access);
+        Assert.Null(await club.Of<PartnerLine>().Stay(hal, Cancel));
+        await reports.MarkRead(unread[0].Match, unread[0].By, Cancel);
+        Assert.Equal(PartnerAccess.Open, (await club.Home(hal)).Access);
+        Assert.False(await club.Matches.NeverAgain(unread[0].By, first, isNever: false, Cancel));
+
+        async Task<Guid> Report(Guid reporter, int start)
+        {
+            var match = await club.Book(hal, reporter, start);
+            club.PassTo(start);
+            var round = await club.Start(hal, reporter, match);
+            Assert.True(await reports.Send(reporter, match, ReportReason.Soliciting, "Sold a course", Cancel));
+            Assert.Null(await club.Round(hal, round));
+            return match;
+        }
+    }
+}
+
+public sealed class SafetyOnSqlite(SqliteDatabase database) : SafetyTests(database), IClassFixture<SqliteDatabase>;
+
+public sealed class SafetyOnPostgreSql(PostgreSqlDatabase database)
+    : SafetyTests(database), IClassFixture<PostgreSqlDatabase>;
