@@ -24,7 +24,8 @@ export class PartnerPulse extends HTMLElement {
 
     this.#isBusy = true;
     const { name, value } = this.querySelector("input");
-    const request = { method: "POST", body: new URLSearchParams({ [name]: value }), signal: AbortSignal.timeout(15000) };
+    const body = new URLSearchParams({ [name]: value });
+    const request = { method: "POST", body, signal: AbortSignal.timeout(15000) };
     const pulse = await fetch(this.getAttribute("address"), request).then((answer) => answer.json()).catch(() => null);
     this.#isBusy = Boolean(pulse && this.isConnected && this.#follow(pulse));
   }

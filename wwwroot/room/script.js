@@ -14,7 +14,8 @@ export function attendScript(room, refresh, signal) {
 // Enter says the sentence, and a digit checks off a point. After a click on a point, Enter still says the sentence.
 function press(script, event) {
   const { key, target } = event;
-  if (event.ctrlKey || event.metaKey || event.altKey || event.repeat || target.closest("input, textarea, select, dialog")) {
+  const isPlain = !(event.ctrlKey || event.metaKey || event.altKey || event.repeat);
+  if (!isPlain || target.closest("input, textarea, select, dialog")) {
     return;
   }
 
@@ -28,13 +29,14 @@ function press(script, event) {
   }
 }
 
-// A word matches where one begins with it.
+// A word counts once for each of these that has it: the subject, the whole answer, and other words for it.
 function find(field) {
   const words = field.value.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
   const finder = field.closest("fact-finder");
   const facts = [...finder.querySelectorAll("[data-words]")].map((fact) => {
-    const text = ` ${fact.textContent} ${fact.dataset.words}`.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, " ");
-    return { fact, score: words.filter((word) => text.includes(` ${word}`)).length };
+    const texts = [fact.firstElementChild.textContent, fact.textContent, fact.dataset.words]
+      .map((text) => ` ${text}`.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, " "));
+    return { fact, score: words.flatMap((word) => texts.filter((text) => text.includes(` ${word}`))).length };
   });
   const best = Math.max(1, ...facts.map(({ score }) => score));
   facts.forEach(({ fact, score }) => fact.toggleAttribute("data-found", score === best));

@@ -96,7 +96,8 @@ internal static class LearnerTables
         new LearnerTable<PartnerRow>(
             "profile for partners",
             (db, learner) => db.Partners.Where(row => row.UserId == learner),
-            row => new { row.Name, row.Level, row.Languages, row.Turns, row.Wish, row.IsAdult, row.TimeZone, row.Hours }),
+            row =>
+                new { row.Name, row.Level, row.Languages, row.Turns, row.Wish, row.IsAdult, row.TimeZone, row.Hours }),
         new LearnerTable<MatchSeatRow>(
             "matches with partners",
             (db, learner) => db.MatchSeats.Where(row => row.UserId == learner),

@@ -382,13 +382,15 @@ public sealed class MockSessions
 
     /// <summary>
     /// Deletes an interview for both people: the candidate can, or an interviewer without one. A hiring team deletes
-    /// its own with what else it has about the candidate.
+    /// its own with what else it has about the candidate. A match's round has to be over first.
     /// </summary>
     /// <returns>Whether there was one, and it was theirs to delete.</returns>
     public Task<bool> Delete(Guid user, Guid id, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
             var own = MockSeats.Of(db, user).Where(row => row.Id == id
+                && (row.MatchId == null
+                    || db.MockEvents.Any(one => one.SessionId == row.Id && one.Kind == MockEventKind.Ended))
                 && ((row.CandidateId == user && !row.IsAssessed)
                     || (row.CandidateId == null
                         && !(row.IsAssessed && db.MockEvents.Any(one => one.SessionId == row.Id)))));

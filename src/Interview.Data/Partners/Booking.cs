@@ -29,7 +29,8 @@ internal static class Booking
             ? TurnOrder.AsksFirst(one.Experience, other.Experience)
             : one.Seeker.WantsToAsk && other.Seeker.WantsToAnswer;
         match.Seats.AddRange(Seat(match, one, asksFirst), Seat(match, other, !asksFirst));
-        Ask(work, match, slot, isWanted ? one.Id : null, other.Seeker.GetsEmails && (isWanted || one.Seeker.GetsEmails));
+        var isEmailed = other.Seeker.GetsEmails && (isWanted || one.Seeker.GetsEmails);
+        Ask(work, match, slot, isWanted ? one.Id : null, isEmailed);
         work.Db.Matches.Add(match);
         return match;
     }
@@ -74,19 +75,22 @@ internal static class Booking
         await Book(work, partner, other);
     }
 
-    /// <summary>Ends a match. If it fell through, those who were looking look again, but not the one who ended it.</summary>
+    /// <summary>
+    /// Ends a match. If it fell through, those who were looking look again, but not the one who ended it.
+    /// </summary>
     public static async Task End(MatchWork work, MatchRow match, MatchState state, MatchSeatRow? by = null)
     {
-        var wasAgreed = match.State == MatchState.Agreed;
+        var isCalledOff = state == MatchState.Canceled || match is { State: MatchState.Proposed, WasAgreed: true };
+        var wasBooked = match.State == MatchState.Agreed || match.WasAgreed;
         (match.State, match.EndedAt, match.Link, match.WaitsSince) = (state, work.Now, null, null);
         foreach (var seat in match.Seats)
         {
             (seat.HasEnded, seat.RemindAt) = (seat == by, null);
-            seat.News = state == MatchState.Canceled && seat != by && match.Kind != MatchOrigin.Now
+            seat.News = isCalledOff && seat != by && match.Kind != MatchOrigin.Now
                 ? MatchNews.Canceled
                 : null;
-            if ((wasAgreed || match.Moves > 0)
-                && await work.Db.Partners.AsTracking().SingleOrDefaultAsync(row => row.UserId == seat.UserId) is { } own)
+            var partners = work.Db.Partners.AsTracking();
+            if (wasBooked && await partners.SingleOrDefaultAsync(row => row.UserId == seat.UserId) is { } own)
             {
                 own.IsLooking |= seat.WasLooking && seat != by && seat.IsKept != false && !match.HaveMet;
                 own.WaitsSince = match.HaveMet && !own.IsLooking ? null : own.WaitsSince;
@@ -119,7 +123,7 @@ internal static class Booking
         foreach (var other in person.Seats.Where(one => one.Match.State == MatchState.Proposed))
         {
             if (other.Match.Slot.Period.Overlaps(match.Slot.Period)
-                || (match.Kind != MatchOrigin.Now && other.Match.Moves == 0))
+                || (match.Kind != MatchOrigin.Now && !other.Match.WasAgreed))
             {
                 await End(work, other.Match, MatchState.Withdrawn);
             }

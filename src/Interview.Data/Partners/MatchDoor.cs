@@ -23,7 +23,9 @@ internal sealed class MatchDoor(
         return result;
     }, cancel);
 
-    /// <summary>The same for someone's own seat, after what's due has happened; the default if they have none.</summary>
+    /// <summary>
+    /// The same for someone's own seat, after what's due has happened; the default if they have none.
+    /// </summary>
     public Task<T?> Change<T>(
         Guid user, Guid match, Func<MatchWork, MatchSeatRow, Task<T>> change, CancellationToken cancel) => Change(
         async work =>

@@ -66,9 +66,12 @@ public sealed class MatchRooms
 
     internal static bool IsHere(MatchSeatRow? seat, DateTimeOffset now) => now < seat?.SeenAt + Deadlines.Silence;
 
-    /// <summary>Whether canceling now is a miss. It's not if the partner hasn't said "Still good" for an hour.</summary>
+    /// <summary>
+    /// Whether canceling now is a miss. It's not if the partner hasn't said "Still good" for an hour.
+    /// </summary>
     internal static bool IsTooLateToCancel(MatchSeatRow seat, DateTimeOffset now) =>
-        seat.Match.Kind != MatchOrigin.Now && now > seat.Match.StartsAt - Deadlines.ToCancel && !IsSilent(seat.Other, now);
+        seat.Match.Kind != MatchOrigin.Now && now > seat.Match.StartsAt - Deadlines.ToCancel
+            && !IsSilent(seat.Other, now);
 
     internal static bool IsSilent(MatchSeatRow? seat, DateTimeOffset now) =>
         seat?.RemindAt is { } asked && now >= Deadlines.ConfirmBy(asked);
@@ -101,9 +104,14 @@ public sealed class MatchRooms
     private static async Task Watch(MatchWork work, MatchSeatRow seat)
     {
         var (match, isHere) = (seat.Match, IsHere(seat.Other, work.Now));
-        if ((isHere && match.WaitsSince is null)
-            || await MatchRounds.Current(work.Db, match) is not { IsStarted: true } round)
+        if (isHere && match.WaitsSince is null)
         {
+            return;
+        }
+
+        if (await MatchRounds.Current(work.Db, match) is not { IsStarted: true } round)
+        {
+            match.WaitsSince = null; // between rounds, there's no clock to stop
             return;
         }
 

@@ -39,7 +39,8 @@ public sealed class MatchUpkeep
                 }
             }
 
-            (await WaitingFeedback(work).AsTracking().ToListAsync()).ForEach(seat => MatchFeedback.Show(seat, work.Now));
+            (await WaitingFeedback(work).AsTracking().ToListAsync())
+                .ForEach(seat => MatchFeedback.Show(seat, work.Now));
             return await Stale(work).ExecuteDeleteAsync();
         }, cancel);
     }
@@ -98,7 +99,8 @@ public sealed class MatchUpkeep
     private static IQueryable<MatchRow> Stale(MatchWork work)
     {
         var before = work.Now - Matchmaker.Week;
-        return work.Db.Matches.Where(match => (match.State == MatchState.Declined || match.State == MatchState.Withdrawn)
+        return work.Db.Matches.Where(match =>
+            (match.State == MatchState.Declined || match.State == MatchState.Withdrawn)
             && match.EndedAt < before && !match.Seats.Any(seat => seat.IsNeverAgain));
     }
 }

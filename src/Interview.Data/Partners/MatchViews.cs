@@ -12,7 +12,11 @@ internal static class MatchViews
     {
         var (match, both) = (seat.Match, await work.Both(seat));
         var partner = both is var (own, other)
-            ? PartnerCard.Of(other, own) with { Level = seat.Other!.Level, Name = match.WasAgreed ? other.Row.Name : null }
+            ? PartnerCard.Of(other, own) with
+            {
+                Level = seat.Other!.Level,
+                Name = match.WasAgreed ? other.Row.Name : null,
+            }
             : new PartnerCard(seat.Level, Languages.None, 0);
         var view = new MatchView(match.Id, match.Kind, StateOf(match, work.Now), MatchTime.Of(match.Slot), partner)
         {
@@ -36,10 +40,12 @@ internal static class MatchViews
     }
 
     /// <summary>Where two can move their match to. Their own match's time counts as taken.</summary>
-    public static IEnumerable<Slot> OtherTimes(MatchSeatRow seat, (Person Own, Person Other)? both, DateTimeOffset now) =>
+    public static IEnumerable<Slot> OtherTimes(
+        MatchSeatRow seat, (Person Own, Person Other)? both, DateTimeOffset now) =>
         both is var (own, other) && seat.Match is { EndedAt: null, Kind: not MatchOrigin.Now } match
         && (match.State == MatchState.Proposed || now <= match.StartsAt - Deadlines.ToCancel)
-            ? Fit.Slots(own.Seeker.Free.And(other.Seeker.Free), match.Rounds, now + Fit.Notice(own.Seeker, other.Seeker))
+            ? Fit.Slots(
+                own.Seeker.Free.And(other.Seeker.Free), match.Rounds, now + Fit.Notice(own.Seeker, other.Seeker))
             : [];
 
     /// <summary>What's overdue shows as over, even before the next round of the clock has noted it.</summary>

@@ -21,7 +21,9 @@ public sealed class Matches
     public Task<MatchView?> Find(Guid user, Guid match, CancellationToken cancel = default) => _door.Read(
         async work => await work.Seat(user, match) is { } seat ? await MatchViews.Of(work, seat) : null, cancel);
 
-    /// <summary>What every page shows: the match that waits for an answer, or else the next one. Null if neither.</summary>
+    /// <summary>
+    /// What every page shows: the match that waits for an answer, or else the next one. Null if neither.
+    /// </summary>
     public Task<MatchSummary?> Next(Guid user, CancellationToken cancel = default) => _door.Read(
         async work => (await work.MatchesOf(user).Where(match => match.EndedAt == null).ToListAsync(cancel))
             .Select(match => MatchSummary.Of(match.Seats.Find(seat => seat.UserId == user)!, work.Now))
@@ -36,7 +38,11 @@ public sealed class Matches
     /// <param name="isShort">Whether two from the line have time only for short rounds.</param>
     /// <param name="cancel">Stops waiting, not the commit.</param>
     public Task<bool> Agree(
-        Guid user, Guid match, IReadOnlyList<string> designs, bool isShort = false, CancellationToken cancel = default) =>
+        Guid user,
+        Guid match,
+        IReadOnlyList<string> designs,
+        bool isShort = false,
+        CancellationToken cancel = default) =>
         _door.Change(user, match, async (work, seat) =>
         {
             if (seat.Match.State == MatchState.Proposed)
@@ -57,7 +63,8 @@ public sealed class Matches
         _door.Change(user, match, async (work, seat) =>
         {
             var both = await work.Both(seat);
-            if (MatchViews.OtherTimes(seat, both, work.Now).Where(slot => slot.Start == start).ToList() is not [var slot])
+            var times = MatchViews.OtherTimes(seat, both, work.Now);
+            if (times.Where(time => time.Start == start).ToList() is not [var slot])
             {
                 return false;
             }
@@ -69,7 +76,11 @@ public sealed class Matches
 
     /// <summary>Sends the partner a ready-made note.</summary>
     public Task<bool> Tell(Guid user, Guid match, PartnerNote note, CancellationToken cancel = default) => _door.Set(
-        user, match, seat => seat.Match.State == MatchState.Agreed && Enum.IsDefined(note), seat => seat.Note = note, cancel);
+        user,
+        match,
+        seat => seat.Match.State == MatchState.Agreed && Enum.IsDefined(note),
+        seat => seat.Note = note,
+        cancel);
 
     /// <summary>Sets the meeting link of two colleagues, or removes it with null. Strangers can't.</summary>
     public Task<bool> SetLink(Guid user, Guid match, string? link, CancellationToken cancel = default) =>
@@ -97,7 +108,9 @@ public sealed class Matches
         seat => (seat.Excuse, seat.IsKept) = (excuse, excuse == Excuse.Connection ? null : false),
         cancel);
 
-    /// <summary>Keeps two apart for good, or takes that back. The partner isn't told. After a report, it stays.</summary>
+    /// <summary>
+    /// Keeps two apart for good, or takes that back. The partner isn't told. After a report, it stays.
+    /// </summary>
     public Task<bool> NeverAgain(Guid user, Guid match, bool isNever, CancellationToken cancel = default) =>
         _door.Set(user, match, seat => seat.Report is null, seat => seat.IsNeverAgain = isNever, cancel);
 }

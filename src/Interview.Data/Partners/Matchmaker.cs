@@ -16,7 +16,9 @@ public sealed class Matchmaker
     /// <summary>How long someone is matched and asked after they last looked.</summary>
     internal static TimeSpan Week { get; } = TimeSpan.FromDays(7);
 
-    /// <summary>Has the app look for a partner for someone, and asks the one they chose, if they're still there.</summary>
+    /// <summary>
+    /// Has the app look for a partner for someone, and asks the one they chose, if they're still there.
+    /// </summary>
     /// <param name="user">Who looks.</param>
     /// <param name="chosen">The time and the partner's level of an offer; null to leave it to the app.</param>
     /// <param name="cancel">Stops waiting, not the commit.</param>
@@ -46,7 +48,8 @@ public sealed class Matchmaker
             var all = await work.People.Read(row => row.UserId == user || row.ActiveUntil > work.Now);
             return all.Find(one => one.Id == user) is { } own
                 ? Fit.Offers(own.Seeker, all.Where(one => one.IsWaiting).Select(one => one.Seeker), work.Now)
-                    .FirstOrDefault(offer => (offer.Slot.Start, (InterviewLevel)offer.Partner.Level) == chosen)?.Partner.Id
+                    .FirstOrDefault(offer =>
+                        (offer.Slot.Start, (InterviewLevel)offer.Partner.Level) == chosen)?.Partner.Id
                 : null;
         }
     }
@@ -59,7 +62,7 @@ public sealed class Matchmaker
             return false;
         }
 
-        foreach (var seat in own.Seats.Where(seat => seat.Match.State == MatchState.Proposed))
+        foreach (var seat in own.Seats.Where(seat => seat.Match is { State: MatchState.Proposed, WasAgreed: false }))
         {
             await Booking.End(work, seat.Match, MatchState.Withdrawn, by: seat);
         }
@@ -68,12 +71,15 @@ public sealed class Matchmaker
         return true;
     }, cancel);
 
-    /// <summary>Pairs those who wait, and asks around for the rest. Any number of nodes can do so at the same time.</summary>
+    /// <summary>
+    /// Pairs those who wait, and asks around for the rest. Any number of nodes can do so at the same time.
+    /// </summary>
     /// <remarks>The search holds up no writer: the transaction only checks that each result still holds.</remarks>
     public async Task Match(CancellationToken cancel = default)
     {
         var (pairs, alone, questions) = await _door.Read(Search, cancel);
-        List<Guid> ids = [.. alone, .. pairs.Concat(questions).SelectMany(one => new[] { one.Seeker.Id, one.Partner.Id })];
+        List<Guid> ids =
+            [.. alone, .. pairs.Concat(questions).SelectMany(one => new[] { one.Seeker.Id, one.Partner.Id })];
         if (ids.Count == 0)
         {
             return;
@@ -82,7 +88,8 @@ public sealed class Matchmaker
         await _door.Change(async work =>
         {
             var people = (await work.People.Read(row => ids.Contains(row.UserId))).ToDictionary(one => one.Id);
-            var asking = alone.Where(id => people.TryGetValue(id, out var one) && IsDueToAsk(one, work.Now)).ToHashSet();
+            var asking =
+                alone.Where(id => people.TryGetValue(id, out var one) && IsDueToAsk(one, work.Now)).ToHashSet();
             foreach (var offer in pairs)
             {
                 Pair(work, people.GetValueOrDefault(offer.Seeker.Id), people.GetValueOrDefault(offer.Partner.Id));
@@ -105,7 +112,8 @@ public sealed class Matchmaker
         var paired = pairs.SelectMany(pair => new[] { pair.Seeker.Id, pair.Partner.Id }).ToHashSet();
         var rest = people.FindAll(one => !paired.Contains(one.Id));
         var alone = rest.Where(one => IsDueToAsk(one, now)).Select(one => one.Seeker).ToList();
-        var questions = AskingAround.Questions(alone, rest.Where(one => one.CanBeAsked(now)).Select(one => one.Seeker), now);
+        var questions =
+            AskingAround.Questions(alone, rest.Where(one => one.CanBeAsked(now)).Select(one => one.Seeker), now);
 
         // Someone with no one to ask isn't made to wait six hours for the next person who comes.
         return (pairs, [.. questions.Select(question => question.Seeker.Id).Distinct()], questions);

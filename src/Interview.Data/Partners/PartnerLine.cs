@@ -59,7 +59,11 @@ public sealed class PartnerLine
     private static Guid? Propose(MatchWork work, Person own, List<Person> others) =>
         WaitingLine.Offer(InLine(own), others.Select(InLine), work.Now) is { } offer
             ? Booking.Propose(
-                work, MatchOrigin.Now, (own, others.Find(one => one.Id == offer.Partner.Id)!), offer.Slot, isWanted: false).Id
+                work,
+                MatchOrigin.Now,
+                (own, others.Find(one => one.Id == offer.Partner.Id)!),
+                offer.Slot,
+                isWanted: false).Id
             : null;
 
     private static Seeker InLine(Person person) => person.Seeker with { Since = person.Row.InLineSince };

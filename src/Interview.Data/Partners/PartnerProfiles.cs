@@ -26,7 +26,8 @@ public sealed class PartnerProfiles
     {
         if (work.Options.Scope == PartnerScope.Off || user is not { } id)
         {
-            return new PartnerHome(work.Options.Scope == PartnerScope.Off ? PartnerAccess.Off : PartnerAccess.NoAccount);
+            return new PartnerHome(
+                work.Options.Scope == PartnerScope.Off ? PartnerAccess.Off : PartnerAccess.NoAccount);
         }
 
         var now = work.Now;
@@ -46,7 +47,7 @@ public sealed class PartnerProfiles
                 return fault;
             }
 
-            var row = await Own(work, user)
+            var row = await work.Db.Partners.AsTracking().SingleOrDefaultAsync(one => one.UserId == user)
                 ?? work.Db.Partners.Add(new() { UserId = user, Name = "", CalendarKey = MockSessions.NewKey() }).Entity;
             (row.Name, row.Level, row.Languages) = (profile.Name, profile.Level, profile.Languages);
             (row.Turns, row.Wish, row.TakesQuestions) = (profile.Turns, profile.Wish, profile.TakesQuestions);
@@ -59,15 +60,21 @@ public sealed class PartnerProfiles
     public Task<bool> Mark(Guid user, IEnumerable<DateTime> hours, string zone, CancellationToken cancel = default) =>
         _door.Change(async work =>
         {
-            if (TimeZones.Find(zone) is not { } clocks || await Own(work, user) is not { } row)
+            if (TimeZones.Find(zone) is not { } clocks || await work.People.Find(user) is not { Row: var row } own)
             {
                 return false;
             }
 
             var there = TimeZoneInfo.ConvertTime(work.Now, clocks).DateTime;
-            var coming = hours.Where(hour => hour > there && hour < there + Ahead);
+            var coming = hours.Where(hour => hour > there && hour < there + Ahead).ToList();
             row.Hours = string.Join(' ', coming.Order().Select(MarkedHours.Name).Distinct(StringComparer.Ordinal));
             (row.TimeZone, row.ActiveUntil) = (zone, row.IsLooking ? work.Now + Matchmaker.Week : row.ActiveUntil);
+            var free = FreeTime.Of(coming, clocks);
+            foreach (var seat in own.Seats.Where(seat => IsAskingFor(seat) && !free.Contains(seat.Match.Slot.Period)))
+            {
+                await Booking.End(work, seat.Match, MatchState.Withdrawn, by: seat);
+            }
+
             return true;
         }, cancel);
 
@@ -81,7 +88,9 @@ public sealed class PartnerProfiles
             cancel);
     }
 
-    /// <summary>The matches in a calendar: those that are agreed or took place. Null if there's no such calendar.</summary>
+    /// <summary>
+    /// The matches in a calendar: those that are agreed or took place. Null if there's no such calendar.
+    /// </summary>
     public Task<List<MatchSummary>?> Calendar(string key, CancellationToken cancel = default) => _door.Read(
         async work => await work.People.Read(row => row.CalendarKey == key)
             is [{ Access: not PartnerAccess.NoAccount } owner]
@@ -89,8 +98,9 @@ public sealed class PartnerProfiles
             : null,
         cancel);
 
-    private static Task<PartnerRow?> Own(MatchWork work, Guid user) =>
-        work.Db.Partners.AsTracking().SingleOrDefaultAsync(row => row.UserId == user);
+    /// <summary>Whether the app asks someone else for this time in their name, so that one yes would book it.</summary>
+    private static bool IsAskingFor(MatchSeatRow seat) =>
+        seat is { HasAgreed: true, Match: { State: MatchState.Proposed, Kind: MatchOrigin.Asked, Moves: 0 } };
 
     private static async Task<string?> Fault(MatchWork work, Guid user, PartnerProfile profile) => profile switch
     {
@@ -108,7 +118,8 @@ public sealed class PartnerProfiles
     private static PartnerHome Home(Person own, List<Person> fitting, DateTimeOffset now)
     {
         var row = own.Row;
-        var waiting = fitting.Where(other => other.IsWaiting && other.Row.ActiveUntil > now).ToDictionary(one => one.Id);
+        var waiting =
+            fitting.Where(other => other.IsWaiting && other.Row.ActiveUntil > now).ToDictionary(one => one.Id);
         var profile = new PartnerProfile(row.Name, row.Level, row.Languages)
         {
             Turns = row.Turns,
@@ -118,12 +129,17 @@ public sealed class PartnerProfiles
         };
         var offers = Fit.Offers(own.Seeker, waiting.Values.Select(other => other.Seeker), now)
             .DistinctBy(offer => (offer.Slot.Start, offer.Partner.Level))
-            .Select(offer => new PartnerOffer(MatchTime.Of(offer.Slot), PartnerCard.Of(waiting[offer.Partner.Id], own)));
+            .Select(offer =>
+                new PartnerOffer(MatchTime.Of(offer.Slot), PartnerCard.Of(waiting[offer.Partner.Id], own)));
         return new PartnerHome(own.Access, profile)
         {
             TimeZone = row.TimeZone,
             Hours = [.. MarkedHours.Read(row.Hours.Split(' '))],
-            Others = [.. waiting.Values.Select(other => other.Seeker.Free.Periods.Select(one => (one.Start, one.End)).ToList())],
+            Others =
+            [
+                .. waiting.Values.Select(other =>
+                    other.Seeker.Free.Periods.Select(one => (one.Start, one.End)).ToList()),
+            ],
             Offers = own.CanBook && own.IsUndecided ? [.. offers.Take(OffersMost)] : [],
             IsLooking = row.IsLooking && row.ActiveUntil > now,
             CanBook = own.CanBook,

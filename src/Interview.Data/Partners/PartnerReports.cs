@@ -17,7 +17,8 @@ public sealed class PartnerReports
 
     /// <summary>Ends the match, and keeps the two apart for good. To the partner, it looks like leaving.</summary>
     /// <returns>False unless both had agreed to it, for a second report, or for a text that's too long.</returns>
-    public Task<bool> Send(Guid user, Guid match, ReportReason reason, string text, CancellationToken cancel = default) =>
+    public Task<bool> Send(
+        Guid user, Guid match, ReportReason reason, string text, CancellationToken cancel = default) =>
         _door.Change(user, match, async (work, seat) =>
         {
             if (seat is not { Report: null, Other: not null, Match.WasAgreed: true }
@@ -47,11 +48,19 @@ public sealed class PartnerReports
             join about in work.Db.Partners on other.UserId equals about.UserId
             orderby seat.Match.StartsAt
             select new PartnerReport(
-                seat.MatchId, seat.UserId, about.UserId, about.Name, seat.Match.StartsAt, seat.Report!.Value, seat.ReportText!))
+                seat.MatchId,
+                seat.UserId,
+                about.UserId,
+                about.Name,
+                seat.Match.StartsAt,
+                seat.Report!.Value,
+                seat.ReportText!))
             .ToListAsync(cancel),
         cancel);
 
-    /// <summary>Notes that an operator has read a report. An account that was paused for it can take part again.</summary>
+    /// <summary>
+    /// Notes that an operator has read a report. An account that was paused for it can take part again.
+    /// </summary>
     public Task MarkRead(Guid match, Guid reporter, CancellationToken cancel = default) =>
         _door.Set(reporter, match, _ => true, seat => seat.IsReportUnread = false, cancel);
 }

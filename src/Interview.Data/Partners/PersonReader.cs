@@ -9,7 +9,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Partners;
 
 /// <summary>Reads people for the rules, with the same few queries for any number of them.</summary>
-/// <param name="db">The database. If it tracks what it reads, changes to the people and their matches are saved.</param>
+/// <param name="db">The database.</param>
 /// <param name="options">What the operator has chosen.</param>
 /// <param name="now">The time.</param>
 internal sealed class PersonReader(InterviewDb db, PartnerOptions options, DateTimeOffset now)
@@ -44,7 +44,11 @@ internal sealed class PersonReader(InterviewDb db, PartnerOptions options, DateT
         var matches = db.Matches.AsTracking(tracking).Include(row => row.Seats).Where(row => own.Contains(row.Id));
         var seats = (await matches.ToListAsync()).SelectMany(row => row.Seats).ToLookup(seat => seat.UserId);
         return rows.ConvertAll(row => Of(
-            row, accounts.GetValueOrDefault(row.UserId), teams[row.UserId], applications[row.UserId], seats[row.UserId]));
+            row,
+            accounts.GetValueOrDefault(row.UserId),
+            teams[row.UserId],
+            applications[row.UserId],
+            [.. seats[row.UserId]]));
     }
 
     /// <summary>Why someone without a profile can't find partners yet.</summary>
@@ -75,9 +79,8 @@ internal sealed class PersonReader(InterviewDb db, PartnerOptions options, DateT
     }
 
     private Person Of(
-        PartnerRow row, Account? account, IEnumerable<Guid> teams, IEnumerable<Guid> applied, IEnumerable<MatchSeatRow> all)
+        PartnerRow row, Account? account, IEnumerable<Guid> teams, IEnumerable<Guid> applied, List<MatchSeatRow> seats)
     {
-        var seats = all.ToList();
         var (circles, access) = Circles.Of(options.Scope, account, teams);
         var reporters = seats.Select(seat => seat.Other).Where(other => other is { IsReportUnread: true });
         access = access != PartnerAccess.Open ? access
@@ -100,7 +103,8 @@ internal sealed class PersonReader(InterviewDb db, PartnerOptions options, DateT
             GetsEmails = options.SendsEmails && account is { EmailConfirmed: true },
             Zone = zone,
         };
-        var kept = seats.Where(seat => seat.IsKept is not null).Select(seat => (seat.Match.StartsAt, seat.IsKept!.Value));
+        var kept =
+            seats.Where(seat => seat.IsKept is not null).Select(seat => (seat.Match.StartsAt, seat.IsKept!.Value));
         return new Person(row, seeker, seats, Reliability.Of(kept, now), access);
     }
 
@@ -113,9 +117,10 @@ internal sealed class PersonReader(InterviewDb db, PartnerOptions options, DateT
     };
 
     /// <summary>Two who run over are still busy.</summary>
-    private Period TimeOf(MatchSeatRow seat) => seat.Match is { State: MatchState.Agreed, Slot: var slot } && slot.End <= now
-        ? new Period(slot.Start, now.AddMinutes(1))
-        : seat.Match.Slot.Period;
+    private Period TimeOf(MatchSeatRow seat) =>
+        seat.Match is { State: MatchState.Agreed, Slot: var slot } && slot.End <= now
+            ? new Period(slot.Start, now.AddMinutes(1))
+            : seat.Match.Slot.Period;
 
     private bool KeepsApart(MatchSeatRow seat) => seat.Other is not null && (seat.IsNeverAgain || seat.Match switch
     {

@@ -14,7 +14,9 @@ internal static class Deadlines
     /// <summary>How long before the start the room opens.</summary>
     public static TimeSpan ToPrepare { get; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>A page that's silent for this long is gone. In a background tab, timers fire only once a minute.</summary>
+    /// <summary>
+    /// A page that's silent for this long is gone. In a background tab, timers fire only once a minute.
+    /// </summary>
     public static TimeSpan Silence { get; } = TimeSpan.FromSeconds(70);
 
     /// <summary>How long the clock waits for someone who's gone, before the app takes over.</summary>

@@ -10,7 +10,9 @@ internal sealed record FreeTime(ImmutableArray<Period> Periods)
 
     public static FreeTime None { get; } = new([]);
 
-    /// <summary>Hours as clocks in a zone show them. One they skip doesn't exist, and one they repeat counts twice.</summary>
+    /// <summary>
+    /// Hours as clocks in a zone show them. One they skip doesn't exist, and one they repeat counts twice.
+    /// </summary>
     public static FreeTime Of(IEnumerable<DateTime> hours, TimeZoneInfo zone)
     {
         var starts =

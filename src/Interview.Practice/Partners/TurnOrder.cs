@@ -10,7 +10,9 @@ internal static class TurnOrder
         (one.OwesInterview, one.Level, one.Interviews).CompareTo((other.OwesInterview, other.Level, other.Interviews))
         >= 0;
 
-    /// <summary>What someone chose, or else the most asked design that's new to them, and known to the partner.</summary>
+    /// <summary>
+    /// What someone chose, or else the most asked design that's new to them, and known to the partner.
+    /// </summary>
     /// <param name="candidate">Who is interviewed.</param>
     /// <param name="interviewer">Who interviews.</param>
     /// <param name="designs">All designs, the most asked first.</param>

@@ -12,7 +12,9 @@ internal static class WaitingLine
     /// <summary>How many levels away someone's partner may be: one more after each minute.</summary>
     public static int Reach(DateTimeOffset since, DateTimeOffset now) => Math.Max(0, (int)(now - since).TotalMinutes);
 
-    /// <summary>The best partner in the line, or null. <see cref="Seeker.Since"/> is when each one got in line.</summary>
+    /// <summary>
+    /// The best partner in the line, or null. <see cref="Seeker.Since"/> is when each one got in line.
+    /// </summary>
     public static Offer? Offer(Seeker seeker, IEnumerable<Seeker> line, DateTimeOffset now) =>
         (from other in line
          let rounds = Fit.Rounds(seeker, other)

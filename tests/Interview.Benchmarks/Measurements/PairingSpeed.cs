@@ -18,7 +18,10 @@ internal static class PairingSpeed
     private const int Rounds = 7;
 
     private static readonly string[] Zones =
-        ["America/Los_Angeles", "America/New_York", "Europe/London", "Europe/Berlin", "Asia/Kolkata", "Australia/Sydney"];
+        [
+            "America/Los_Angeles", "America/New_York", "Europe/London", "Europe/Berlin", "Asia/Kolkata",
+            "Australia/Sydney",
+        ];
 
     public static async IAsyncEnumerable<Figure> Measure(
         PublishedApps apps, [EnumeratorCancellation] CancellationToken cancel)
@@ -29,10 +32,12 @@ internal static class PairingSpeed
 
         await using var services = await AppServices.On(
             apps.NewDatabase(), QuestionBank.Load(PublishedApps.Content), cancel);
-        var (profiles, matchmaker) = (services.GetRequiredService<PartnerProfiles>(), services.GetRequiredService<Matchmaker>());
+        var (profiles, matchmaker) =
+            (services.GetRequiredService<PartnerProfiles>(), services.GetRequiredService<Matchmaker>());
         foreach (var number in Enumerable.Range(0, People))
         {
-            var user = (await services.GetRequiredService<UserActs>().Add($"{number}@example.org", by: null, cancel))!.Value;
+            var user =
+                (await services.GetRequiredService<UserActs>().Add($"{number}@example.org", by: null, cancel))!.Value;
             await profiles.Save(user, new("Name", (InterviewLevel)LevelOf(number)) { IsAdult = true }, cancel);
             await profiles.Mark(user, HoursOf(number, now), Zones[number % Zones.Length], cancel);
             await matchmaker.Look(user, cancel: cancel);

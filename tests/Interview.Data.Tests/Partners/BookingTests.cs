@@ -27,9 +27,11 @@ public abstract class BookingTests(Database database)
         Assert.Equal([MatchNews.Proposed, MatchNews.Proposed], letters.Select(letter => letter.News));
         Assert.Equal((MatchState.Proposed, MatchState.Agreed), (before.State, hers.State));
         Assert.Equal(new MatchTime(club.At(Evening), 2, 45), hers.Time);
-        Assert.Equal((true, false, "shortener", "limiter"), (hers.AsksFirst, his.AsksFirst, hers.AskedMock, his.AskedMock));
+        Assert.Equal(
+            (true, false, "shortener", "limiter"), (hers.AsksFirst, his.AsksFirst, hers.AskedMock, his.AskedMock));
         Assert.Null(hers.OwnMock);
-        Assert.Equal((ana, MatchNews.Agreed), (await club.Tick()).Select(letter => (letter.User, letter.News)).Single());
+        Assert.Equal(
+            (ana, MatchNews.Agreed), (await club.Tick()).Select(letter => (letter.User, letter.News)).Single());
         Assert.Equal(match, (await club.Matches.Next(ben, Cancel))!.Id);
     }
 
@@ -51,7 +53,8 @@ public abstract class BookingTests(Database database)
         await club.Tick();
 
         Assert.False(await club.Yes(ben, first));
-        Assert.Equal((await club.Open(cy)).Single(one => one.Kind == MatchOrigin.Paired).Id, (await club.Open(ana)).Single().Id);
+        Assert.Equal(
+            (await club.Open(cy)).Single(one => one.Kind == MatchOrigin.Paired).Id, (await club.Open(ana)).Single().Id);
     }
 
     [Fact]
@@ -74,7 +77,20 @@ public abstract class BookingTests(Database database)
         Assert.True(await club.Yes(busy, questions[busy]));
         Assert.False(await club.Yes(idle, questions[idle]));
         Assert.Equal([MatchState.Agreed], (await club.Open(cy)).Select(match => match.State));
-        Assert.Equal(2, (await club.Open(busy)).Count);
+        var both = await Task.WhenAll((await club.Open(busy)).Select(match => club.View(busy, match.Id)));
+        Assert.Equal(2, both.Select(match => match.CallKey).OfType<string>().Distinct(StringComparer.Ordinal).Count());
+    }
+
+    [Fact]
+    public async Task A_question_is_withdrawn_when_its_hours_are_no_longer_free()
+    {
+        await using var club = await Open(database);
+        var (ana, ben) = (await club.Seeker("Ana", Evening), await club.Seeker("Ben"));
+        var question = (await club.Tick()).Single().Match.Id;
+
+        await club.Looks(ana, Evening + 24);
+
+        Assert.False(await club.Yes(ben, question));
     }
 
     [Fact]

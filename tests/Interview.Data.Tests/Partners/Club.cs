@@ -33,7 +33,8 @@ internal sealed class Club : IAsyncDisposable
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>Opens at 9 AM, so long after earlier tests that their people have stopped looking.</summary>
-    public static async Task<Club> Open(Database database, PartnerScope scope = PartnerScope.Everyone, bool emails = true)
+    public static async Task<Club> Open(
+        Database database, PartnerScope scope = PartnerScope.Everyone, bool emails = true)
     {
         var club = new Club(database, await Node(database, scope, emails));
         await club.Of<MatchUpkeep>().Advance(Cancel);

@@ -32,7 +32,8 @@ public abstract class MeetingTests(Database database)
         await club.Note(ana, await club.Start(ana, ben, match), MockEventKind.Ended);
         var second = await club.Start(ben, ana, match);
 
-        Assert.Equal((minutes, minutes), ((await club.Round(ben, first))!.Minutes, (await club.Round(ben, second))!.Minutes));
+        Assert.Equal(
+            (minutes, minutes), ((await club.Round(ben, first))!.Minutes, (await club.Round(ben, second))!.Minutes));
     }
 
     [Fact]
@@ -123,7 +124,8 @@ public abstract class MeetingTests(Database database)
         club.PassTo(Evening + 24, minutes: bothSend ? -1 : 0);
         await (bothSend ? feedback.Send(ben, match, Feedback, Cancel) : (Task)club.Tick());
 
-        Assert.True(await club.View(ben, match) is { State: MatchState.Held, Feedback: { From: "Ana", Words: "Say why." } });
+        Assert.True(
+            await club.View(ben, match) is { State: MatchState.Held, Feedback: { From: "Ana", Words: "Say why." } });
         Assert.Single(await feedback.Received(ben, Cancel));
     }
 

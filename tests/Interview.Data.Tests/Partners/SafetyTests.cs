@@ -38,7 +38,8 @@ public abstract class SafetyTests(Database database)
             [$"{ana}", "example.org"],
             secret => Assert.DoesNotContain(secret, offered + before + after, StringComparison.Ordinal));
 
-        async Task<string> Seen() => JsonSerializer.Serialize(new object[] { await club.View(ben, match), await club.Home(ben) });
+        async Task<string> Seen() =>
+            JsonSerializer.Serialize(new object[] { await club.View(ben, match), await club.Home(ben) });
     }
 
     [Fact]
@@ -81,7 +82,8 @@ public abstract class SafetyTests(Database database)
     [InlineData(PartnerScope.Off, PartnerAccess.Off, PartnerAccess.Off)]
     [InlineData(PartnerScope.Team, PartnerAccess.NoAccount, PartnerAccess.NoTeam)]
     [InlineData(PartnerScope.Company, PartnerAccess.NoAccount, PartnerAccess.NoCompany)]
-    public async Task Who_may_not_take_part_is_told_why(PartnerScope scope, PartnerAccess ofVisitor, PartnerAccess ofAccount)
+    public async Task Who_may_not_take_part_is_told_why(
+        PartnerScope scope, PartnerAccess ofVisitor, PartnerAccess ofAccount)
     {
         await using var club = await Open(database, scope);
         var (visitor, account) = (await database.Visitors.Create(Cancel), await club.Account("gmail.com"));
@@ -101,7 +103,8 @@ public abstract class SafetyTests(Database database)
         await team.ConfirmsAddresses();
         var outsider = scope == PartnerScope.Team ? other.Owner : await club.Account("other.example");
         await club.Looks(await club.Member("Oz", account: outsider), Evening);
-        var (ana, ben) = (await club.Member("Ana", account: team.Owner), await club.Member("Ben", account: team.Viewer));
+        var (ana, ben) =
+            (await club.Member("Ana", account: team.Owner), await club.Member("Ben", account: team.Viewer));
         Assert.Empty((await club.Home(await club.Looks(ana, Evening))).Others);
 
         var match = await club.Book(ana, ben);
@@ -177,10 +180,14 @@ public abstract class SafetyTests(Database database)
         Assert.Equal(PartnerAccess.Open, (await club.Home(hal)).Access);
         await Report(await club.Member("Ben"), Evening + 48);
 
-        var (view, unread) = (await club.View(hal, first), (await reports.Unread(Cancel)).FindAll(one => one.About == hal));
+        var (view, unread) =
+            (await club.View(hal, first), (await reports.Unread(Cancel)).FindAll(one => one.About == hal));
 
         Assert.True(view is { State: MatchState.Left, HasReported: false, IsNeverAgain: false });
-        Assert.DoesNotContain("Sold", JsonSerializer.Serialize(await database.Data.Of(hal)["matches with partners"].ToListAsync(Cancel)), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "Sold",
+            JsonSerializer.Serialize(await database.Data.Of(hal)["matches with partners"].ToListAsync(Cancel)),
+            StringComparison.Ordinal);
         Assert.Equal(["Sold a course", "Sold a course"], unread.Select(report => report.Text));
         Assert.Equal(PartnerAccess.Paused, (await club.Home(hal)).Access);
         Assert.Null(await club.Of<PartnerLine>().Stay(hal, Cancel));

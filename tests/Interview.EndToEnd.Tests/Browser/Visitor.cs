@@ -98,8 +98,8 @@ public sealed partial class Visitor
     }
 
     [GeneratedRegex(
-        "net::ERR_|status of (400|429|503)|No interop methods|WebSocket|[Cc]onnection|Failed to (fetch|start the circuit)|"
-            + "during negotiation",
+        "net::ERR_|status of (400|429|503)|No interop methods|WebSocket|[Cc]onnection|"
+            + "Failed to (fetch|start the circuit)|during negotiation",
         RegexOptions.ExplicitCapture,
         1000)]
     private static partial Regex LostServer();

@@ -77,8 +77,9 @@ internal sealed class Member(string name, Visitor visitor)
     /// <summary>Has the page say that it's there until something shows, without waiting for its timer.</summary>
     public async Task PulseUntil(string text)
     {
-        await Page.EvaluateAsync("() => { window.beats = setInterval(() => document.dispatchEvent(new Event('visibilitychange')), 500); }");
-        await Expect(Page.GetByText(text).First).ToBeVisibleAsync();
+        await Page.EvaluateAsync(
+            "() => { window.beats = setInterval(() => document.dispatchEvent(new Event('visibilitychange')), 500); }");
+        await Expect(Page.GetByText(text).Last).ToBeVisibleAsync();
         await Page.EvaluateAsync("clearInterval(window.beats)");
     }
 

@@ -3,7 +3,9 @@ using Interview.Practice.Partners;
 
 namespace Interview.Practice.Tests.Partners;
 
-/// <summary>People and times, in words that tests read well with. Days are in March 2027, which begins on a Monday.</summary>
+/// <summary>
+/// People and times, in words that tests read well with. Days are in March 2027, which begins on a Monday.
+/// </summary>
 internal static class People
 {
     public static TimeZoneInfo NewYork { get; } = TimeZoneInfo.FindSystemTimeZoneById("America/New_York");

@@ -69,7 +69,8 @@ public sealed class AppWithPartners : AppWithClock
         builder.ConfigureTestServices(services =>
         {
             services.Remove(services.Single(one => one.ImplementationType == typeof(MailRounds)));
-            services.Remove(services.Single(one => one.ImplementationFactory?.Method.ReturnType == typeof(PartnerRounds)));
+            services.Remove(
+                services.Single(one => one.ImplementationFactory?.Method.ReturnType == typeof(PartnerRounds)));
         });
     }
 }

@@ -47,7 +47,10 @@ public sealed class PartnerPageTests
         var subscribed = await app.CreateClient().GetStringAsync(new Uri(own.GetAttribute("value")!), Cancel);
         var file = await ben.GetStringAsync(new Uri($"{match}/calendar.ics", UriKind.Relative), Cancel);
         Assert.Equal(
-            [$"A partner for {day.DayOfWeek} at 10:00 PM (Interview)", $"A partner for {day.DayOfWeek} at 6:00 PM (Interview)"],
+            [
+                $"A partner for {day.DayOfWeek} at 10:00 PM (Interview)",
+                $"A partner for {day.DayOfWeek} at 6:00 PM (Interview)",
+            ],
             asked.Select(email => email.Subject).Order(StringComparer.Ordinal));
         Assert.All([subscribed, file], text => Assert.Equal(
             (day.ToDateTime(new(18, 0)), day.ToDateTime(new(19, 40))),
@@ -58,7 +61,9 @@ public sealed class PartnerPageTests
         Assert.Equal(2, reminders.Count(email => email.Subject.StartsWith("Still good", StringComparison.Ordinal)));
         Assert.StartsWith("Still good for", Bar(await ana.Page("/")), StringComparison.Ordinal);
         Assert.DoesNotContain(
-            "Benedikt", subscribed + string.Concat(asked.Concat(reminders).Select(one => one.Text)), StringComparison.Ordinal);
+            "Benedikt",
+            subscribed + string.Concat(asked.Concat(reminders).Select(one => one.Text)),
+            StringComparison.Ordinal);
     }
 
     [Theory]
@@ -98,14 +103,16 @@ public sealed class PartnerPageTests
 
         using var named = await ana.Submit(Home, ".partner-profile", ("name", "<b>555</b>"), ("adult", "on"));
         using var zone = await ana.Submit(Home, "#week", ("zone", "Mars/Olympus"), ("act", "99999999999 Senior"));
-        using var hours = await eve.Submit(Home, "#week", ("hours", "9999-12-31T23"), ("hours", "0001-01-01T00"), ("hours", "x"));
+        using var hours =
+            await eve.Submit(Home, "#week", ("hours", "9999-12-31T23"), ("hours", "0001-01-01T00"), ("hours", "x"));
         using var moved = await ana.Send($"{match}/change", ("what", "time"), ("value", "-1"));
         using var left = await eve.Send($"{match}/leave");
 
         Assert.Contains("without digits or links", await named.Text(), StringComparison.Ordinal);
         Assert.Equal(2, (await ana.Page(Home)).QuerySelectorAll("[name=hours][checked]").Length);
         Assert.Empty((await eve.Page(Home)).QuerySelectorAll("[name=hours][checked]"));
-        Assert.Contains("no longer possible", (await ana.Page(moved.Target()!)).Body!.TextContent, StringComparison.Ordinal);
+        Assert.Contains(
+            "no longer possible", (await ana.Page(moved.Target()!)).Body!.TextContent, StringComparison.Ordinal);
         Assert.NotNull((await ana.Page(match)).QuerySelector("form[action$=agree]"));
         foreach (var address in new[] { match, $"{match}/feedback", $"{match}/report", "/operating/reports" })
         {
@@ -141,10 +148,16 @@ public sealed class PartnerPageTests
         await app.Register(email);
         using var signedIn = await browser.Submit(
             "/account/sign-in", "main form", ("email", email), ("password", AppWithPartners.Password));
-        using var saved = await browser.Submit(Home, ".partner-profile", ("name", name), ("spoken", "English"), ("adult", "on"));
+        using var saved =
+            await browser.Submit(Home, ".partner-profile", ("name", name), ("spoken", "English"), ("adult", "on"));
         var day = app.Today.AddDays(1).ToString("O", CultureInfo.InvariantCulture);
         using var marked = await browser.Submit(
-            Home, "#week", ("zone", zone), ("hours", $"{day}T{hour:00}"), ("hours", $"{day}T{hour + 1:00}"), ("act", "look"));
+            Home,
+            "#week",
+            ("zone", zone),
+            ("hours", $"{day}T{hour:00}"),
+            ("hours", $"{day}T{hour + 1:00}"),
+            ("act", "look"));
         return browser;
     }
 }

@@ -11,11 +11,11 @@ internal sealed record DocGroup(string Title, ImmutableArray<Document> Documents
     private static readonly (string Title, string[] Slugs)[] Readers =
     [
         ("Preparing for an interview",
-            ["plan", "practice", "mocks", "scenarios", "sandbox", "code", "exchange", "privacy"]),
+            ["plan", "practice", "mocks", "partners", "scenarios", "sandbox", "code", "exchange", "privacy"]),
         ("Hiring", ["teams", "inviting", "deciding", "records", "api"]),
         ("Writing and teaching",
             ["authoring", "question-files", "content-files", "scenario-files", "interviewer-files", "embedding"]),
-        ("Running the site", ["operating", "own-content", "monitoring", "runbook", "security", "speed"]),
+        ("Running the site", ["operating", "users", "own-content", "monitoring", "runbook", "security", "speed"]),
         ("Building on the code", ["architecture", "simulation", "protocols", "data-formats", "releases"]),
     ];
 

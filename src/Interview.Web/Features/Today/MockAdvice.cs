@@ -13,10 +13,10 @@ internal sealed record MockAdvice(DateOnly Day, NextStep Step, int Rank)
     public Gap Gap =>
         new(Day, Step.Kind == StepKind.Read ? GapKind.Advice : GapKind.Stage, Step.Subject) { Rank = Rank };
 
-    /// <summary>The partner who gave it; null for the app's verdict.</summary>
-    public string? From { get; private init; }
+    /// <summary>What a partner said, as a sentence; null for the app's verdict.</summary>
+    private string? Told { get; init; }
 
-    public string Why => (From is null ? $"In your mock, {Step.Why}. " : $"{From} told you: “{Step.Why}” ") + Step.Kind switch
+    public string Why => (Told ?? $"In your mock, {Step.Why}.") + " " + Step.Kind switch
     {
         StepKind.Read => "Read up on it.",
         StepKind.Deepen => "Say it once more, then compare with the next level's answer.",
@@ -24,14 +24,13 @@ internal sealed record MockAdvice(DateOnly Day, NextStep Step, int Rank)
     };
 
     /// <summary>A partner's one thing to work on, in their own words if they wrote some.</summary>
-    public static MockAdvice Of(DateOnly day, PartnerFeedback feedback, bool isStage)
-    {
-        var why = feedback.Words.Length > 0 ? feedback.Words : feedback.Change;
-        return new(day, new NextStep(isStage ? StepKind.Say : StepKind.Read, feedback.Subject, why), Rank: -1)
+    public static MockAdvice Of(DateOnly day, PartnerFeedback feedback, bool isStage) =>
+        new(day, new NextStep(isStage ? StepKind.Say : StepKind.Read, feedback.Subject, feedback.Change), Rank: -1)
         {
-            From = feedback.From,
+            Told = feedback.Words.Length > 0
+                ? $"{feedback.From} told you: “{feedback.Words}”"
+                : $"{feedback.From} picked this point for you: “{feedback.Change}”",
         };
-    }
 
     /// <summary>That of one round; none where the candidate has taken it off the list.</summary>
     public static IEnumerable<MockAdvice> Of(ReviewLog log, Func<DateTimeOffset, DateOnly> dayOf) =>

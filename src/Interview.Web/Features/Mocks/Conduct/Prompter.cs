@@ -31,7 +31,9 @@ internal static class Prompter
         return [.. lines.OfType<ScriptLine>().Where(line => !line.IsOptional || !round.HasMade(line.Cue))];
     }
 
-    /// <summary>Ends the round. A partner whom the app has found marks only what they hear, so the rest was missed.</summary>
+    /// <summary>
+    /// Ends the round. A partner whom the app has found marks only what they hear, so the rest was missed.
+    /// </summary>
     public static NewMockEvent[] Finish(Round round)
     {
         var marks = MockMarks.Of(round.Session.Events);
@@ -63,7 +65,8 @@ internal static class Prompter
     {
         var marks = MockMarks.Of(round.Session.Events);
         var points = Agenda.OpenPoints(round).Where(point => !IsHeard(point)).Take(1).Select(point =>
-            Remark(new Cue(Move.Point, $"{Findings.PlaceOf(point)}"), "If you don't hear it from them, ask", point.Ask));
+            Remark(
+                new Cue(Move.Point, $"{Findings.PlaceOf(point)}"), "If you don't hear it from them, ask", point.Ask));
         var isCovered = round.Script.Points.Where(point => point.Dive == round.Dive).All(IsHeard);
         return points.Concat(
             round.Stage == round.DiveStage ? Dives(round, isCovered)
@@ -77,7 +80,8 @@ internal static class Prompter
     {
         if (round.Dive is { } current && isCovered && round.Session.Level != InterviewLevel.Mid)
         {
-            yield return Remark(new Cue(Move.Harder, current), "That was a full answer, so ask", round.Script.Dives[current].Harder);
+            yield return Remark(
+                new Cue(Move.Harder, current), "That was a full answer, so ask", round.Script.Dives[current].Harder);
             var cost = round.Session.Level == InterviewLevel.Staff ? "What does that cost, and who runs it?" : null;
             yield return Remark(new Cue(Move.Cost, current), Answered, cost);
         }
@@ -98,10 +102,15 @@ internal static class Prompter
         if (thrown is [.., { Words: not "", Cue.Number: var open }])
         {
             var (run, ask) = (new Cue(Move.Run, open), "How would you fix it?");
-            var shown = new NewMockEvent(MockRole.Interviewer, MockEventKind.Answered, $"{new MockPlace(round.LastStage, open)}");
+            var shown = new NewMockEvent(
+                MockRole.Interviewer, MockEventKind.Answered, $"{new MockPlace(round.LastStage, open)}");
             yield return new(
-                run, "When they've guessed, tell them. They'll see the run", $"{prompts[open].Answer?.Plain} {ask}", [shown, run.Say(ask)]);
-            yield return Remark(new Cue(Move.Price, open), "If they haven't named the cost, ask", "What does that cost us?");
+                run,
+                "When they've guessed, tell them. They'll see the run",
+                $"{prompts[open].Answer?.Plain} {ask}",
+                [shown, run.Say(ask)]);
+            yield return Remark(
+                new Cue(Move.Price, open), "If they haven't named the cost, ask", "What does that cost us?");
         }
 
         foreach (var (number, prompt) in prompts.Index())
@@ -127,7 +136,10 @@ internal static class Prompter
             ? "Let's see what happens when something goes wrong."
             : "I have a few questions about the details.");
         return new(
-            new Cue(Move.Stage, next), $"Next stage: {name}. When they're ready, say", words, Agenda.Begin(round, next));
+            new Cue(Move.Stage, next),
+            $"Next stage: {name}. When they're ready, say",
+            words,
+            Agenda.Begin(round, next));
     }
 
     private static ScriptLine Goodbye(Round round, string when) =>

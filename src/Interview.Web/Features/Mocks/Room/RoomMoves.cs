@@ -36,11 +36,14 @@ internal static class RoomMoves
         }
 
         var papers = await Papers(sessions, user, session, move, cancel);
+        var words = FormText.Lines(move.Text);
+
+        // A partner's script goes by the marks, and not by what the papers say.
+        var known = session.Role == MockRole.Candidate ? papers : null;
         var design = round is null ? null : ScriptStep(round, move, time) ?? Step(round, move, bank, runs, cancel);
-        var step = design is not null ? now => design(Round.Of(bank, now, now.Role == MockRole.Candidate ? papers : null)!)
-            : ClockStep(move.Act) ?? (round is null
-                ? now => CodingRound.Of(now, bank)!.Step(move.Act, FormText.Lines(move.Text))
-                : null);
+        var step = design is not null
+            ? now => design(Round.Of(bank, now, known)!)
+            : ClockStep(move.Act) ?? (round is null ? now => CodingRound.Of(now, bank)!.Step(move.Act, words) : null);
         if (step is null || !await sessions.Add(user, id, step))
         {
             return TypedResults.Conflict();

@@ -22,7 +22,8 @@ internal sealed class FeedbackChoices
     public FeedbackChoices(Round round)
     {
         var marks = MockMarks.Of(round.Session.Events);
-        var heard = round.Script.Points.ToLookup(point => marks.By(MockRole.Interviewer, Findings.PlaceOf(point)) == true);
+        var heard =
+            round.Script.Points.ToLookup(point => marks.By(MockRole.Interviewer, Findings.PlaceOf(point)) == true);
         _round = round;
         Strengths =
         [
@@ -30,8 +31,10 @@ internal sealed class FeedbackChoices
             .. Manners.Take(Math.Max(2, StrengthsLeast - heard[true].Count())),
         ];
 
-        // The stages that they never got to come last. Someone who made every point can still go deeper.
-        Changes = [.. (heard[false].Any() ? heard[false] : heard[true]).OrderBy(point => point.Stage > round.Stage)];
+        // Without a missed point, it's one that they never got to. Someone who made them all can still go deeper.
+        IEnumerable<RubricPoint>[] choices =
+            [heard[false].Where(point => point.Stage <= round.Stage), heard[false], heard[true]];
+        Changes = [.. choices.FirstOrDefault(points => points.Any()) ?? []];
     }
 
     public IReadOnlyList<string> Strengths { get; }

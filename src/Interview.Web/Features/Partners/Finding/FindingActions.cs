@@ -54,7 +54,7 @@ internal static class FindingActions
                 : $"{Home}?taken=yes");
         }
 
-        await (act switch { "look" => matchmaker.Look(user), "stop" => matchmaker.Stop(user), _ => Task.CompletedTask });
+        await (act == "look" ? matchmaker.Look(user) : act == "stop" ? matchmaker.Stop(user) : Task.CompletedTask);
         return TypedResults.LocalRedirect(Home);
     }
 

@@ -73,8 +73,10 @@ public sealed partial class ProfileForm
 
     private async Task Save()
     {
-        var spoken = (Spoken ?? []).Aggregate(Languages.None, (all, one) => all | (FormText.Choice<Languages>(one) ?? 0));
-        _shown = new PartnerProfile(FormText.Lines(Name), FormText.Choice<InterviewLevel>(Level) ?? _shown.Level, spoken)
+        var spoken =
+            (Spoken ?? []).Aggregate(Languages.None, (all, one) => all | (FormText.Choice<Languages>(one) ?? 0));
+        var level = FormText.Choice<InterviewLevel>(Level) ?? _shown.Level;
+        _shown = new PartnerProfile(FormText.Lines(Name), level, spoken)
         {
             Turns = FormText.Choice<Turns>(Role) ?? _shown.Turns,
             Wish = Bank.Mocks.FirstOrDefault(mock => mock.Slug == Wish)?.Slug,

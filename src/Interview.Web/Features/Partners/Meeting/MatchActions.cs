@@ -48,7 +48,8 @@ internal static class MatchActions
 
         var designs = NextMock.InOrder(bank).ToList();
         designs.RemoveAll(mock => !mock.IsDesign && designs[0].IsDesign);
-        var isOn = designs.Count > 0 && await matches.Agree(user, id, designs.ConvertAll(mock => mock.Slug), value == "short");
+        var isOn =
+            designs.Count > 0 && await matches.Agree(user, id, designs.ConvertAll(mock => mock.Slug), value == "short");
         return TypedResults.LocalRedirect(isOn && await matches.Find(user, id) is { Kind: MatchOrigin.Now }
             ? await rooms.Onward(user, id)
             : Address(id));
@@ -71,7 +72,8 @@ internal static class MatchActions
             "never" => await matches.NeverAgain(user, id, value == "yes"),
             _ => false,
         };
-        return TypedResults.LocalRedirect(Address(id) + (!isDone && what is ("time" or "link") ? $"?refused={what}" : ""));
+        return TypedResults.LocalRedirect(
+            Address(id) + (!isDone && what is ("time" or "link") ? $"?refused={what}" : ""));
     }
 
     private static async Task<IResult> Enter(Guid id, [FromForm] string? _, MatchRooms rooms, HttpContext context) =>
@@ -79,9 +81,16 @@ internal static class MatchActions
             ? TypedResults.LocalRedirect(await rooms.Onward(user, id))
             : TypedResults.NotFound();
 
-    /// <summary>Ends the match, unless it's over, and leads to the line, to a round with the app, or to its page.</summary>
+    /// <summary>
+    /// Ends the match, unless it's over, and leads to the line, to a round with the app, or to its page.
+    /// </summary>
     private static async Task<IResult> Leave(
-        Guid id, [FromForm] string? value, Matches matches, MatchRooms rooms, MockSessions sessions, HttpContext context)
+        Guid id,
+        [FromForm] string? value,
+        Matches matches,
+        MatchRooms rooms,
+        MockSessions sessions,
+        HttpContext context)
     {
         if (context.User.VisitorId() is not { } user)
         {

@@ -33,7 +33,8 @@ internal sealed record MatchStory(string Lead, string Title, string Text)
                 when,
                 $"You'll know by {Times.Weekday(match.AnswerBy)}. If they can't, we'll ask the next person."),
             { Partner.Name: { } name } => new($"{name} suggests another time: {Day(match)}", $"{when}?", facts),
-            { Kind: MatchOrigin.Asked } => new($"{who} needs a partner on {Day(match)}", $"Could you on {when}?", facts),
+            { Kind: MatchOrigin.Asked } =>
+                new($"{who} needs a partner on {Day(match)}", $"Could you on {when}?", facts),
             _ => new($"{who} is free on {Day(match)}, like you", $"{when}?", facts),
         };
     }
@@ -49,14 +50,17 @@ internal sealed record MatchStory(string Lead, string Title, string Text)
         _ => new(
             $"You both said yes to {Day(match)}",
             Times.Weekday(match.Time.Start),
-            match.IsPartnerSilent ? $"{match.Subject()} hasn't confirmed. You can wait, or look for someone else." : ""),
+            match.IsPartnerSilent
+                ? $"{match.Subject()} hasn't confirmed. You can wait, or look for someone else."
+                : ""),
     };
 
     private static MatchStory Over(MatchView match)
     {
         var (title, text) = match switch
         {
-            { HasReported: true } => ("Thanks for telling us", "The operator will read your report. You two won't be matched again."),
+            { HasReported: true } =>
+                ("Thanks for telling us", "The operator will read your report. You two won't be matched again."),
             { State: MatchState.Held } => ("That's a wrap", match switch
             {
                 { RoundToRate: not null } => $"One thing is left: tell {match.Name()} how it went.",
@@ -65,11 +69,14 @@ internal sealed record MatchStory(string Lead, string Title, string Text)
             }),
             { State: MatchState.Left, HasEnded: true } => ("You left early", "It doesn't count as a miss."),
             { State: MatchState.Left } => ($"{match.Subject()} has left", "It doesn't count against you."),
-            { State: MatchState.Missed, HasArrived: true } => ($"{match.Subject()} didn't come", "Sorry about that. It doesn't count against you."),
-            { State: MatchState.Missed, HasPartnerArrived: true } => ("You missed it", $"{match.Subject()} waited, and has moved on."),
+            { State: MatchState.Missed, HasArrived: true } =>
+                ($"{match.Subject()} didn't come", "Sorry about that. It doesn't count against you."),
+            { State: MatchState.Missed, HasPartnerArrived: true } =>
+                ("You missed it", $"{match.Subject()} waited, and has moved on."),
             { State: MatchState.Missed } => ("You missed it", "The room has closed."),
             { State: MatchState.Canceled, HasEnded: true } => ("Canceled", $"We've told {match.Name()}."),
-            { State: MatchState.Canceled } => ("This one is off", "If you were looking for a partner, we're looking again."),
+            { State: MatchState.Canceled } =>
+                ("This one is off", "If you were looking for a partner, we're looking again."),
             { HasEnded: true } => ("No problem", "You won't meet at this time."),
             { Kind: MatchOrigin.Now } => ("That didn't work out", "One of you didn't say yes in time."),
             _ => ("That time didn't work out", "If you were looking for a partner, we still are."),
