@@ -42,8 +42,8 @@ public sealed class MatchFeedback
         }, cancel);
 
     /// <summary>The feedback that someone can read, oldest first, each with when it was shown.</summary>
-    public Task<List<(DateTimeOffset At, PartnerFeedback Feedback)>> Received(
-        Guid user, CancellationToken cancel = default) => _door.Read(
+    public async Task<IReadOnlyList<(DateTimeOffset At, PartnerFeedback Feedback)>> Received(
+        Guid user, CancellationToken cancel = default) => await _door.Read(
         async work => (await work.Db.MatchSeats
                 .Where(seat => seat.UserId == user && seat.FeedbackShownAt != null)
                 .OrderBy(seat => seat.FeedbackShownAt)

@@ -46,7 +46,7 @@ public sealed class MatchUpkeep
     }
 
     /// <summary>Takes what people have to be emailed about; no other node gets the same.</summary>
-    public async Task<List<MatchLetter>> TakeNews(CancellationToken cancel = default) =>
+    public async Task<IReadOnlyList<MatchLetter>> TakeNews(CancellationToken cancel = default) =>
         !await _door.Read(work => work.Db.MatchSeats.AnyAsync(seat => seat.News != null, cancel), cancel)
             ? []
             : await _door.Change(async work =>

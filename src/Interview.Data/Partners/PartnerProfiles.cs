@@ -91,7 +91,8 @@ public sealed class PartnerProfiles
     /// <summary>
     /// The matches in a calendar: those that are agreed or took place. Null if there's no such calendar.
     /// </summary>
-    public Task<List<MatchSummary>?> Calendar(string key, CancellationToken cancel = default) => _door.Read(
+    public async Task<IReadOnlyList<MatchSummary>?> Calendar(
+        string key, CancellationToken cancel = default) => await _door.Read(
         async work => await work.People.Read(row => row.CalendarKey == key)
             is [{ Access: not PartnerAccess.NoAccount } owner]
             ? Summaries(owner, work.Now).FindAll(match => match.State is MatchState.Agreed or MatchState.Held)

@@ -39,7 +39,7 @@ public sealed class PartnerReports
         }, cancel);
 
     /// <summary>The reports that no operator has read, oldest first.</summary>
-    public Task<List<PartnerReport>> Unread(CancellationToken cancel = default) => _door.Read(
+    public async Task<IReadOnlyList<PartnerReport>> Unread(CancellationToken cancel = default) => await _door.Read(
         work => (
             from seat in work.Db.MatchSeats
             where seat.IsReportUnread

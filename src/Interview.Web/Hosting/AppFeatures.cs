@@ -82,13 +82,8 @@ internal static class AppFeatures
         routes.MapReportClosing();
         routes.MapExportDownload();
         routes.MapEditPreviews();
-        routes.MapMocks();
-        routes.MapMockCalendar();
-        routes.MapMockReports();
-        routes.MapPartners();
+        routes.MapInterviews();
         routes.MapHiring();
-        routes.MapPaperVersions();
-        routes.MapSpeech();
         routes.MapOwnPictures();
         InterviewPlanActions.MapInterviewPlan(routes);
         EmailsOff.Map(routes);
@@ -100,6 +95,16 @@ internal static class AppFeatures
         routes.MapSandbox();
         routes.MapStills();
         routes.MapEmbedding();
+    }
+
+    private static void MapInterviews(this IEndpointRouteBuilder routes)
+    {
+        routes.MapMocks();
+        routes.MapMockCalendar();
+        routes.MapMockReports();
+        routes.MapPaperVersions();
+        routes.MapSpeech();
+        routes.MapPartners();
     }
 
     private static void MapHiring(this IEndpointRouteBuilder routes)

@@ -85,7 +85,7 @@ internal sealed class Club : IAsyncDisposable
     public async Task<Guid> Seeker(string name, params int[] starts) => await Looks(await Member(name), starts);
 
     /// <summary>Does what the app does in the background, and gives the emails.</summary>
-    public async Task<List<MatchLetter>> Tick()
+    public async Task<IReadOnlyList<MatchLetter>> Tick()
     {
         await Of<MatchUpkeep>().Advance(Cancel);
         await Of<Matchmaker>().Match(Cancel);

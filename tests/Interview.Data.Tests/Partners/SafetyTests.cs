@@ -181,7 +181,7 @@ public abstract class SafetyTests(Database database)
         await Report(await club.Member("Ben"), Evening + 48);
 
         var (view, unread) =
-            (await club.View(hal, first), (await reports.Unread(Cancel)).FindAll(one => one.About == hal));
+            (await club.View(hal, first), (await reports.Unread(Cancel)).Where(one => one.About == hal).ToList());
 
         Assert.True(view is { State: MatchState.Left, HasReported: false, IsNeverAgain: false });
         Assert.DoesNotContain(

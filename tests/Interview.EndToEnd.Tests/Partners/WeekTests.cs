@@ -84,8 +84,8 @@ public sealed class WeekTests(Chromium chromium, AppWithPartners app) : IClassFi
     }
 
     /// <summary>Closes their pages, so that those don't act while the clock jumps.</summary>
-    private static Task Rest(params Member[] members) =>
-        Task.WhenAll(members.Select(member => member.Page.GotoAsync("about:blank")));
+    private static async Task Rest(params Member[] members) =>
+        await Task.WhenAll(members.Select(member => member.Page.GotoAsync("about:blank")));
 
     private async Task InterviewEachOther(Member ana, Member ben, DateOnly day)
     {

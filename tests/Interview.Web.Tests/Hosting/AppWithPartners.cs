@@ -36,7 +36,7 @@ public sealed class AppWithPartners : AppWithClock
     }
 
     /// <summary>Does what the app does every half minute, and gives the emails.</summary>
-    public async Task<List<Email>> Tick()
+    public async Task<IReadOnlyList<Email>> Tick()
     {
         await Services.GetRequiredService<PartnerRounds>().Run(Cancel);
         var (queue, emails) = (Services.GetRequiredService<EmailQueue>(), new List<Email>());

@@ -6,6 +6,7 @@ using Interview.Data.Partners;
 using Interview.Web.Features.Accounts.Emails;
 using Interview.Web.Features.Partners.Meeting;
 using Interview.Web.Features.Visitors;
+using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Interview.Web.Features.Partners;
 
@@ -30,7 +31,8 @@ internal static class PartnerCalendar
             ? File([match], site, context, isSubscribed: false)
             : TypedResults.NotFound();
 
-    private static IResult File(List<MatchSummary> matches, SiteAddress site, HttpContext context, bool isSubscribed)
+    private static ContentHttpResult File(
+        IEnumerable<MatchSummary> matches, SiteAddress site, HttpContext context, bool isSubscribed)
     {
         var calendar = new Calendar { ProductId = "-//Interview//Partners//EN", Method = "PUBLISH" };
         if (isSubscribed)

@@ -73,8 +73,8 @@ public sealed partial class ProfileForm
 
     private async Task Save()
     {
-        var spoken =
-            (Spoken ?? []).Aggregate(Languages.None, (all, one) => all | (FormText.Choice<Languages>(one) ?? 0));
+        var spoken = (Spoken ?? []).Select(FormText.Choice<Languages>).OfType<Languages>()
+            .Aggregate(Languages.None, (all, one) => all | one);
         var level = FormText.Choice<InterviewLevel>(Level) ?? _shown.Level;
         _shown = new PartnerProfile(FormText.Lines(Name), level, spoken)
         {
