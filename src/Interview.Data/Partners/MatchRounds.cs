@@ -8,7 +8,7 @@ namespace Interview.Data.Partners;
 internal static class MatchRounds
 {
     /// <summary>A remark of the app as the interviewer: its cue, and its words.</summary>
-    private const string Takeover = "Talk: Your partner has left, so I'll take it from here. Pick up where you were.";
+    private const string Takeover = "Talk: Your partner's gone, so I'll take it from here. Pick up where you left off.";
 
     /// <summary>Those that exist, in their order.</summary>
     public static async Task<List<MatchRound>> Of(InterviewDb db, MatchRow match)

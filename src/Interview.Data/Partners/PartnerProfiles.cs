@@ -105,7 +105,8 @@ public sealed class PartnerProfiles
 
     private static async Task<string?> Fault(MatchWork work, Guid user, PartnerProfile profile) => profile switch
     {
-        _ when await work.People.AccessOfNewcomer(user) != PartnerAccess.NoProfile => "You can't find partners here.",
+        _ when await work.People.AccessOfNewcomer(user) != PartnerAccess.NoProfile =>
+            "Matching isn't available for your account.",
         { HasName: false } => $"Enter a name of up to {PartnerProfile.NameMost} letters, without digits or links.",
         { Languages: <= Languages.None } => "Choose at least one language.",
         _ when !Enum.IsDefined(profile.Level) || !Enum.IsDefined(profile.Turns) => "Choose a level and your role.",

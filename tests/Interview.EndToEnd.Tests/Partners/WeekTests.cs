@@ -98,7 +98,7 @@ public sealed class WeekTests(Chromium chromium, AppWithPartners app) : IClassFi
         await ana.Picture("lobby");
         await ben.Enter();
         await StartClock(ana, ben);
-        await ana.Page.GetByLabel("They ask you something?").FillAsync("alias");
+        await ana.Page.GetByLabel("Did they ask you something?").FillAsync("alias");
         await Expect(ana.Page.Locator("[data-found]").Last).ToContainTextAsync("First come, first served.");
         await ben.Room.Notes.FillAsync("Aliases are first come, first served");
         await Say(ana);
@@ -114,7 +114,8 @@ public sealed class WeekTests(Chromium chromium, AppWithPartners app) : IClassFi
         await StartClock(ben, ana);
         await GiveFeedback(ben, "Ask more.");
         await ben.Press("Send");
-        await Expect(ben.Page.Locator(".letter")).ToContainTextAsync("I'd lean yes, as a senior engineer.");
+        await Expect(ben.Page.Locator(".letter"))
+            .ToContainTextAsync("I'd lean toward hiring you as a senior engineer.");
         await ben.Picture("feedback");
         await Rest(ana, ben);
     }
@@ -158,7 +159,7 @@ public sealed class WeekTests(Chromium chromium, AppWithPartners app) : IClassFi
         await eli.Picture("board");
         await Rest(eli);
         app.Pass(TimeSpan.FromMinutes(2));
-        await fay.PulseUntil("We've lost Eli.");
+        await fay.PulseUntil("Eli got disconnected.");
         await fay.Picture("gone");
         app.Pass(TimeSpan.FromMinutes(3));
         await fay.PulseUntil("I'll take it from here.");
@@ -204,7 +205,7 @@ public sealed class WeekTests(Chromium chromium, AppWithPartners app) : IClassFi
         await jo.Page.GotoAsync("/partners/now", new() { WaitUntil = WaitUntilState.Commit });
         await Expect(jo.Heading).ToHaveTextAsync("A senior engineer is waiting");
         await ivy.PulseUntil("A partner is here.");
-        await ivy.Press("See who");
+        await ivy.Press("See the match");
         await ivy.Press("Only 2 × 25 min");
         await jo.Press("Start now");
         await ivy.Page.WaitForURLAsync("**/mock/sessions/*");

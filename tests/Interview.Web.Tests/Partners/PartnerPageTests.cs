@@ -112,7 +112,7 @@ public sealed class PartnerPageTests
         Assert.Equal(2, (await ana.Page(Home)).QuerySelectorAll("[name=hours][checked]").Length);
         Assert.Empty((await eve.Page(Home)).QuerySelectorAll("[name=hours][checked]"));
         Assert.Contains(
-            "no longer possible", (await ana.Page(moved.Target()!)).Body!.TextContent, StringComparison.Ordinal);
+            "no longer open", (await ana.Page(moved.Target()!)).Body!.TextContent, StringComparison.Ordinal);
         Assert.NotNull((await ana.Page(match)).QuerySelector("form[action$=agree]"));
         foreach (var address in new[] { match, $"{match}/feedback", $"{match}/report", "/operating/reports" })
         {

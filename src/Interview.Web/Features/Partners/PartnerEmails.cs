@@ -43,7 +43,7 @@ internal static class PartnerEmails
             (MatchNews.Proposed, var who) when letter.Match.Kind == MatchOrigin.Asked =>
                 ($"Could you practice on {when}?", $"{who} is free on {when}. Could you make it?", "Answer"),
             (MatchNews.Proposed, var who) =>
-                ($"A partner for {when}", $"{who} is free on {when}, like you. Are you in?", "Answer"),
+                ($"A partner for {when}", $"{who} is also free on {when}. Are you in?", "Answer"),
             (MatchNews.Agreed, _) => (
                 $"You're on for {when}",
                 "You both said yes. The room opens 10 minutes early.",

@@ -11,13 +11,13 @@ internal static class PartnerWords
     public static string Engineer(InterviewLevel level) => $"A {LevelWords.Of(level)} engineer";
 
     public static string Length(MatchTime time) =>
-        time.Rounds == 2 ? $"2\u00a0×\u00a0{time.Minutes}\u00a0min" : $"{time.Minutes}\u00a0min, one way";
+        time.Rounds == 2 ? $"2\u00a0×\u00a0{time.Minutes}\u00a0min" : $"{time.Minutes}\u00a0min, one round";
 
     public static string Experience(PartnerCard partner) => partner.Interviews switch
     {
-        0 => "They're new to interviewing here.",
-        1 => "They've interviewed once.",
-        var count => $"They've interviewed {count} times.",
+        0 => "They haven't led an interview here yet.",
+        1 => "They've led one interview here.",
+        var count => $"They've led {count} interviews here.",
     };
 
     public static string Of(Languages languages) => string.Join(

@@ -31,7 +31,7 @@ internal sealed record ListenFor(string Asked, string Answer, string? IfStuck)
             Move.Curveball => $"The cause, before any fix. What happens: {prompt?.Answer?.Plain}",
             Move.Run => prompt?.More?.Plain,
             Move.Price => "What the fix gives up: latency, availability, money, or simplicity.",
-            Move.Worry or Move.Remedy => "A real weak spot of this design, and a first step.",
+            Move.Worry or Move.Remedy => "A real weak spot in this design, and a first step toward fixing it.",
             _ => null,
         };
     }

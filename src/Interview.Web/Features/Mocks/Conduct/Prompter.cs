@@ -19,7 +19,7 @@ internal static class Prompter
     {
         if (Timekeeping.Left(round, now) <= TimeSpan.Zero)
         {
-            return [Goodbye(round, "Time is up")];
+            return [Goodbye(round, "Time's up")];
         }
 
         var time = Timekeeping.Due(round, now) is { } due && Cue.Read(due.Text) is var (cue, words)
@@ -66,7 +66,7 @@ internal static class Prompter
         var marks = MockMarks.Of(round.Session.Events);
         var points = Agenda.OpenPoints(round).Where(point => !IsHeard(point)).Take(1).Select(point =>
             Remark(
-                new Cue(Move.Point, $"{Findings.PlaceOf(point)}"), "If you don't hear it from them, ask", point.Ask));
+                new Cue(Move.Point, $"{Findings.PlaceOf(point)}"), "If they don't bring it up, ask", point.Ask));
         var isCovered = round.Script.Points.Where(point => point.Dive == round.Dive).All(IsHeard);
         return points.Concat(
             round.Stage == round.DiveStage ? Dives(round, isCovered)
@@ -81,7 +81,7 @@ internal static class Prompter
         if (round.Dive is { } current && isCovered && round.Session.Level != InterviewLevel.Mid)
         {
             yield return Remark(
-                new Cue(Move.Harder, current), "That was a full answer, so ask", round.Script.Dives[current].Harder);
+                new Cue(Move.Harder, current), "They covered it all, so ask", round.Script.Dives[current].Harder);
             var cost = round.Session.Level == InterviewLevel.Staff ? "What does that cost, and who runs it?" : null;
             yield return Remark(new Cue(Move.Cost, current), Answered, cost);
         }
@@ -106,11 +106,11 @@ internal static class Prompter
                 MockRole.Interviewer, MockEventKind.Answered, $"{new MockPlace(round.LastStage, open)}");
             yield return new(
                 run,
-                "When they've guessed, tell them. They'll see the run",
+                "When they've answered, tell them what happens. They'll see the run",
                 $"{prompts[open].Answer?.Plain} {ask}",
                 [shown, run.Say(ask)]);
             yield return Remark(
-                new Cue(Move.Price, open), "If they haven't named the cost, ask", "What does that cost us?");
+                new Cue(Move.Price, open), "If they haven't mentioned the cost, ask", "What does that cost us?");
         }
 
         foreach (var (number, prompt) in prompts.Index())

@@ -18,8 +18,8 @@ public sealed partial class ProfileForm
     private static readonly SelectOption[] Roles =
     [
         new(nameof(Turns.Both), "We interview each other"),
-        new(nameof(Turns.Candidate), "Only interview me"),
-        new(nameof(Turns.Interviewer), "I only interview"),
+        new(nameof(Turns.Candidate), "Candidate only"),
+        new(nameof(Turns.Interviewer), "Interviewer only"),
     ];
 
     private PartnerProfile _shown = null!;

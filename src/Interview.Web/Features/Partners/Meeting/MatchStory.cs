@@ -26,16 +26,16 @@ internal sealed record MatchStory(string Lead, string Title, string Text)
             + PartnerWords.Experience(match.Partner);
         return match switch
         {
-            { Kind: MatchOrigin.Now, HasAgreed: true } => new("Right now", "Waiting for their yes", facts),
+            { Kind: MatchOrigin.Now, HasAgreed: true } => new("Right now", "Waiting for their answer", facts),
             { Kind: MatchOrigin.Now } => new("Right now", $"{who} is waiting", facts),
             { HasAgreed: true } => new(
-                $"You asked for {Day(match)}",
+                $"You said yes to {Day(match)}",
                 when,
-                $"You'll know by {Times.Weekday(match.AnswerBy)}. If they can't, we'll ask the next person."),
+                $"You'll know by {Times.Weekday(match.AnswerBy)}. If they can't make it, we'll keep looking."),
             { Partner.Name: { } name } => new($"{name} suggests another time: {Day(match)}", $"{when}?", facts),
             { Kind: MatchOrigin.Asked } =>
-                new($"{who} needs a partner on {Day(match)}", $"Could you on {when}?", facts),
-            _ => new($"{who} is free on {Day(match)}, like you", $"{when}?", facts),
+                new($"{who} needs a partner on {Day(match)}", $"Can you do {when}?", facts),
+            _ => new($"{who} is also free on {Day(match)}", $"{when}?", facts),
         };
     }
 
@@ -63,23 +63,23 @@ internal sealed record MatchStory(string Lead, string Title, string Text)
                 ("Thanks for telling us", "The operator will read your report. You two won't be matched again."),
             { State: MatchState.Held } => ("That's a wrap", match switch
             {
-                { RoundToRate: not null } => $"One thing is left: tell {match.Name()} how it went.",
+                { RoundToRate: not null } => $"One last thing: tell {match.Name()} how it went.",
                 { Feedback: null, Answers: true } => $"You'll see the feedback here once {match.Name()} has sent it.",
                 _ => $"You practiced with {match.Name()}.",
             }),
             { State: MatchState.Left, HasEnded: true } => ("You left early", "It doesn't count as a miss."),
             { State: MatchState.Left } => ($"{match.Subject()} has left", "It doesn't count against you."),
             { State: MatchState.Missed, HasArrived: true } =>
-                ($"{match.Subject()} didn't come", "Sorry about that. It doesn't count against you."),
+                ($"{match.Subject()} didn't show up", "Sorry about that. It doesn't count against you."),
             { State: MatchState.Missed, HasPartnerArrived: true } =>
-                ("You missed it", $"{match.Subject()} waited, and has moved on."),
+                ("You missed it", $"{match.Subject()} waited, then moved on."),
             { State: MatchState.Missed } => ("You missed it", "The room has closed."),
-            { State: MatchState.Canceled, HasEnded: true } => ("Canceled", $"We've told {match.Name()}."),
+            { State: MatchState.Canceled, HasEnded: true } => ("Canceled", "This interview is off."),
             { State: MatchState.Canceled } =>
-                ("This one is off", "If you were looking for a partner, we're looking again."),
-            { HasEnded: true } => ("No problem", "You won't meet at this time."),
-            { Kind: MatchOrigin.Now } => ("That didn't work out", "One of you didn't say yes in time."),
-            _ => ("That time didn't work out", "If you were looking for a partner, we still are."),
+                ("This one was canceled", "If you were looking for a partner, we're looking again."),
+            { HasEnded: true } => ("No problem", "That time isn't booked."),
+            { Kind: MatchOrigin.Now } => ("That didn't work out", "One of you passed, or didn't answer in time."),
+            _ => ("That time didn't work out", "If you were looking for a partner, we'll keep looking."),
         };
         return new MatchStory($"{Day(match)}, {Times.Minute(match.Time.Start)}", title, text);
     }
