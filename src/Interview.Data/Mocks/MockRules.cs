@@ -64,6 +64,7 @@ internal static class MockRules
         MockEventKind.Reviewed => session is { IsAlone: true, IsEnded: true } && !IsMarked(session),
         MockEventKind.Swapped =>
             session is { IsEnded: true, HasPartner: true, IsAssessed: false, NextRound: null, Match: null },
+        MockEventKind.Said when session is { Match: not null, IsStarted: false } => true, // strangers say hi
         _ when !session.IsStarted || session.IsEnded => false,
         MockEventKind.Judged => session.Stage == 0
             && session.Events.Count(one => one.Kind == MockEventKind.Judged) < CodingRounds.AttemptsMost,

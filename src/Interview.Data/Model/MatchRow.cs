@@ -32,6 +32,9 @@ internal sealed class MatchRow
     /// <summary>The meeting link that a colleague has pasted; it's deleted at the end.</summary>
     public string? Link { get; set; }
 
+    /// <summary>Whether both have been in the room at the same time.</summary>
+    public bool HasBegun { get; set; }
+
     /// <summary>Since when the clock waits for someone who's gone; null while it doesn't.</summary>
     public DateTimeOffset? WaitsSince { get; set; }
 
@@ -46,6 +49,6 @@ internal sealed class MatchRow
     /// <summary>Whether both have said yes at some point, and so know each other's names.</summary>
     public bool WasAgreed => Seats.Exists(seat => seat.Mock is not null);
 
-    /// <summary>Whether both have come to the room.</summary>
-    public bool HaveMet => Seats is [{ ArrivedAt: not null }, { ArrivedAt: not null }];
+    /// <summary>Whether it's over, and both were there.</summary>
+    public bool HaveMet => State is MatchState.Held or MatchState.Left;
 }

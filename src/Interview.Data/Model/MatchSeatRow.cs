@@ -1,5 +1,6 @@
 using Interview.Data.Partners;
 using Interview.Data.Preferences;
+using Interview.Practice.Partners;
 
 namespace Interview.Data.Model;
 
@@ -50,6 +51,9 @@ internal sealed class MatchSeatRow
     /// <summary>Whether it was they who said no, canceled, or left.</summary>
     public bool HasEnded { get; set; }
 
+    /// <summary>Whether it was called off, and they haven't opened its page since.</summary>
+    public bool IsUnaware { get; set; }
+
     /// <summary>Whether they left after their own round had begun, and before they had interviewed.</summary>
     public bool OwesInterview { get; set; }
 
@@ -81,6 +85,12 @@ internal sealed class MatchSeatRow
 
     /// <summary>The partner; null if they've deleted their account.</summary>
     public MatchSeatRow? Other => Match.Seats.Find(seat => seat.UserId != UserId);
+
+    /// <summary>Whether they were there at the start or later. A look at the room before that doesn't count.</summary>
+    public bool HasCome => SeenAt >= Match.StartsAt;
+
+    /// <summary>Whether it was booked on short notice, and they've never confirmed it: they may not know.</summary>
+    public bool MayNotKnow => RemindAt > Match.StartsAt - Deadlines.ToCancel;
 
     /// <summary>Whether they interview in one of the rounds.</summary>
     public bool Asks => AsksFirst || Match.Rounds == 2;

@@ -67,12 +67,15 @@ internal static class Booking
         }
 
         match.State = MatchState.Agreed;
-        other.News = match.Kind == MatchOrigin.Now ? null : MatchNews.Agreed;
+        seat.News = other.News = match.Kind == MatchOrigin.Now ? null : MatchNews.Agreed;
         var (mine, theirs) = (await ExperienceOf(work.Db, own), await ExperienceOf(work.Db, partner));
         seat.Mock = seat.Answers ? TurnOrder.Task(mine, theirs, designs, other.Answers ? theirs.Wish : null) : null;
         other.Mock = other.Answers ? TurnOrder.Task(theirs, mine, designs, seat.Mock) : null;
         await Book(work, own, seat);
         await Book(work, partner, other);
+
+        // The first yes may be hours old, or the app's in their name.
+        other.RemindAt ??= match.Kind == MatchOrigin.Now ? null : work.Now;
     }
 
     /// <summary>
@@ -86,9 +89,8 @@ internal static class Booking
         foreach (var seat in match.Seats)
         {
             (seat.HasEnded, seat.RemindAt) = (seat == by, null);
-            seat.News = isCalledOff && seat != by && match.Kind != MatchOrigin.Now
-                ? MatchNews.Canceled
-                : null;
+            seat.IsUnaware = isCalledOff && seat != by && match.Kind != MatchOrigin.Now;
+            seat.News = seat.IsUnaware ? MatchNews.Canceled : null;
             var partners = work.Db.Partners.AsTracking();
             if (wasBooked && await partners.SingleOrDefaultAsync(row => row.UserId == seat.UserId) is { } own)
             {
@@ -116,8 +118,11 @@ internal static class Booking
     private static async Task Book(MatchWork work, Person person, MatchSeatRow seat)
     {
         var (match, record) = (seat.Match, person.Reliability);
-        var remindAt = Deadlines.RemindAt(match.StartsAt, person.Seeker.Zone, hasMissed: record.Misses > 0);
-        (seat.RemindAt, seat.MustConfirm) = (remindAt > work.Now ? remindAt : null, record.MustConfirm);
+        var usual = Deadlines.RemindAt(match.StartsAt, person.Seeker.Zone, hasMissed: false);
+        var early = Deadlines.RemindAt(match.StartsAt, person.Seeker.Zone, hasMissed: record.Misses > 0);
+        DateTimeOffset?[] reminders = [early, usual, match.StartsAt - Deadlines.ToCancel];
+        seat.RemindAt = reminders.FirstOrDefault(time => time > work.Now);
+        seat.MustConfirm = record.MustConfirm && seat.RemindAt is not null;
         person.Row.IsLooking &= match.Kind == MatchOrigin.Now;
         person.Row.InLineUntil = match.Kind == MatchOrigin.Now ? work.Now : person.Row.InLineUntil;
         foreach (var other in person.Seats.Where(one => one.Match.State == MatchState.Proposed))
@@ -132,6 +137,11 @@ internal static class Booking
 
     private static async Task<Experience> ExperienceOf(InterviewDb db, Person person) => person.Experience with
     {
-        Designs = [.. await MockSeats.Of(db, person.Id).Select(row => row.Mock).Distinct().ToListAsync()],
+        Designs =
+        [
+            .. await MockSeats.Of(db, person.Id).Select(row => row.Mock).Distinct().ToListAsync(),
+            .. person.Seats.Where(seat => seat.Match.State == MatchState.Agreed)
+                .SelectMany(seat => seat.Match.Seats).Select(seat => seat.Mock).OfType<string>(),
+        ],
     };
 }

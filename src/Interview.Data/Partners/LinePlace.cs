@@ -10,4 +10,7 @@ public sealed record LinePlace(InterviewLevel Level, int Others, Guid? Match)
 {
     /// <summary>How many levels away their partner may be by now.</summary>
     public int Reach { get; init; }
+
+    /// <summary>Whether they want to be interviewed at all.</summary>
+    public bool WantsToAnswer { get; init; }
 }

@@ -6,7 +6,9 @@ namespace Interview.Data.Partners;
 /// <summary>What happens to a match because time passes.</summary>
 internal static class MatchClock
 {
-    /// <summary>After its end and this much silence, a match whose rounds weren't finished is over, too.</summary>
+    /// <summary>
+    /// After its end, and this much silence from one of the two, a match whose rounds weren't finished is over, too.
+    /// </summary>
     private static readonly TimeSpan Overtime = TimeSpan.FromMinutes(10);
 
     /// <summary>Whether <see cref="Advance"/> may have something to do.</summary>
@@ -35,7 +37,7 @@ internal static class MatchClock
             await MatchRounds.Dissolve(work, match, stays: match.Seats.FirstOrDefault());
             await Booking.End(work, match, MatchState.Canceled);
         }
-        else if (match.HaveMet)
+        else if (match.HasBegun)
         {
             await EndIfOver(work, match);
         }
@@ -46,7 +48,7 @@ internal static class MatchClock
         else if (match.Seats.Find(seat => HasLapsed(seat, now)) is { } silent)
         {
             await Booking.End(work, match, MatchState.Canceled, by: silent);
-            silent.News = MatchNews.Canceled;
+            (silent.IsUnaware, silent.News) = (true, MatchNews.Canceled);
         }
         else
         {
@@ -59,7 +61,7 @@ internal static class MatchClock
     public static async Task Miss(MatchWork work, MatchRow match)
     {
         match.Seats.ForEach(seat =>
-            seat.IsKept = seat.ArrivedAt is not null ? true : match.Kind == MatchOrigin.Now ? null : false);
+            seat.IsKept = seat.HasCome ? true : match.Kind == MatchOrigin.Now || seat.MayNotKnow ? null : false);
         await MatchRounds.Dissolve(work, match, stays: null);
         await Booking.End(work, match, MatchState.Missed);
     }
@@ -69,7 +71,7 @@ internal static class MatchClock
 
     private static async Task EndIfOver(MatchWork work, MatchRow match)
     {
-        var quietSince = match.Seats.Select(seat => seat.SeenAt).Append(match.Slot.End).Max();
+        var quietSince = new[] { match.Seats.Min(seat => seat.SeenAt), match.Slot.End }.Max();
         if (work.Now >= quietSince + Overtime || await MatchRounds.Current(work.Db, match) is null)
         {
             match.Seats.ForEach(seat => seat.IsKept = true);

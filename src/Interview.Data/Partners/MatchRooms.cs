@@ -30,18 +30,14 @@ public sealed class MatchRooms
                 return null;
             }
 
-            seat.SeenAt = work.Now;
-            if (seat.ArrivedAt is null)
-            {
-                (seat.ArrivedAt, seat.RemindAt, seat.Note) = (work.Now, null, null);
-                await MatchRounds.Seat(work, seat, seat.Match.Slot.MinutesFrom(work.Now)!.Value);
-            }
-
+            (seat.ArrivedAt, seat.RemindAt, seat.Note) = (seat.ArrivedAt ?? work.Now, null, null);
+            await Appear(work, seat, isEntering: true);
             return (await MatchRounds.Current(work.Db, seat.Match))?.Id;
         }, cancel);
 
     /// <summary>
-    /// Notes that someone's page is open. If their partner's has gone silent, the clock stops, and after three minutes
+    /// Notes that someone's page is open, so they know how the match stands. If their partner's has gone silent, the
+    /// clock stops, and after three minutes
     /// the app takes over.
     /// </summary>
     public Task Pulse(Guid user, Guid match, CancellationToken cancel = default) =>
@@ -49,10 +45,11 @@ public sealed class MatchRooms
         {
             if (seat is { ArrivedAt: not null, Match.State: MatchState.Agreed })
             {
-                seat.SeenAt = work.Now;
+                await Appear(work, seat, isEntering: false);
                 await Watch(work, seat);
             }
 
+            seat.IsUnaware = false;
             return true;
         }, cancel);
 
@@ -64,6 +61,21 @@ public sealed class MatchRooms
             return true;
         }, cancel);
 
+    /// <summary>Cancels a match whose partner hasn't said "Still good", and looks for someone else.</summary>
+    public Task GiveUp(Guid user, Guid match, CancellationToken cancel = default) =>
+        _door.Change(user, match, async (work, seat) =>
+        {
+            if (IsSilent(seat.Other, work.Now))
+            {
+                await MatchRounds.Dissolve(work, seat.Match, stays: null);
+                await Booking.End(work, seat.Match, MatchState.Canceled, by: seat.Other);
+                (seat.IsUnaware, seat.News) = (false, null);
+                (seat.Other!.IsUnaware, seat.Other.News) = (true, MatchNews.Canceled);
+            }
+
+            return true;
+        }, cancel);
+
     internal static bool IsHere(MatchSeatRow? seat, DateTimeOffset now) => now < seat?.SeenAt + Deadlines.Silence;
 
     /// <summary>
@@ -71,10 +83,10 @@ public sealed class MatchRooms
     /// </summary>
     internal static bool IsTooLateToCancel(MatchSeatRow seat, DateTimeOffset now) =>
         seat.Match.Kind != MatchOrigin.Now && now > seat.Match.StartsAt - Deadlines.ToCancel
-            && !IsSilent(seat.Other, now);
+            && !IsSilent(seat.Other, now) && !seat.HasCome && !seat.MayNotKnow;
 
     internal static bool IsSilent(MatchSeatRow? seat, DateTimeOffset now) =>
-        seat?.RemindAt is { } asked && now >= Deadlines.ConfirmBy(asked);
+        seat?.RemindAt is { } asked && now >= Deadlines.ConfirmBy(asked, seat.Match.StartsAt);
 
     internal static async Task Leave(MatchWork work, MatchSeatRow seat, bool canMiss)
     {
@@ -82,12 +94,16 @@ public sealed class MatchRooms
         if (match.State == MatchState.Proposed)
         {
             await Booking.End(work, match, seat.HasAgreed ? MatchState.Withdrawn : MatchState.Declined, by: seat);
+            if (seat.HasAgreed && match.Kind != MatchOrigin.Now)
+            {
+                await Matchmaker.Stop(work, seat.UserId); // or the same would be proposed again
+            }
         }
-        else if (match is { State: MatchState.Agreed, HaveMet: true })
+        else if (match is { State: MatchState.Agreed, HasBegun: true })
         {
             await Part(work, leaves: IsHere(seat.Other, now) ? seat : seat.Other!);
         }
-        else if (match.State == MatchState.Agreed && seat.ArrivedAt is not null && now >= match.StartsAt + Slot.Grace)
+        else if (match.State == MatchState.Agreed && seat.HasCome && now >= match.StartsAt + Slot.Grace)
         {
             await MatchClock.Miss(work, match);
         }
@@ -95,9 +111,19 @@ public sealed class MatchRooms
         {
             seat.IsKept = canMiss && IsTooLateToCancel(seat, now) ? false : null;
             await MatchRounds.Dissolve(work, match, stays: null);
-            await Booking.End(work, match, MatchState.Canceled, by: IsSilent(seat.Other, now) ? seat.Other : seat);
-            seat.Other!.News = match.Kind == MatchOrigin.Now ? null : MatchNews.Canceled;
-            seat.News = null;
+            await Booking.End(work, match, MatchState.Canceled, by: seat);
+        }
+    }
+
+    /// <summary>Notes that someone is in the room. The length of the rounds is settled once both are.</summary>
+    private static async Task Appear(MatchWork work, MatchSeatRow seat, bool isEntering)
+    {
+        var (match, isMeeting) = (seat.Match, IsHere(seat.Other, work.Now));
+        seat.SeenAt = work.Now;
+        if (!match.HasBegun && (isEntering || isMeeting))
+        {
+            match.HasBegun = isMeeting;
+            await MatchRounds.Seat(work, seat, match.Slot.MinutesFrom(work.Now)!.Value);
         }
     }
 

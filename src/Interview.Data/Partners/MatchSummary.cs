@@ -17,6 +17,9 @@ public sealed record MatchSummary(Guid Id, MatchState State, MatchTime Time)
     /// <summary>Whether it waits for their yes, or their "Still good".</summary>
     public bool NeedsAnswer { get; init; }
 
+    /// <summary>Whether it was called off, and they haven't opened its page since.</summary>
+    public bool IsUnaware { get; init; }
+
     /// <summary>Whether it counts as a miss, and they haven't said what happened.</summary>
     public bool OwesExcuse { get; init; }
 
@@ -30,7 +33,10 @@ public sealed record MatchSummary(Guid Id, MatchState State, MatchTime Time)
         {
             Kind = seat.Match.Kind,
             Moves = seat.Match.Moves,
-            NeedsAnswer = state == MatchState.Proposed ? !seat.HasAgreed : now >= seat.RemindAt,
+            NeedsAnswer = state == MatchState.Proposed
+                ? !seat.HasAgreed
+                : state == MatchState.Agreed && now >= seat.RemindAt,
+            IsUnaware = seat.IsUnaware,
             OwesExcuse = seat is { IsKept: false, Excuse: null },
             HasFeedback = seat.FeedbackShownAt is not null,
         };

@@ -64,7 +64,7 @@ public sealed record MatchView(Guid Id, MatchOrigin Kind, MatchState State, Matc
     /// <summary>Whether the reader has come to the room.</summary>
     public bool HasArrived { get; init; }
 
-    /// <summary>Whether the partner has.</summary>
+    /// <summary>Whether the partner has been there with them, or since the start.</summary>
     public bool HasPartnerArrived { get; init; }
 
     /// <summary>Whether a page of the partner's is open now.</summary>
@@ -90,6 +90,9 @@ public sealed record MatchView(Guid Id, MatchOrigin Kind, MatchState State, Matc
 
     /// <summary>Whether it was the reader who said no, canceled, or left.</summary>
     public bool HasEnded { get; init; }
+
+    /// <summary>Whether it was called off, and the reader sees that for the first time.</summary>
+    public bool IsUnaware { get; init; }
 
     /// <summary>Whether it counts as a miss, and the reader hasn't said what happened.</summary>
     public bool OwesExcuse { get; init; }

@@ -28,8 +28,9 @@ internal static class MatchViews
             AsksFirst = seat.AsksFirst,
             AskedMock = seat.Other?.Mock,
             OwnMock = match.EndedAt is not null || seat.Mock == both?.Own.Row.Wish ? seat.Mock : null,
-            HasArrived = seat.ArrivedAt is not null,
-            HasPartnerArrived = seat.Other?.ArrivedAt is not null,
+            HasArrived = match.State == MatchState.Agreed ? seat.ArrivedAt is not null : seat.HasCome,
+            HasPartnerArrived = match.HasBegun || seat.Other is { HasCome: true },
+            IsUnaware = seat.IsUnaware,
             HasEnded = seat.HasEnded,
             OwesExcuse = seat is { IsKept: false, Excuse: null },
             IsNeverAgain = seat.IsNeverAgain,
@@ -53,7 +54,7 @@ internal static class MatchViews
     {
         MatchState.Proposed when MatchClock.IsDue(match, now) => MatchState.Declined,
         MatchState.Agreed when match.Seats.Count < 2 => MatchState.Canceled,
-        MatchState.Agreed when !match.HaveMet && match.Slot.MinutesFrom(now) is null => MatchState.Missed,
+        MatchState.Agreed when !match.HasBegun && match.Slot.MinutesFrom(now) is null => MatchState.Missed,
         var state => state,
     };
 
@@ -61,7 +62,8 @@ internal static class MatchViews
     {
         var own = rounds.Find(round => round.Candidate == seat && round.IsStarted);
         var led = rounds.Find(round => round.Candidate != seat && round is { IsEnded: true, IsAlone: false });
-        var isOver = view.State == MatchState.Agreed && seat.Match.HaveMet && rounds.TrueForAll(round => round.IsEnded);
+        var isOver =
+            view.State == MatchState.Agreed && seat.Match.HasBegun && rounds.TrueForAll(round => round.IsEnded);
         return view with
         {
             State = isOver ? MatchState.Held : view.State,
@@ -77,14 +79,14 @@ internal static class MatchViews
         NeedsConfirming = now >= seat.RemindAt,
         MustConfirm = seat.MustConfirm,
         IsPartnerSilent = MatchRooms.IsSilent(seat.Other, now),
-        IsTooLateToCancel = MatchRooms.IsTooLateToCancel(seat, now),
+        IsTooLateToCancel = !seat.Match.HasBegun && MatchRooms.IsTooLateToCancel(seat, now),
         OwnNote = seat.Note,
         PartnerNote = seat.Other!.Note,
         CallKey = seat.Match.CallKey,
         Link = seat.Match.Link,
         IsOpen = now >= seat.Match.StartsAt - Deadlines.ToPrepare,
         IsPartnerHere = MatchRooms.IsHere(seat.Other, now),
-        IsPartnerLate = seat.Other.ArrivedAt is null && now >= seat.Match.StartsAt + Slot.Grace,
+        IsPartnerLate = !seat.Match.HasBegun && now >= seat.Match.StartsAt + Slot.Grace,
         TakeoverAt = seat.Match.WaitsSince + Deadlines.ToReturn,
     };
 }

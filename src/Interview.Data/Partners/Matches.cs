@@ -22,14 +22,21 @@ public sealed class Matches
         async work => await work.Seat(user, match) is { } seat ? await MatchViews.Of(work, seat) : null, cancel);
 
     /// <summary>
-    /// What every page shows: the match that waits for an answer, or else the next one. Null if neither.
+    /// What every page shows: a match that needs an answer, was just called off, or is next; or null.
     /// </summary>
-    public Task<MatchSummary?> Next(Guid user, CancellationToken cancel = default) => _door.Read(
-        async work => (await work.MatchesOf(user).Where(match => match.EndedAt == null).ToListAsync(cancel))
-            .Select(match => MatchSummary.Of(match.Seats.Find(seat => seat.UserId == user)!, work.Now))
-            .Where(one => one.State == MatchState.Agreed || one is { State: MatchState.Proposed, NeedsAnswer: true })
-            .MinBy(one => (one.Time.Start > work.Now + Deadlines.ToCancel && !one.NeedsAnswer, one.Time.Start)),
-        cancel);
+    public Task<MatchSummary?> Next(Guid user, CancellationToken cancel = default) => _door.Read(async work =>
+    {
+        var now = work.Now;
+        var matches = await work.MatchesOf(user)
+            .Where(match => match.EndedAt == null
+                || (match.StartsAt > now && match.Seats.Any(seat => seat.UserId == user && seat.IsUnaware)))
+            .ToListAsync(cancel);
+        return matches.Select(match => MatchSummary.Of(match.Seats.Find(seat => seat.UserId == user)!, now))
+            .Where(one => one.State == MatchState.Agreed || one.NeedsAnswer || one.IsUnaware)
+            .OrderByDescending(one => one.Time.Start <= now + Deadlines.ToCancel || one.NeedsAnswer || one.IsUnaware)
+            .ThenBy(one => one.Time.Start)
+            .FirstOrDefault();
+    }, cancel);
 
     /// <summary>Says yes to a proposal, or "Still good" to a match.</summary>
     /// <param name="user">Who says it.</param>

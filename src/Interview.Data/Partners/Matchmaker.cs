@@ -55,7 +55,9 @@ public sealed class Matchmaker
     }
 
     /// <summary>Stops looking for someone, and withdraws what's proposed to them. Agreed matches stay.</summary>
-    public Task Stop(Guid user, CancellationToken cancel = default) => _door.Change(async work =>
+    public Task Stop(Guid user, CancellationToken cancel = default) => _door.Change(work => Stop(work, user), cancel);
+
+    internal static async Task<bool> Stop(MatchWork work, Guid user)
     {
         if (await work.People.Find(user) is not { } own)
         {
@@ -69,7 +71,7 @@ public sealed class Matchmaker
 
         (own.Row.IsLooking, own.Row.WaitsSince, own.Row.ActiveUntil) = (false, null, work.Now);
         return true;
-    }, cancel);
+    }
 
     /// <summary>
     /// Pairs those who wait, and asks around for the rest. Any number of nodes can do so at the same time.

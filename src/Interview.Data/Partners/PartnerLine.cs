@@ -42,6 +42,7 @@ public sealed class PartnerLine
         return new LinePlace(own.Row.Level, others.Count, match)
         {
             Reach = WaitingLine.Reach(own.Row.InLineSince, now),
+            WantsToAnswer = own.Seeker.WantsToAnswer,
         };
     }, cancel);
 

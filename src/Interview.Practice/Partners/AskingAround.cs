@@ -24,10 +24,12 @@ internal static class AskingAround
         var (left, questions) = (others.ToList(), new List<Offer>());
         foreach (var seeker in seekers.OrderBy(seeker => seeker.Since))
         {
+            var asker = questions.Find(question => question.Partner.Id == seeker.Id)?.Seeker.Id;
             var own = left
-                .Where(other => Fit.Rounds(seeker, other) > 0)
+                .Where(other => Fit.Rounds(seeker, other) > 0 && other.Id != asker)
                 .OrderBy(other => Math.Abs(other.Level - seeker.Level))
                 .ThenBy(other => other.Taken.Length)
+                .Where(other => Fit.Offer(seeker, other, now)?.IsDue(now) != false) // those are paired later
                 .Select(other => Question(seeker, other, now))
                 .OfType<Offer>()
                 .Take(People)

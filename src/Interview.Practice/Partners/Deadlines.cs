@@ -46,8 +46,12 @@ internal static class Deadlines
         return (due.Hour < Morning ? new DateTimeOffset(evening, zone.GetUtcOffset(evening)) : due).ToUniversalTime();
     }
 
-    /// <summary>From when the partner of someone who hasn't said "Still good" can look for someone else.</summary>
-    public static DateTimeOffset ConfirmBy(DateTimeOffset remindAt) => remindAt + Hour;
+    /// <summary>
+    /// From when the partner of someone who hasn't said "Still good" can look for someone else. It's never earlier than
+    /// usual, which would give away their misses or their time zone.
+    /// </summary>
+    public static DateTimeOffset ConfirmBy(DateTimeOffset remindAt, DateTimeOffset start) =>
+        new[] { remindAt, start - ToCancel }.Max() + Hour;
 
     /// <summary>When the match of someone who has to say "Still good" is off without it.</summary>
     public static DateTimeOffset OffAt(DateTimeOffset start) => start - Fit.ShortNotice;

@@ -32,7 +32,7 @@ internal sealed record LinkTargets(
         "/designs", "/mock", "/quizzes", "/quiz/exam", "/plans", "/plans/interview", "/glossary", "/sources",
         "/practice", "/progress", "/settings", "/bookmarks", "/search", "/try", "/try/history", "/try/log",
         "/try/programs", "/teams", "/api", "/api/v1/openapi.json", "/api/v1/openapi-3.0.json", "/lookup",
-        "/interview-day", "/code", "/try/code", "/mock/code", "/sandbox", "/embed");
+        "/interview-day", "/code", "/try/code", "/mock/code", "/sandbox", "/embed", "/partners", "/partners/now");
 
     /// <summary>Reports a link that leads nowhere, and a picture that no words describe.</summary>
     public void Check(LinkUse link, FaultList faults)

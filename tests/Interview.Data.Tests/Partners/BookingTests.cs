@@ -30,8 +30,7 @@ public abstract class BookingTests(Database database)
         Assert.Equal(
             (true, false, "shortener", "limiter"), (hers.AsksFirst, his.AsksFirst, hers.AskedMock, his.AskedMock));
         Assert.Null(hers.OwnMock);
-        Assert.Equal(
-            (ana, MatchNews.Agreed), (await club.Tick()).Select(letter => (letter.User, letter.News)).Single());
+        Assert.Equal([MatchNews.Agreed, MatchNews.Agreed], (await club.Tick()).Select(letter => letter.News));
         Assert.Equal(match, (await club.Matches.Next(ben, Cancel))!.Id);
     }
 
@@ -82,6 +81,35 @@ public abstract class BookingTests(Database database)
     }
 
     [Fact]
+    public async Task What_someone_withdraws_is_not_proposed_again()
+    {
+        await using var club = await Open(database);
+        await club.Seeker("Ben", Evening);
+        var ana = await club.Seeker("Ana", Evening);
+        var match = await club.Of<Matchmaker>().Look(ana, (club.At(Evening), InterviewLevel.Senior), Cancel);
+
+        await club.Rooms.Leave(ana, match!.Value, Cancel);
+
+        Assert.Empty(await club.Tick());
+    }
+
+    [Fact]
+    public async Task A_yes_at_the_last_moment_is_no_miss_for_someone_who_has_not_heard_of_it()
+    {
+        await using var club = await Open(database);
+        var (ana, ben) = (await club.Seeker("Ana", 18), await club.Seeker("Ben"));
+        var question = (await club.Tick()).Single().Match.Id;
+        club.PassTo(16.5);
+
+        await club.Yes(ben, question);
+
+        Assert.True((await club.View(ana, question)).NeedsConfirming);
+        club.PassTo(20);
+        await club.Tick();
+        Assert.Equal(((0, 0), (0, 1)), ((await club.Home(ana)).Record, (await club.Home(ben)).Record));
+    }
+
+    [Fact]
     public async Task A_question_is_withdrawn_when_its_hours_are_no_longer_free()
     {
         await using var club = await Open(database);
@@ -111,6 +139,9 @@ public abstract class BookingTests(Database database)
         Assert.Empty((await club.Of<PartnerProfiles>().Calendar(key, Cancel))!);
         Assert.Equal((false, true), ((await club.Home(ana)).IsLooking, (await club.Home(ben)).IsLooking));
         Assert.Equal((0, 0), (await club.Home(ana)).Record);
+        Assert.True((await club.Matches.Next(ben, Cancel))!.IsUnaware);
+        await club.Rooms.Pulse(ben, match, Cancel);
+        Assert.Null(await club.Matches.Next(ben, Cancel));
     }
 
     [Fact]
@@ -128,7 +159,7 @@ public abstract class BookingTests(Database database)
         Assert.False((await club.View(ana, match)).IsPartnerSilent);
         club.PassTo(Evening - 2);
         Assert.True((await club.View(ana, match)).IsPartnerSilent);
-        await club.Rooms.Leave(ana, match, Cancel);
+        await club.Rooms.GiveUp(ana, match, Cancel);
 
         Assert.True(await club.Home(ana) is { IsLooking: true, Record: (0, 0) });
         Assert.Equal(MatchState.Canceled, (await club.View(ben, match)).State);

@@ -37,10 +37,12 @@ public abstract class MeetingTests(Database database)
     }
 
     [Fact]
-    public async Task Who_stops_waiting_has_kept_the_match_and_the_latecomer_has_missed_it()
+    public async Task Who_stops_waiting_has_kept_the_match_and_who_only_looked_in_early_has_missed_it()
     {
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
+        club.PassTo(Evening, minutes: -10);
+        await club.Rooms.Enter(ben, match, Cancel);
         club.PassTo(Evening);
         var round = (await club.Rooms.Enter(ana, match, Cancel))!.Value;
         club.PassTo(Evening, minutes: 5);

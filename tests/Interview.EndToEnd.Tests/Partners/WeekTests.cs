@@ -97,6 +97,9 @@ public sealed class WeekTests(Chromium chromium, AppWithPartners app) : IClassFi
         await ana.Enter();
         await ana.Picture("lobby");
         await ben.Enter();
+        await ben.Room.Say.FillAsync("Hi, Ana");
+        await ben.Page.Keyboard.PressAsync("Enter");
+        await Expect(ana.Room.Lines).ToContainTextAsync("Hi, Ana");
         await StartClock(ana, ben);
         await ana.Page.GetByLabel("Did they ask you something?").FillAsync("alias");
         await Expect(ana.Page.Locator("[data-found]").Last).ToContainTextAsync("First come, first served.");

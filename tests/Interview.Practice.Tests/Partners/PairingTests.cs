@@ -77,6 +77,16 @@ public sealed class PairingTests
     }
 
     [Fact]
+    public void Two_who_wait_for_their_own_level_are_not_asked_about_each_other_and_no_two_both_ways()
+    {
+        Seeker[] waiting = [Senior(1) with { Level = 0 }, Senior(2) with { Level = 2 }];
+        Seeker[] apart = [Senior(1), Senior(2, Hours(3, 18, 20))];
+
+        Assert.Empty(AskingAround.Questions(waiting, waiting, Monday));
+        Assert.Equal([(Id(1), Id(2))], Ids(AskingAround.Questions(apart, apart, Monday)));
+    }
+
+    [Fact]
     public void Someone_who_has_a_partner_is_asked_for_another_time()
     {
         var busy = Senior(2, []) with { Taken = [new(At(2, 18), At(2, 20))] };

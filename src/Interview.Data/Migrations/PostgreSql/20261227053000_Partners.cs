@@ -31,6 +31,7 @@ namespace Interview.Data.Migrations.PostgreSql
                     moves = table.Column<int>(type: "integer", nullable: false),
                     call_key = table.Column<string>(type: "text", nullable: false),
                     link = table.Column<string>(type: "text", nullable: true),
+                    has_begun = table.Column<bool>(type: "boolean", nullable: false),
                     waits_since = table.Column<DateTimeOffset>(type: "timestamp with time zone", nullable: true),
                     ended_at = table.Column<DateTimeOffset>(type: "timestamp with time zone", nullable: true)
                 },
@@ -93,6 +94,7 @@ namespace Interview.Data.Migrations.PostgreSql
                     arrived_at = table.Column<DateTimeOffset>(type: "timestamp with time zone", nullable: true),
                     seen_at = table.Column<DateTimeOffset>(type: "timestamp with time zone", nullable: true),
                     has_ended = table.Column<bool>(type: "boolean", nullable: false),
+                    is_unaware = table.Column<bool>(type: "boolean", nullable: false),
                     owes_interview = table.Column<bool>(type: "boolean", nullable: false),
                     is_kept = table.Column<bool>(type: "boolean", nullable: true),
                     excuse = table.Column<string>(type: "text", nullable: true),

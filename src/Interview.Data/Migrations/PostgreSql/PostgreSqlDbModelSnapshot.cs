@@ -1115,6 +1115,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("timestamp with time zone")
                         .HasColumnName("ended_at");
 
+                    b.Property<bool>("HasBegun")
+                        .HasColumnType("boolean")
+                        .HasColumnName("has_begun");
+
                     b.Property<string>("Kind")
                         .IsRequired()
                         .HasColumnType("text")
@@ -1219,6 +1223,10 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.Property<bool>("IsReportUnread")
                         .HasColumnType("boolean")
                         .HasColumnName("is_report_unread");
+
+                    b.Property<bool>("IsUnaware")
+                        .HasColumnType("boolean")
+                        .HasColumnName("is_unaware");
 
                     b.Property<string>("Level")
                         .IsRequired()

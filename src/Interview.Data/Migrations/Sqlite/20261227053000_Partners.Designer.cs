@@ -1113,6 +1113,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("INTEGER")
                         .HasColumnName("ended_at");
 
+                    b.Property<bool>("HasBegun")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("has_begun");
+
                     b.Property<string>("Kind")
                         .IsRequired()
                         .HasColumnType("TEXT")
@@ -1217,6 +1221,10 @@ namespace Interview.Data.Migrations.Sqlite
                     b.Property<bool>("IsReportUnread")
                         .HasColumnType("INTEGER")
                         .HasColumnName("is_report_unread");
+
+                    b.Property<bool>("IsUnaware")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("is_unaware");
 
                     b.Property<string>("Level")
                         .IsRequired()

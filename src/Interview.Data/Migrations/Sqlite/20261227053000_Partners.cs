@@ -31,6 +31,7 @@ namespace Interview.Data.Migrations.Sqlite
                     moves = table.Column<int>(type: "INTEGER", nullable: false),
                     call_key = table.Column<string>(type: "TEXT", nullable: false),
                     link = table.Column<string>(type: "TEXT", nullable: true),
+                    has_begun = table.Column<bool>(type: "INTEGER", nullable: false),
                     waits_since = table.Column<long>(type: "INTEGER", nullable: true),
                     ended_at = table.Column<long>(type: "INTEGER", nullable: true)
                 },
@@ -93,6 +94,7 @@ namespace Interview.Data.Migrations.Sqlite
                     arrived_at = table.Column<long>(type: "INTEGER", nullable: true),
                     seen_at = table.Column<long>(type: "INTEGER", nullable: true),
                     has_ended = table.Column<bool>(type: "INTEGER", nullable: false),
+                    is_unaware = table.Column<bool>(type: "INTEGER", nullable: false),
                     owes_interview = table.Column<bool>(type: "INTEGER", nullable: false),
                     is_kept = table.Column<bool>(type: "INTEGER", nullable: true),
                     excuse = table.Column<string>(type: "TEXT", nullable: true),

@@ -1110,6 +1110,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("INTEGER")
                         .HasColumnName("ended_at");
 
+                    b.Property<bool>("HasBegun")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("has_begun");
+
                     b.Property<string>("Kind")
                         .IsRequired()
                         .HasColumnType("TEXT")
@@ -1214,6 +1218,10 @@ namespace Interview.Data.Migrations.Sqlite
                     b.Property<bool>("IsReportUnread")
                         .HasColumnType("INTEGER")
                         .HasColumnName("is_report_unread");
+
+                    b.Property<bool>("IsUnaware")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("is_unaware");
 
                     b.Property<string>("Level")
                         .IsRequired()

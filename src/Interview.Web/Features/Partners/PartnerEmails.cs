@@ -40,6 +40,10 @@ internal static class PartnerEmails
     private static (string Subject, string Text, string Button) Words(MatchLetter letter, string when) =>
         (letter.News, Who: PartnerWords.Engineer(letter.PartnerLevel)) switch
         {
+            (MatchNews.Proposed, _) when letter.Match.Moves > 0 => (
+                $"Can you do {when} instead?",
+                "Your partner can't make the earlier time, so that one is off. They suggest this one.",
+                "Answer"),
             (MatchNews.Proposed, var who) when letter.Match.Kind == MatchOrigin.Asked =>
                 ($"Could you practice on {when}?", $"{who} is free on {when}. Could you make it?", "Answer"),
             (MatchNews.Proposed, var who) =>

@@ -32,7 +32,8 @@ internal static class Prompter
     }
 
     /// <summary>
-    /// Ends the round. A partner whom the app has found marks only what they hear, so the rest was missed.
+    /// Ends the round. A partner whom the app has found marks only what they hear, so the rest of what they got
+    /// to was missed.
     /// </summary>
     public static NewMockEvent[] Finish(Round round)
     {
@@ -41,12 +42,17 @@ internal static class Prompter
         [
             .. from point in round.Script.Points
                let place = Findings.PlaceOf(point)
-               where round.Session.Match is not null && point.Stage <= round.Stage
+               where round.Session.Match is not null && WasAsked(round, point)
                    && marks.By(MockRole.Interviewer, place) is null
                select new NewMockEvent(MockRole.Interviewer, MockEventKind.Marked, $"{place} {MockMarks.Missed}"),
             new(MockRole.Interviewer, MockEventKind.Ended),
         ];
     }
+
+    private static bool WasAsked(Round round, RubricPoint point) =>
+        point.Dive is { } dive ? round.Made(Move.Dive).Any(line => line.Cue!.Number == dive && line.Words.Length > 0)
+        : point.Stage == round.LastStage ? round.Made(Move.Curveball).Any(line => line.Words.Length > 0)
+        : point.Stage <= round.Stage;
 
     private static ScriptLine? Remark(Cue cue, string when, string? words) =>
         words is null ? null : new(cue, when, words, [cue.Say(words)]);

@@ -32,8 +32,8 @@ internal sealed class FeedbackChoices
         ];
 
         // Without a missed point, it's one that they never got to. Someone who made them all can still go deeper.
-        IEnumerable<RubricPoint>[] choices =
-            [heard[false].Where(point => point.Stage <= round.Stage), heard[false], heard[true]];
+        var missed = heard[false].Where(point => marks.By(MockRole.Interviewer, Findings.PlaceOf(point)) == false);
+        IEnumerable<RubricPoint>[] choices = [missed, heard[false], heard[true]];
         Changes = [.. choices.FirstOrDefault(points => points.Any()) ?? []];
     }
 

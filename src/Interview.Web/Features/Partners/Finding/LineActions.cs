@@ -37,7 +37,7 @@ internal static class LineActions
         return TypedResults.Ok(new Pulse
         {
             Go = place.Match is { } match ? MatchActions.Address(match) : null,
-            Send = seconds <= 0 ? "with-app" : null,
+            Send = seconds <= 0 && place.WantsToAnswer ? "with-app" : null,
             Texts = new Dictionary<string, string>(StringComparer.Ordinal)
             {
                 ["line-who"] = place.Others switch
@@ -52,8 +52,8 @@ internal static class LineActions
                     1 => "We're looking one level up and down, too.",
                     _ => "We're looking at all levels.",
                 },
-                ["line-left"] = seconds > 60
-                    ? $"In {(seconds + 59) / 60} minutes, the app interviews you."
+                ["line-left"] = !place.WantsToAnswer ? "Wait as long as you like."
+                    : seconds > 60 ? $"In {(seconds + 59) / 60} minutes, the app interviews you."
                     : "In under a minute, the app interviews you.",
             },
         });

@@ -97,7 +97,7 @@ internal static class MatchActions
             return TypedResults.NotFound();
         }
 
-        await rooms.Leave(user, id);
+        await (value == "other" ? rooms.GiveUp(user, id) : rooms.Leave(user, id));
         return TypedResults.LocalRedirect((value, await matches.Find(user, id)) switch
         {
             ("now", _) => LineActions.Address,
@@ -116,7 +116,7 @@ internal static class MatchActions
             return TypedResults.NotFound();
         }
 
-        if (match is { State: MatchState.Agreed, HasArrived: true })
+        if (match is { State: MatchState.Agreed, HasArrived: true } or { IsUnaware: true })
         {
             await rooms.Pulse(user, id);
             match = await matches.Find(user, id) ?? match;

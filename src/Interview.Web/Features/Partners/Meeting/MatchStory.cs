@@ -32,7 +32,8 @@ internal sealed record MatchStory(string Lead, string Title, string Text)
                 $"You said yes to {Day(match)}",
                 when,
                 $"You'll know by {Times.Weekday(match.AnswerBy)}. If they can't make it, we'll keep looking."),
-            { Partner.Name: { } name } => new($"{name} suggests another time: {Day(match)}", $"{when}?", facts),
+            { Partner.Name: { } name } =>
+                new($"{name} can't make your time, and suggests {Day(match)}", $"{when}?", facts),
             { Kind: MatchOrigin.Asked } =>
                 new($"{who} needs a partner on {Day(match)}", $"Can you do {when}?", facts),
             _ => new($"{who} is also free on {Day(match)}", $"{when}?", facts),
@@ -64,7 +65,8 @@ internal sealed record MatchStory(string Lead, string Title, string Text)
             { State: MatchState.Held } => ("That's a wrap", match switch
             {
                 { RoundToRate: not null } => $"One last thing: tell {match.Name()} how it went.",
-                { Feedback: null, Answers: true } => $"You'll see the feedback here once {match.Name()} has sent it.",
+                { Feedback: null, IsOwnRoundOver: true } =>
+                    $"You'll see the feedback here once {match.Name()} has sent it.",
                 _ => $"You practiced with {match.Name()}.",
             }),
             { State: MatchState.Left, HasEnded: true } => ("You left early", "It doesn't count as a miss."),
@@ -77,6 +79,8 @@ internal sealed record MatchStory(string Lead, string Title, string Text)
             { State: MatchState.Canceled, HasEnded: true } => ("Canceled", "This interview is off."),
             { State: MatchState.Canceled } =>
                 ("This one was canceled", "If you were looking for a partner, we're looking again."),
+            { State: MatchState.Withdrawn, HasEnded: true, Kind: not MatchOrigin.Now } =>
+                ("Withdrawn", "We've stopped looking for you. Pick a time to start again."),
             { HasEnded: true } => ("No problem", "That time isn't booked."),
             { Kind: MatchOrigin.Now } => ("That didn't work out", "One of you passed, or didn't answer in time."),
             _ => ("That time didn't work out", "If you were looking for a partner, we'll keep looking."),
