@@ -113,7 +113,9 @@ public sealed class Matchmaker
         var pairs = Pairing.Pair([.. people.Where(one => one.IsWaiting).Select(one => one.Seeker)], now);
         var paired = pairs.SelectMany(pair => new[] { pair.Seeker.Id, pair.Partner.Id }).ToHashSet();
         var rest = people.FindAll(one => !paired.Contains(one.Id));
-        var alone = rest.Where(one => IsDueToAsk(one, now)).Select(one => one.Seeker).ToList();
+        var waiting = rest.Where(one => one.IsWaiting).Select(one => one.Seeker).ToList();
+        var alone = rest.Where(one => IsDueToAsk(one, now) && AskingAround.IsAlone(one.Seeker, waiting, now))
+            .Select(one => one.Seeker);
         var questions =
             AskingAround.Questions(alone, rest.Where(one => one.CanBeAsked(now)).Select(one => one.Seeker), now);
 

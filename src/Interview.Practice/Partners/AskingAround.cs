@@ -14,6 +14,10 @@ internal static class AskingAround
     /// <summary>From one question to a person to the next.</summary>
     public static TimeSpan Rest { get; } = TimeSpan.FromDays(1);
 
+    /// <summary>Whether no one who waits fits someone. If one at another level does, they're paired in time.</summary>
+    public static bool IsAlone(Seeker seeker, IEnumerable<Seeker> waiting, DateTimeOffset now) =>
+        !waiting.Any(other => Fit.Offer(seeker, other, now) is not null);
+
     /// <summary>The questions for some people, those who have waited longest first. No one gets two.</summary>
     /// <param name="seekers">Those whom no one fits.</param>
     /// <param name="others">Those who may get a question now.</param>
@@ -29,7 +33,6 @@ internal static class AskingAround
                 .Where(other => Fit.Rounds(seeker, other) > 0 && other.Id != asker)
                 .OrderBy(other => Math.Abs(other.Level - seeker.Level))
                 .ThenBy(other => other.Taken.Length)
-                .Where(other => Fit.Offer(seeker, other, now)?.IsDue(now) != false) // those are paired later
                 .Select(other => Question(seeker, other, now))
                 .OfType<Offer>()
                 .Take(People)

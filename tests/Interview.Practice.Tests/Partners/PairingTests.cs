@@ -77,12 +77,13 @@ public sealed class PairingTests
     }
 
     [Fact]
-    public void Two_who_wait_for_their_own_level_are_not_asked_about_each_other_and_no_two_both_ways()
+    public void No_one_is_asked_for_two_who_will_be_paired_and_no_two_are_asked_both_ways()
     {
         Seeker[] waiting = [Senior(1) with { Level = 0 }, Senior(2) with { Level = 2 }];
         Seeker[] apart = [Senior(1), Senior(2, Hours(3, 18, 20))];
 
-        Assert.Empty(AskingAround.Questions(waiting, waiting, Monday));
+        Assert.False(AskingAround.IsAlone(waiting[0], waiting, Monday));
+        Assert.True(AskingAround.IsAlone(apart[0], apart, Monday));
         Assert.Equal([(Id(1), Id(2))], Ids(AskingAround.Questions(apart, apart, Monday)));
     }
 

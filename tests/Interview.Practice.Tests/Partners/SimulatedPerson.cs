@@ -16,7 +16,7 @@ internal sealed class SimulatedPerson
         var today = TimeZoneInfo.ConvertTime(arrival, zone).Date;
         var free = Enumerable.Range(0, 7).SelectMany(days => FreeStretches(today.AddDays(days))).ToList();
         var marked = free.Where(_ => dice.Hits(0.6)).SelectMany(hours => hours);
-        var level = dice.Below(100) switch { < 35 => 0, < 82 => 1, _ => 2 };
+        var level = dice.Below(100) switch { < 40 => 0, < 78 => 1, _ => 2 };
         _truly = FreeTime.Of(free.SelectMany(hours => hours), zone);
         Seeker = new Seeker(People.Id(number), level, FreeTime.Of(marked, zone), arrival) { Zone = zone };
         IsForgetful = dice.Below(7) == 0;
@@ -47,7 +47,7 @@ internal sealed class SimulatedPerson
     public Offer? Choose(IEnumerable<Seeker> others) =>
         Fit.Offers(Seeker with { Free = _truly }, others, Seeker.Since)
             .Take(1)
-            .FirstOrDefault(offer => offer.Gap == 0 || _dice.Hits(0.2));
+            .FirstOrDefault(offer => offer.Gap == 0 || _dice.Hits(0.22));
 
     /// <summary>When they answer an email.</summary>
     public DateTimeOffset Reads(DateTimeOffset sent) => Awake(sent.AddHours(_dice.Below(4)), Seeker.Zone);

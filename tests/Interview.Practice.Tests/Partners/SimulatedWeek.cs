@@ -60,7 +60,9 @@ internal sealed class SimulatedWeek
             Propose(offer, hasSeekerAgreed: false);
         }
 
-        var alone = Looking.FindAll(person => _now >= person.AskedAroundAt + AskingAround.Every);
+        var waiting = Looking;
+        var alone = waiting.FindAll(person => _now >= person.AskedAroundAt + AskingAround.Every
+            && AskingAround.IsAlone(person.Seeker, waiting.Select(other => other.Seeker), _now));
         alone.ForEach(person => person.AskedAroundAt = _now);
         var others = _people.Values.Where(
             person => alone.Count > 0 && person.IsHere(_now) && _now >= person.AskedAt + AskingAround.Rest);
