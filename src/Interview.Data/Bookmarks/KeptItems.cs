@@ -22,6 +22,12 @@ public sealed class KeptItems
             .Select(row => new KeptItem(row.Item, row.IsBookmarked, row.IsRead, row.Note != null))
             .FirstOrDefault());
 
+    private readonly Func<InterviewDb, Guid, IAsyncEnumerable<KeptItem>> _all = EF.CompileAsyncQuery(
+        (InterviewDb db, Guid user) => db.KeptItems
+            .Where(row => row.UserId == user)
+            .OrderByDescending(row => row.ChangedAt)
+            .Select(row => new KeptItem(row.Item, row.IsBookmarked, row.IsRead, row.Note != null)));
+
     internal KeptItems(ITransactions transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
     {
         (_transactions, _contexts, _time) = (transactions, contexts, time);
@@ -38,14 +44,7 @@ public sealed class KeptItems
         }
 
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        return
-        [
-            .. await db.KeptItems
-                .Where(row => row.UserId == user)
-                .OrderByDescending(row => row.ChangedAt)
-                .Select(row => new KeptItem(row.Item, row.IsBookmarked, row.IsRead, row.Note != null))
-                .ToListAsync(cancel),
-        ];
+        return [.. await _all(db, user.Value).ToListAsync(cancel)];
     }
 
     /// <summary>What a learner keeps on an item, or null.</summary>

@@ -17,6 +17,14 @@ public sealed class AnswerLog
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly TimeProvider _time;
 
+    // Compiled, since every page of a learner asks for it.
+    private readonly Func<InterviewDb, Guid, CancellationToken, Task<DateTimeOffset?>> _lastAt = EF.CompileAsyncQuery(
+        (InterviewDb db, Guid user, CancellationToken _) => db.Attempts
+            .Where(attempt => attempt.UserId == user)
+            .OrderByDescending(attempt => attempt.At)
+            .Select(attempt => (DateTimeOffset?)attempt.At)
+            .FirstOrDefault());
+
     internal AnswerLog(IDbContextFactory<InterviewDb> contexts, TimeProvider time)
     {
         (_contexts, _time) = (contexts, time);
@@ -76,11 +84,7 @@ public sealed class AnswerLog
     public async Task<DateTimeOffset?> LastAt(Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        return await db.Attempts
-            .Where(attempt => attempt.UserId == user)
-            .OrderByDescending(attempt => attempt.At)
-            .Select(attempt => (DateTimeOffset?)attempt.At)
-            .FirstOrDefaultAsync(cancel);
+        return await _lastAt(db, user, cancel);
     }
 
     /// <summary>The seeds with which a learner was asked a question, one for each answer.</summary>

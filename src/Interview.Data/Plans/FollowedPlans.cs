@@ -13,6 +13,10 @@ public sealed class FollowedPlans
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly TimeProvider _time;
 
+    // Compiled, since every page of a learner asks for it.
+    private readonly Func<InterviewDb, Guid, CancellationToken, Task<StudyPlanRow?>> _last = EF.CompileAsyncQuery(
+        (InterviewDb db, Guid user, CancellationToken _) => db.StudyPlans.SingleOrDefault(row => row.UserId == user));
+
     internal FollowedPlans(ITransactions transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
     {
         (_transactions, _contexts, _time) = (transactions, contexts, time);
@@ -40,9 +44,7 @@ public sealed class FollowedPlans
     public async Task<FollowedPlan?> Last(Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        return await db.StudyPlans.SingleOrDefaultAsync(row => row.UserId == user, cancel) is { } plan
-            ? From(plan)
-            : null;
+        return await _last(db, user, cancel) is { } plan ? From(plan) : null;
     }
 
     /// <summary>Starts a plan in the place of any other, or the same one anew.</summary>

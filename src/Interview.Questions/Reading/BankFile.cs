@@ -47,9 +47,13 @@ internal sealed partial record BankFile(string Path, string Text, FaultList Faul
 
     private static bool IsRegister(string path) => System.IO.Path.GetExtension(path) is ".yaml" or ".tsv";
 
-    private static string Normalized(string text) => LineStart().Replace(
-        text.TrimStart('\uFEFF').ReplaceLineEndings("\n"),
-        start => start.Value.Replace('\u00A0', ' '));
+    private static string Normalized(string text)
+    {
+        var lines = text.TrimStart('\uFEFF').ReplaceLineEndings("\n");
+        return lines.Contains('\u00A0', StringComparison.Ordinal)
+            ? LineStart().Replace(lines, start => start.Value.Replace('\u00A0', ' '))
+            : lines;
+    }
 
     // With a key still held, some keyboards type a no-break space. After one, Markdown sees no heading and no list.
     [GeneratedRegex(

@@ -67,6 +67,7 @@ internal static class InterviewApp
             .AddHsts(Hsts(builder.Configuration))
             .AddResponseCompression(compression => compression.EnableForHttps = true)
             .Configure<BrotliCompressionProviderOptions>(brotli => brotli.Level = CompressionLevel.Optimal);
+        NewVisitorPages.AddTo(builder.Services);
         AddOperations(builder);
         AddPages(builder.Services);
     }
@@ -89,12 +90,6 @@ internal static class InterviewApp
             app.UseHsts();
         }
 
-        // These pages are long and hold nothing secret that their compressed length could tell. Neither do the lists
-        // of questions and of mock interviews, as long as they repeat no query.
-        app.UseWhen(
-            context => LongPages.Any(page => context.Request.Path.StartsWithSegments(page, StringComparison.Ordinal))
-                || (context.Request.Path.Value is "/questions" or "/mock" && !context.Request.QueryString.HasValue),
-            pages => pages.UseResponseCompression());
         UseFailurePages(app);
         app.UseVisitorLocale();
         app.UseMiddleware<OperatingWithoutDatabase>();
@@ -107,6 +102,7 @@ internal static class InterviewApp
         app.UseMiddleware<ZoneNotes>();
         app.UseMiddleware<AccessLog>();
         app.UseAuthorization();
+        UseCachingAndCompression(app);
         UseForms(app);
         MapPages(app);
     }
@@ -126,6 +122,18 @@ internal static class InterviewApp
         app.UseAuthentication();
         app.UseMiddleware<EarlierSignIns>();
         app.UseMiddleware<SignInGate>();
+    }
+
+    private static void UseCachingAndCompression(WebApplication app)
+    {
+        app.UseOutputCache();
+
+        // These pages are long and hold nothing secret that their compressed length could tell. Neither do the lists
+        // of questions and of mock interviews, as long as they repeat no query.
+        app.UseWhen(
+            context => LongPages.Any(page => context.Request.Path.StartsWithSegments(page, StringComparison.Ordinal))
+                || (context.Request.Path.Value is "/questions" or "/mock" && !context.Request.QueryString.HasValue),
+            pages => pages.UseResponseCompression());
     }
 
     private static void UseForms(WebApplication app)

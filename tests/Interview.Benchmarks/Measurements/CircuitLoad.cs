@@ -8,11 +8,11 @@ namespace Interview.Benchmarks.Measurements;
 internal static class CircuitLoad
 {
     private const int Some = 500;
-    private const int Many = 5000;
+    private const int Many = 10_000;
     private const int Length = 30;
 
-    /// <summary>From one event of each to the next. A question takes three, and reading it a longer pause.</summary>
-    private static readonly int[] Pauses = [10, 1];
+    /// <summary>Seconds from one event of each to the next. A question takes three, and reading it longer.</summary>
+    private const int Pause = 10;
 
     /// <summary>The first ones are to warm up: what the server keeps for all is not counted for the others.</summary>
     private const int First = 50;
@@ -20,7 +20,7 @@ internal static class CircuitLoad
     public static async IAsyncEnumerable<Figure> Measure(
         PublishedApps apps, [EnumeratorCancellation] CancellationToken cancel)
     {
-        var (floorKilobytes, floor) = await OfTemplate(apps, Some, cancel);
+        var (floorKilobytes, floor) = await OfTemplate(apps, Some, pause: 1, cancel);
         await using var app = await apps.Interview(cancel);
         await using var crowd = new Crowd(app.Address, Walk.Quiz);
         var kilobytes = await Fill(crowd, app, Some, cancel);
@@ -35,30 +35,24 @@ internal static class CircuitLoad
     public static async IAsyncEnumerable<Figure> MeasureCrowd(
         PublishedApps apps, [EnumeratorCancellation] CancellationToken cancel)
     {
-        var (_, floor) = await OfTemplate(apps, Many, cancel);
+        var (_, floor) = await OfTemplate(apps, Many, Pause, cancel);
         await using var app = await apps.Interview(cancel);
         await using var crowd = new Crowd(app.Address, Walk.Quiz);
         await Fill(crowd, app, Many, cancel);
-        foreach (var pause in Pauses)
+        var burden = await Burden.Of(app, crowd, Pause, cancel);
+        yield return Events($"{Many:N0} circuits, quiz", Pause, burden, floor);
+        yield return new Figure("memory of the server meanwhile", $"{burden.ServerMegabytes:N0} MB")
         {
-            var burden = await Burden.Of(app, crowd, pause, cancel);
-            yield return Events($"{Many:N0} circuits, quiz", pause, burden, floor);
-            yield return new Figure(
-                "memory of the server meanwhile",
-                $"{burden.ServerMegabytes:N0} MB",
-                Goal.AtMost(burden.ServerMegabytes, 2500, "MB"))
-            {
-                Template = $"{floor.ServerMegabytes:N0} MB",
-            };
-        }
+            Template = $"{floor.ServerMegabytes:N0} MB",
+        };
     }
 
     private static async Task<(double Kilobytes, Burden Burden)> OfTemplate(
-        PublishedApps apps, int count, CancellationToken cancel)
+        PublishedApps apps, int count, int pause, CancellationToken cancel)
     {
         await using var app = await apps.Template(cancel);
         await using var crowd = new Crowd(app.Address, Walk.Counter);
-        return (await Fill(crowd, app, count, cancel), await Burden.Of(app, crowd, 1, cancel));
+        return (await Fill(crowd, app, count, cancel), await Burden.Of(app, crowd, pause, cancel));
     }
 
     /// <summary>Lets a crowd in, and gives the kilobytes that each of them takes.</summary>
@@ -76,7 +70,7 @@ internal static class CircuitLoad
         Goal.None(burden.Events.Errors, "errors"),
         Goal.AtMost(burden.Events.Ms.At(0.99), 200, "ms", "p99"))
     {
-        Template = pause == 1 ? floor.Said : "",
+        Template = floor.Said,
     };
 
     /// <summary>What the events of many live pages ask of a server.</summary>

@@ -2,6 +2,8 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using Interview.Benchmarks.Apps;
+using Interview.Benchmarks.Learners;
+using Interview.Data;
 
 namespace Interview.Benchmarks.Measurements;
 
@@ -15,45 +17,57 @@ internal static partial class PageRate
     public static async IAsyncEnumerable<Figure> Measure(
         PublishedApps apps, [EnumeratorCancellation] CancellationToken cancel)
     {
-        foreach (var (page, load, floor) in await Loads(apps, core: null, cancel))
+        var database = apps.NewDatabase();
+        var cookies = await YearOfAnswers.Fill(apps, database, new BulkSqlite(database.ConnectionString), 1, cancel);
+        Reading[] byNewVisitors = [.. ReadingPage.All.Select(page => new Reading(page, Cookie: null))];
+        Reading[] byAll = [.. byNewVisitors, .. ReadingPage.All.Select(page => new Reading(page, cookies[0]))];
+        foreach (var (reading, load, floor) in await Loads(apps, database, byAll, core: null, cancel))
         {
             var share = load.PerSecond / floor.PerSecond;
             yield return new Figure(
-                $"reading page: {page.Name}",
+                $"{reading}",
                 $"{load} ({share:0.00} of the template)",
-                Goal.AtLeast(share, page.LeastShare, "of the template"))
+                Goal.AtLeast(share, reading.LeastShare, "of the template"))
             {
                 Template = $"{floor}",
             };
         }
 
-        var (latest, late, beside) = (await Loads(apps, core: 0, cancel)).MaxBy(one => one.Load.LateMs);
+        var (latest, late, beside) =
+            (await Loads(apps, database, byNewVisitors, core: 0, cancel)).MaxBy(one => one.Load.LateMs);
         yield return new Figure(
-            $"server on one core, reading page with the highest p99: {latest.Name}",
-            $"{late}",
-            Goal.AtMost(late.LateMs, 15, "ms", "p99"))
+            $"server on one core, the highest p99: {latest}", $"{late}", Goal.AtMost(late.LateMs, 15, "ms", "p99"))
         {
             Template = $"{beside}",
         };
     }
 
-    private static async Task<List<(ReadingPage Page, Load Load, Load Floor)>> Loads(
-        PublishedApps apps, int? core, CancellationToken cancel)
+    private static async Task<List<(Reading Reading, Load Load, Load Floor)>> Loads(
+        PublishedApps apps, DatabaseOptions database, Reading[] readings, int? core, CancellationToken cancel)
     {
         await using var template = await apps.Template(cancel, core);
-        await using var interview = await apps.Interview(cancel, core: core);
+        await using var interview = await apps.Interview(cancel, core: core, database: database);
         var floor = new List<Load>();
-        var pages = ReadingPage.All.Select(page => (Page: page, Loads: new List<Load>())).ToList();
+        var all = readings.Select(reading => (Reading: reading, Loads: new List<Load>())).ToList();
         for (var round = 0; round < WarmUps + Rounds; round++)
         {
-            floor.Add(await Load.On(template.Address, core, cancel));
-            foreach (var (page, loads) in pages)
+            floor.Add(await Load.On(template.Address, cookie: null, core, cancel));
+            foreach (var ((page, cookie), loads) in all)
             {
-                loads.Add(await Load.On(new Uri(interview.Address, page.Path), core, cancel));
+                loads.Add(await Load.On(new Uri(interview.Address, page.Path), cookie, core, cancel));
             }
         }
 
-        return pages.ConvertAll(one => (one.Page, Load.Typical(one.Loads), Load.Typical(floor)));
+        return all.ConvertAll(one => (one.Reading, Load.Typical(one.Loads), Load.Typical(floor)));
+    }
+
+    /// <summary>A page, as a new visitor reads it, or with the cookie of someone with a year of answers.</summary>
+    private sealed record Reading(ReadingPage Page, string? Cookie)
+    {
+        public double LeastShare => Cookie is null ? 1 : 0.5;
+
+        /// <inheritdoc/>
+        public override string ToString() => $"{Page.Name}, {(Cookie is null ? "new visitor" : "learner")}";
     }
 
     /// <summary>What wrk says.</summary>
@@ -66,9 +80,10 @@ internal static partial class PageRate
             loads.Skip(WarmUps).Select(load => load.PerSecond).At(0.5),
             loads.Skip(WarmUps).Select(load => load.LateMs).At(0.5));
 
-        public static async Task<Load> On(Uri page, int? core, CancellationToken cancel)
+        public static async Task<Load> On(Uri page, string? cookie, int? core, CancellationToken cancel)
         {
-            string[] wrk = ["wrk", "-t1", "-c16", "-d3s", "--latency", page.AbsoluteUri];
+            string[] header = cookie is null ? [] : ["-H", $"Cookie: {cookie}"];
+            string[] wrk = ["wrk", "-t1", "-c16", "-d2s", "--latency", .. header, page.AbsoluteUri];
             var output = core is null
                 ? await Tool.Run(wrk[0], wrk[1..], cancel)
                 : await Tool.Run("taskset", ["-c", OtherCore, .. wrk], cancel);

@@ -5,8 +5,7 @@ namespace Interview.Benchmarks.Measurements;
 /// <summary>A page that is read and not worked on.</summary>
 /// <param name="Name">What it is.</param>
 /// <param name="Path">Where it is.</param>
-/// <param name="LeastShare">How fast it should be served, as a share of the empty template's page.</param>
-internal sealed record ReadingPage(string Name, string Path, double LeastShare = 0.5)
+internal sealed record ReadingPage(string Name, string Path)
 {
     /// <summary>One of each kind.</summary>
     public static ImmutableArray<ReadingPage> All { get; } =
@@ -18,7 +17,7 @@ internal sealed record ReadingPage(string Name, string Path, double LeastShare =
         new("scenarios", "/scenarios"),
         new("scenario", "/scenarios/quorum"),
         new("guides", "/guides"),
-        new("longest guide", "/guides/ai/serving", LeastShare: 0.2),
+        new("longest guide", "/guides/ai/serving"),
         new("worked design", "/designs/rate-limiter"),
         new("glossary", "/glossary"),
         new("documentation", "/docs/practice"),

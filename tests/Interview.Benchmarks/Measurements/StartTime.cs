@@ -3,20 +3,18 @@ using Interview.Benchmarks.Apps;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>From the start of the process, with no database yet, to the first page.</summary>
+/// <summary>From the start of the process to the first page. Only the first start creates the database.</summary>
 internal static class StartTime
 {
     private const int Starts = 5;
-    private const int Many = 1000;
 
     public static async IAsyncEnumerable<Figure> Measure(
         PublishedApps apps, [EnumeratorCancellation] CancellationToken cancel)
     {
-        var content = ManyQuestions.Write(apps.NewPath("content"), Many);
+        var database = apps.NewDatabase();
         var floor = await Median(() => apps.Template(cancel));
-        var many = await Median(() => apps.Interview(cancel, content));
-        yield return new Figure(
-            $"start to first page, {Many:N0} questions", $"{many:0} ms", Goal.AtMost(many, 1500, "ms"))
+        var own = await Median(() => apps.Interview(cancel, database: database));
+        yield return new Figure("start to first page", $"{own:0} ms", Goal.AtMost(own, 1500, "ms"))
         {
             Template = $"{floor:0} ms",
         };

@@ -76,14 +76,14 @@ internal static class YearOfAnswers
         Goal.AtMost(times.At(0.95), goal, "ms", "p95"));
 
     /// <summary>Fills a database; gives the cookies of some learners in it.</summary>
-    private static async Task<string[]> Fill(
+    public static async Task<string[]> Fill(
         PublishedApps apps, DatabaseOptions options, BulkDatabase database, int learners, CancellationToken cancel)
     {
-        var cookies = new string[Readers];
+        var cookies = new string[Math.Min(Readers, learners)];
         var date = DateTime.UtcNow.AddDays(30).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         await using (var app = await apps.Interview(cancel, database: options))
         {
-            for (var reader = 0; reader < Readers; reader++)
+            for (var reader = 0; reader < cookies.Length; reader++)
             {
                 using var visitor = new Visitor(app.Address);
                 var form = await visitor.Load("/plans/interview", cancel);
@@ -97,7 +97,7 @@ internal static class YearOfAnswers
             var year = new YearOfPractice(QuestionBank.Load(PublishedApps.Content), DateTimeOffset.UtcNow);
             var readers = await database.Read<Guid>("SELECT id FROM users", cancel);
             await year.AddContents(database, await database.Read<string>("SELECT hash FROM contents", cancel), cancel);
-            var others = await year.AddLearners(database, learners - Readers, cancel);
+            var others = await year.AddLearners(database, learners - cookies.Length, cancel);
             foreach (var (seed, learner) in readers.Concat(others).Order().Index())
             {
                 await year.Add(database, learner, seed, cancel);

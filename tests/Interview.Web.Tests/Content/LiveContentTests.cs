@@ -42,6 +42,18 @@ public sealed partial class LiveContentTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_cached_page_follows_a_change()
+    {
+        var browser = _app.CreateClient();
+        Assert.Null((await browser.Page("/docs")).QuerySelector("a[href='/docs/our-rules']"));
+
+        _app.Extra.Write("docs/our-rules.md", "---\ntitle: Our rules\nsummary: How we interview.\n---\n\nBe kind.\n");
+        Content.Refresh();
+
+        Assert.NotNull((await browser.Page("/docs")).QuerySelector("a[href='/docs/our-rules']"));
+    }
+
+    [Fact]
     public async Task A_change_with_a_fault_is_refused_with_its_file_and_line_until_it_is_corrected()
     {
         _app.Extra.Write(OwnFile, Example);

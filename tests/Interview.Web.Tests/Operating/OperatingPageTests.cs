@@ -110,6 +110,7 @@ public sealed class OperatingPageTests : IAsyncDisposable
     {
         const string Text = "<b>Down</b> at 6 p.m.";
         var (browser, reader) = (await _app.OperatorsBrowser(), _app.CreateClient());
+        Assert.Empty(Texts(await reader.Page("/guides"), ".announcement"));
 
         using var unreadable = await browser.Submit(Page, Form, ("message", Text), ("end", "soon"));
         using var set = await browser.Submit(Page, Form, ("message", Text), ("end", Tomorrow));
@@ -123,7 +124,7 @@ public sealed class OperatingPageTests : IAsyncDisposable
         using var again = await browser.Submit(Page, Form, ("message", Text), ("end", Tomorrow));
         Assert.Equal(1L, await _app.Query("UPDATE announcements SET ends_at = 0 RETURNING 1"));
         await _app.Look();
-        Assert.Empty(Texts(await reader.Page("/"), ".announcement"));
+        Assert.Empty(Texts(await reader.Page("/guides"), ".announcement"));
     }
 
     [Fact]

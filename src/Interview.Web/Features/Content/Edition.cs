@@ -14,6 +14,9 @@ internal sealed class Edition(QuestionBank bank, FrozenSet<Type> perBank, IServi
 {
     private readonly ConcurrentDictionary<Type, Lazy<object>> _services = new();
 
+    /// <summary>Tells it from other editions in the keys of a cache.</summary>
+    public Guid Id { get; } = Guid.NewGuid();
+
     public QuestionBank Bank => bank;
 
     /// <inheritdoc/>

@@ -170,7 +170,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
 
         var page = await _candidate.Page("/mock");
 
-        var button = page.QuerySelector("main :is(button, .button)")!;
+        var button = page.QuerySelector("main .primary")!;
         Assert.Equal($"/mock/sessions/{second}", button.GetAttribute("href"));
         var over = page.QuerySelector($".over tr:has(a[href='{Address(first)}'])")!;
         Assert.Contains("1 of 1 marked points", over.TextContent, StringComparison.Ordinal);

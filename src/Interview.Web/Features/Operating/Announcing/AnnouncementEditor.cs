@@ -15,8 +15,7 @@ internal sealed partial class AnnouncementEditor(
     public static TimeZoneInfo Zone => VisitorLocale.TimeZone ?? TimeZoneInfo.Utc;
 
     /// <summary>The announcement that pages show now, or null.</summary>
-    public Announcement? Shown =>
-        watch.View.State?.Announcement is { } latest && latest.EndsAt > time.GetUtcNow() ? latest : null;
+    public Announcement? Shown => watch.Announcement;
 
     /// <summary>Its end as a field holds it; without one, this time tomorrow.</summary>
     public string End => TimeZoneInfo.ConvertTime(Shown?.EndsAt ?? time.GetUtcNow().AddDays(1), Zone)

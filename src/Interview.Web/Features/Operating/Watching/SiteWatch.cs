@@ -23,6 +23,10 @@ internal sealed partial class SiteWatch(
     /// <summary>What the latest look found.</summary>
     public SiteView View => _view;
 
+    /// <summary>The announcement that pages show now, or null.</summary>
+    public Announcement? Announcement =>
+        _view.State?.Announcement is { } latest && latest.EndsAt > Time.GetUtcNow() ? latest : null;
+
     /// <inheritdoc/>
     protected override TimeSpan First => TimeSpan.Zero;
 
