@@ -28,7 +28,7 @@ internal sealed class TermMarks
         // Nothing in the pattern repeats, so no text can make it slow.
         _words = _terms.Count == 0 ? null : new Regex(
             $@"\b(?:{string.Join('|', forms)})\b",
-            RegexOptions.CultureInvariant | RegexOptions.Compiled,
+            RegexOptions.CultureInvariant,
             Regex.InfiniteMatchTimeout);
     }
 

@@ -13,14 +13,18 @@ internal sealed class CurrentPlan(FollowedPlans plans, SavedSettings settings, Q
     /// <param name="cancel">Stops it.</param>
     public async Task<PlanProgress?> Of(Guid? user, TimeZoneInfo? zone, CancellationToken cancel = default)
     {
-        if (user is not { } known || await plans.Of(known, cancel) is not { } followed)
+        // The answers are only read for a plan of the bank.
+        if (user is not { } known
+            || (await plans.Last(known, cancel))?.Plan is not { } slug
+            || bank.Plans.FirstOrDefault(one => one.Slug == slug) is not { } plan
+            || await plans.Of(known, cancel) is not { } followed
+            || followed.Plan != slug)
         {
             return null;
         }
 
         var here = zone ?? TimeZones.Find(followed.TimeZone) ?? TimeZoneInfo.Utc;
         var days = await settings.Days(known, cancel);
-        var plan = bank.Plans.FirstOrDefault(plan => plan.Slug == followed.Plan);
-        return plan is null ? null : PlanProgress.Of(plan, followed, bank, here, time.GetUtcNow(), days);
+        return PlanProgress.Of(plan, followed, bank, here, time.GetUtcNow(), days);
     }
 }

@@ -4,6 +4,7 @@ using Interview.Data.Sessions;
 using Interview.Practice.Choosing;
 using Interview.Questions;
 using Interview.Web.Components.Kit;
+using Interview.Web.Features.Bookmarks;
 using Interview.Web.Features.Questions;
 using Microsoft.AspNetCore.Components;
 
@@ -39,6 +40,7 @@ public sealed partial class PracticeForm(Learners learners, TimeProvider time)
     [Parameter] public bool IsAside { get; set; }
 
     [Inject] private QuestionPicker Picker { get; set; } = null!;
+    [Inject] private VisitorProgress Progress { get; set; } = null!;
 
     private IEnumerable<int> Lengths => UsualLengths.Union([_wishes.Length]).Order();
 
@@ -71,9 +73,10 @@ public sealed partial class PracticeForm(Learners learners, TimeProvider time)
     protected override async Task OnInitializedAsync()
     {
         _questions = await Picker.QuestionsOf(User);
-        _learner = User is { } user ? await learners.Read(user) : null;
+        var day = await Progress.Day;
+        _learner = day?.Learner ?? (User is { } user ? await learners.Read(user) : null);
         var usual = Math.Min(PracticeStart.UsualLength, _learner?.Settings.DailyQuestions ?? int.MaxValue);
         _wishes = Picker.Wishes(_questions, Wish, Components.FormText.Number(Length) ?? usual, Modules, Kinds);
-        _preview = await Picker.Preview(User, _wishes);
+        _preview = await Picker.Preview(User, _learner, day, _wishes);
     }
 }

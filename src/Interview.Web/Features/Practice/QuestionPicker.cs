@@ -76,19 +76,21 @@ internal sealed class QuestionPicker(
         [.. kinds.Intersect(questions.Select(question => question.Kind), StringComparer.Ordinal)]);
 
     /// <summary>What a session with these wishes would ask.</summary>
-    public async Task<PracticePreview> Preview(Guid? visitor, PracticeWishes wishes)
+    /// <param name="visitor">The learner, or null before there is one.</param>
+    /// <param name="learner">What is known of them.</param>
+    /// <param name="day">Their day, if they have one.</param>
+    /// <param name="wishes">What they have chosen.</param>
+    public async Task<PracticePreview> Preview(Guid? visitor, Learner? learner, LearnersDay? day, PracticeWishes wishes)
     {
-        if (visitor is not { } user)
+        if (visitor is not { } user || learner is null)
         {
             var count = Questions.Count(question => Fits(wishes, question));
             return PracticePreview.Of(wishes, count, [], ImmutableDictionary<string, SkillRecord>.Empty);
         }
 
-        var day = await DayFor(user, wishes);
-        var learner = day?.Learner ?? await learners.Read(user);
         var (record, now) = (learner.Record, time.GetUtcNow());
         var fitting = await Fitting(user, wishes, learner, Guid.Empty);
-        var due = Pools(day, fitting, []).First()
+        var due = Pools(FollowsPlan(wishes) ? day : null, fitting, []).First()
             .Where(question => record.Skills.GetValueOrDefault(question.Id)?.IsDue(now) == true)
             .OrderBy(question => record.Schedule.Retrievability(record.Skills[question.Id].Memory!, now))
             .ThenBy(question => question.Id, StringComparer.Ordinal);
@@ -137,7 +139,7 @@ internal sealed class QuestionPicker(
     private async Task<ChosenQuestion?> Choose(
         Guid user, PracticeWishes wishes, IReadOnlyList<string> asked, Guid session)
     {
-        var day = await DayFor(user, wishes);
+        var day = FollowsPlan(wishes) ? await days.Of(user) : null;
         var learner = day?.Learner ?? await learners.Read(user);
         var (record, now) = (learner.Record, time.GetUtcNow());
         var fitting = await Fitting(user, wishes, learner, session);
@@ -168,8 +170,7 @@ internal sealed class QuestionPicker(
     }
 
     /// <summary>Choosing a topic or a kind of session wins over the plan.</summary>
-    private async Task<LearnersDay?> DayFor(Guid user, PracticeWishes wishes) =>
-        wishes is { Wish: Wish.Best, Modules.IsEmpty: true } ? await days.Of(user) : null;
+    private static bool FollowsPlan(PracticeWishes wishes) => wishes is { Wish: Wish.Best, Modules.IsEmpty: true };
 
     /// <summary>
     /// Where to look, one after the other. With a plan: today's reviews and new questions on today's topics, then new
