@@ -9,7 +9,7 @@ namespace Interview.Benchmarks.Apps;
 internal sealed class AppProcess : IAsyncDisposable
 {
     private static readonly TimeSpan StartMost = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(2);
+    private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(20);
 
     private readonly Process _process;
 
