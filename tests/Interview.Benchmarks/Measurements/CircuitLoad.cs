@@ -8,7 +8,6 @@ namespace Interview.Benchmarks.Measurements;
 internal static class CircuitLoad
 {
     private const int Some = 500;
-    private const int Many = 10_000;
     private const int Length = 30;
 
     /// <summary>Seconds from one event of each to the next. A question takes three, and reading it longer.</summary>
@@ -17,10 +16,12 @@ internal static class CircuitLoad
     /// <summary>The first ones are to warm up: what the server keeps for all is not counted for the others.</summary>
     private const int First = 50;
 
+    private static readonly int[] Crowds = [5000, 10_000];
+
     public static async IAsyncEnumerable<Figure> Measure(
         PublishedApps apps, [EnumeratorCancellation] CancellationToken cancel)
     {
-        var (floorKilobytes, floor) = await OfTemplate(apps, Some, pause: 1, cancel);
+        var (floorKilobytes, floor) = await OfTemplate(apps, Some, cancel);
         await using var app = await apps.Interview(cancel);
         await using var crowd = new Crowd(app.Address, Walk.Quiz);
         var kilobytes = await Fill(crowd, app, Some, cancel);
@@ -35,24 +36,39 @@ internal static class CircuitLoad
     public static async IAsyncEnumerable<Figure> MeasureCrowd(
         PublishedApps apps, [EnumeratorCancellation] CancellationToken cancel)
     {
-        var (_, floor) = await OfTemplate(apps, Many, Pause, cancel);
-        await using var app = await apps.Interview(cancel);
-        await using var crowd = new Crowd(app.Address, Walk.Quiz);
-        await Fill(crowd, app, Many, cancel);
-        var burden = await Burden.Of(app, crowd, Pause, cancel);
-        yield return Events($"{Many:N0} circuits, quiz", Pause, burden, floor);
-        yield return new Figure("memory of the server meanwhile", $"{burden.ServerMegabytes:N0} MB")
+        var floors = await Burdens(await apps.Template(cancel), Walk.Counter, cancel);
+        var burdens = await Burdens(await apps.Interview(cancel), Walk.Quiz, cancel);
+        foreach (var (count, burden, floor) in Crowds.Zip(burdens, floors))
         {
-            Template = $"{floor.ServerMegabytes:N0} MB",
-        };
+            yield return Events($"{count:N0} circuits, quiz", Pause, burden, floor);
+            yield return new Figure("memory of the server meanwhile", $"{burden.ServerMegabytes:N0} MB")
+            {
+                Template = $"{floor.ServerMegabytes:N0} MB",
+            };
+        }
+    }
+
+    /// <summary>Lets a crowd grow from one size to the next, and then ends the server.</summary>
+    private static async Task<List<Burden>> Burdens(AppProcess server, Walk walk, CancellationToken cancel)
+    {
+        await using var app = server;
+        await using var crowd = new Crowd(app.Address, walk);
+        var burdens = new List<Burden>();
+        foreach (var (before, count) in Crowds.Prepend(0).Zip(Crowds))
+        {
+            await crowd.Grow(count - before, cancel);
+            burdens.Add(await Burden.Of(app, crowd, Pause, cancel));
+        }
+
+        return burdens;
     }
 
     private static async Task<(double Kilobytes, Burden Burden)> OfTemplate(
-        PublishedApps apps, int count, int pause, CancellationToken cancel)
+        PublishedApps apps, int count, CancellationToken cancel)
     {
         await using var app = await apps.Template(cancel);
         await using var crowd = new Crowd(app.Address, Walk.Counter);
-        return (await Fill(crowd, app, count, cancel), await Burden.Of(app, crowd, pause, cancel));
+        return (await Fill(crowd, app, count, cancel), await Burden.Of(app, crowd, 1, cancel));
     }
 
     /// <summary>Lets a crowd in, and gives the kilobytes that each of them takes.</summary>
