@@ -55,6 +55,22 @@ public sealed class LongCoreTests
         Assert.InRange(sizes.Count(size => size <= most), Math.Max(20, 0.9 * sizes.Count), 100);
     }
 
+    [Theory]
+    [InlineData(338UL)]
+    [InlineData(2708UL)]
+    [InlineData(2994UL)]
+    public void A_contradiction_after_the_operation_that_blocked_the_longest_order_has_a_small_core(ulong seed)
+    {
+        var history = Drawn(new(seed), 200, clients: 10, values: 20, Verb.CompareAndSet);
+        var changed = Array.FindIndex(history, 100, IsRead);
+        history[changed] = Answered(history[changed], Array.FindLast(history[..(changed - 6)], IsRead)!.Result!);
+
+        var core = new HistoryFile([.. history], ObjectKind.Register, "").Linearizable(cancel: Cancel).Core!;
+
+        Assert.Contains(changed, core.Operations);
+        Assert.InRange(core.Operations.Length, 2, 4);
+    }
+
     [Fact]
     public void A_list_that_lacks_an_old_value_contradicts_one_other_operation()
     {

@@ -25,7 +25,7 @@ internal sealed class RegisterCore
     private readonly int[] _writes;
     private readonly ILookup<string, int> _writesOf;
 
-    public RegisterCore(string initial, Operation<Request, string>[] operations, int blocking, StateBudget budget)
+    private RegisterCore(string initial, Operation<Request, string>[] operations, int blocking, StateBudget budget)
     {
         (_register, _operations, _blocking, _budget) = (new(initial), operations, blocking, budget);
         _before = All(one => one.Call <= operations[blocking].Return
@@ -35,7 +35,17 @@ internal sealed class RegisterCore
         _writesOf = _writes.ToLookup(one => operations[one].Input.Value, StringComparer.Ordinal);
     }
 
-    public IllegalCore? Find()
+    /// <summary>The contradiction around the operation that blocked the longest order; null if none is found.</summary>
+    public static IllegalCore? Near(
+        string initial, Operation<Request, string>[] operations, int blocking, StateBudget budget)
+    {
+        // A shorter order may have got past that operation, and failed at one that overlaps it.
+        var first = new RegisterCore(initial, operations, blocking, budget);
+        var last = first._before.Where(one => operations[one].Return is not null).MaxBy(first.EndOf);
+        return first.Find() ?? (last == blocking ? null : new RegisterCore(initial, operations, last, budget).Find());
+    }
+
+    private IllegalCore? Find()
     {
         var suspects = Suspects().TakeWhile(_ => !_budget.IsSpent)
             .FirstOrDefault(some => OutcomeOf(some, []) == Outcome.Illegal);

@@ -51,5 +51,5 @@ public sealed class RegisterModel(string initial = "0")
     /// <inheritdoc/>
     IllegalCore? IKnowsContradictions<Request, string>.CoreNear(
         Operation<Request, string>[] operations, int blocking, StateBudget budget) =>
-        new RegisterCore(initial, operations, blocking, budget).Find();
+        RegisterCore.Near(initial, operations, blocking, budget);
 }
