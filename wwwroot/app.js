@@ -392,6 +392,18 @@ function loadScripts() {
 loadScripts();
 window.Blazor.addEventListener("enhancedload", loadScripts);
 
+// After a link, the framework shows the next page before its own stylesheets have loaded. It stays blank until they
+// have, as it would after a full load, but for three seconds at most.
+window.Blazor.addEventListener("enhancedload", async () => {
+  const loaded = [...document.styleSheets].map(({ href }) => href);
+  const loading = [...document.querySelectorAll("link[rel=stylesheet]")].filter(({ href }) => !loaded.includes(href));
+  if (loading.length > 0) {
+    const blank = document.querySelector("main").animate({ opacity: [0, 0] }, 3000);
+    await Promise.all(loading.map((link) => new Promise((resolve) => { link.onload = link.onerror = resolve; })));
+    blank.cancel();
+  }
+});
+
 // <with-script src="file">: the same for a part that a live page may show at any time.
 customElements.define("with-script", class extends HTMLElement {
   connectedCallback() {

@@ -7,6 +7,27 @@ namespace Interview.EndToEnd.Tests;
 
 public sealed class ReadingTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
+    [Theory]
+    [InlineData("/history")] // has no stylesheet of its own
+    [InlineData("/progress")] // has one, whose element the next page reuses
+    public async Task After_a_link_a_page_is_not_shown_before_its_stylesheet_has_loaded(string from)
+    {
+        const string Opacity = "getComputedStyle(document.querySelector('main')).opacity";
+        var asked = new TaskCompletionSource<IRoute>();
+        await Page.RouteAsync("**/practice.*.css", route => asked.SetResult(route));
+        await Page.GotoAsync(from);
+        await Page.EvaluateAsync($$"""
+            Blazor.addEventListener("enhancedload", () => { window.atFirst = {{Opacity}}; });
+            document.addEventListener("load", () => setTimeout(() => { window.atLast = {{Opacity}}; }), true);
+            """);
+
+        await Page.GetByRole(AriaRole.Banner).GetByRole(AriaRole.Link, new() { Name = "Practice" }).ClickAsync();
+        await (await asked.Task).ContinueAsync();
+
+        await Page.WaitForFunctionAsync("window.atLast");
+        Assert.Equal(["0", "1"], await Page.EvaluateAsync<string[]>("[atFirst, atLast]"));
+    }
+
     [Fact]
     public async Task A_design_s_diagram_grows_as_one_reads()
     {

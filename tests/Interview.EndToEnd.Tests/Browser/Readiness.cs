@@ -4,10 +4,13 @@ namespace Interview.EndToEnd.Tests.Browser;
 
 internal static class Readiness
 {
-    /// <summary>Waits until a page is live, and has its scripts and styles.</summary>
+    /// <summary>
+    /// Waits until a page is live, and has its scripts and styles. A link element that the next page reuses keeps its
+    /// old sheet until the new one has loaded.
+    /// </summary>
     public static Task UntilReady(this IPage page) => page.WaitForFunctionAsync("""
         () => !document.querySelector(".live:disabled, [data-early], .mud-disabled, :not(:defined)")
           && !document.querySelector("scenario-stage .controls[hidden]")
-          && [...document.querySelectorAll("link[rel=stylesheet]")].every((link) => link.sheet)
+          && [...document.querySelectorAll("link[rel=stylesheet]")].every(({ sheet, href }) => sheet?.href === href)
         """);
 }

@@ -20,7 +20,9 @@ public sealed class LookTests(Chromium chromium, FilledApp app) : TourTest(chrom
           const looks = new Map([["stylesheets", [...document.styleSheets].map(({ href }) => href).sort().join()]]);
           for (const element of [...document.querySelectorAll("body *")].reverse()) {
             const { display, position, color, fontSize, paddingTop, borderTopWidth } = getComputedStyle(element);
-            looks.set(`${element.parentElement.classList} > ${element.localName}.${element.classList}`,
+            const within = element.parentElement.closest("[class], body");
+            const parent = within === element.parentElement ? ">" : element.parentElement.localName;
+            looks.set(`${within.classList} ${parent} ${element.localName}.${element.classList}`,
               [display, position, color, fontSize, paddingTop, borderTopWidth].join());
           }
 
