@@ -83,7 +83,7 @@ internal sealed class Member(string name, Visitor visitor)
         await Page.EvaluateAsync("clearInterval(window.beats)");
     }
 
-    /// <summary>Checks the page, and puts pictures of it into "pictures" beside the tests.</summary>
+    /// <summary>Checks the page, and saves it in <see cref="Pictures"/> at both widths.</summary>
     public async Task Picture(string state)
     {
         Findings.AddRange([.. await Axe.Findings(Page, state), .. await Adapting.Faults(Page)]);
@@ -91,8 +91,7 @@ internal sealed class Member(string name, Visitor visitor)
         {
             await Page.SetViewportSizeAsync(width, height);
             await Page.EmulateMediaAsync(new() { ColorScheme = scheme });
-            var file = Path.Combine(AppContext.BaseDirectory, "pictures", $"partners-{state}-{name}-{width}.png");
-            await Page.ScreenshotAsync(new() { Path = file, FullPage = true });
+            await Page.SavePicture($"partners-{state}-{name}-{width}");
         }
     }
 }

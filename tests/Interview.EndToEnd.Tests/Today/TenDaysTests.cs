@@ -9,7 +9,7 @@ namespace Interview.EndToEnd.Tests.Today;
 
 /// <summary>
 /// Ten days up to an interview, by the list's button and its bar alone. The app runs in this process, so its clock can
-/// be moved. Sessions are answered by the services. A picture of each day goes into "pictures" beside the tests.
+/// be moved. Sessions are answered by the services. Each day is saved in <see cref="Pictures"/>.
 /// </summary>
 public sealed class TenDaysTests(Chromium chromium, AppWithClock app) : IClassFixture<AppWithClock>
 {
@@ -132,7 +132,6 @@ public sealed class TenDaysTests(Chromium chromium, AppWithClock app) : IClassFi
     private async Task Picture(string name)
     {
         Assert.True(await _page.EvaluateAsync<bool>("document.scrollingElement.scrollWidth <= innerWidth"), name);
-        var file = System.IO.Path.Combine(AppContext.BaseDirectory, "pictures", $"{_screen}-{name}.png");
-        await _page.ScreenshotAsync(new() { Path = file, FullPage = true });
+        await _page.SavePicture($"{_screen}-{name}");
     }
 }
