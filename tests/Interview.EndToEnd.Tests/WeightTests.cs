@@ -42,6 +42,10 @@ public sealed class WeightTests(Chromium chromium, PublishedAppProcess app)
     {
         var browser = await Visitor.Context.NewCDPSessionAsync(Page);
         var received = new List<double>();
+        var icons = 0; // not counted, since only a Chromium with windows asks for the tab's icon
+        browser.Event("Network.responseReceived").OnEvent += (_, answer) => icons +=
+            answer!.Value.GetProperty("response").GetProperty("url").GetString()!
+                .Contains("/icon.", StringComparison.Ordinal) ? 1 : 0;
         browser.Event("Network.loadingFinished").OnEvent += (_, finished) =>
             received.Add(finished!.Value.GetProperty("encodedDataLength").GetDouble());
         await browser.SendAsync("Network.enable");
@@ -50,7 +54,7 @@ public sealed class WeightTests(Chromium chromium, PublishedAppProcess app)
 
         await Page.GotoAsync(address, new() { WaitUntil = Microsoft.Playwright.WaitUntilState.NetworkIdle });
 
-        Assert.InRange(received.Count, 4, RequestsMax);
+        Assert.InRange(received.Count - icons, 4, RequestsMax);
         Assert.InRange(received.Sum() / 1024, 50, kilobytes);
     }
 }
