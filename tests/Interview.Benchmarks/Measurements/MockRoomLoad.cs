@@ -11,6 +11,9 @@ internal static class MockRoomLoad
     private const int Count = 120;
     private const int Seconds = 15;
 
+    /// <summary>A new server spends a third of its time on optimizing its code.</summary>
+    private const int WarmUpSeconds = 30;
+
     /// <summary>The first ones are to warm up.</summary>
     private const int First = 20;
 
@@ -27,9 +30,10 @@ internal static class MockRoomLoad
             var each = (await app.Settled(cancel) - before) / (Count - First);
             yield return new Figure("memory an open mock interview, two pages", $"{each / 1e3:0} KB");
 
+            Func<int, Task>[] says = [.. rooms.Select<MockRoom, Func<int, Task>>(room => _ => room.Say(cancel))];
+            await Pace.Every(1, says, WarmUpSeconds, cancel);
             var watch = Stopwatch.StartNew();
-            var lines = await Pace.Every(
-                1, [.. rooms.Select<MockRoom, Func<int, Task>>(room => _ => room.Say(cancel))], Seconds, cancel);
+            var lines = await Pace.Every(1, says, Seconds, cancel);
             var rate = lines.Ms.Count / watch.Elapsed.TotalSeconds;
             yield return new Figure(
                 $"{Count} mock interviews, a line a second each, until both pages show it",
