@@ -24,7 +24,7 @@ public sealed class ReadingTests(Chromium chromium, AppProcess app) : BrowserTes
         await Page.GetByRole(AriaRole.Banner).GetByRole(AriaRole.Link, new() { Name = "Practice" }).ClickAsync();
         await (await asked.Task).ContinueAsync();
 
-        await Page.WaitForFunctionAsync("window.atLast");
+        await Page.WaitForFunctionAsync("() => window.atLast");
         Assert.Equal(["0", "1"], await Page.EvaluateAsync<string[]>("[atFirst, atLast]"));
     }
 
