@@ -42,10 +42,9 @@ public sealed class WeightTests(Chromium chromium, PublishedAppProcess app)
     {
         var browser = await Visitor.Context.NewCDPSessionAsync(Page);
         var received = new List<double>();
-        var icons = 0; // not counted, since only a Chromium with windows asks for the tab's icon
-        browser.Event("Network.responseReceived").OnEvent += (_, answer) => icons +=
-            answer!.Value.GetProperty("response").GetProperty("url").GetString()!
-                .Contains("/icon.", StringComparison.Ordinal) ? 1 : 0;
+        var asked = new List<string>();
+        browser.Event("Network.responseReceived").OnEvent += (_, answer) =>
+            asked.Add(answer!.Value.GetProperty("response").GetProperty("url").GetString()!);
         browser.Event("Network.loadingFinished").OnEvent += (_, finished) =>
             received.Add(finished!.Value.GetProperty("encodedDataLength").GetDouble());
         await browser.SendAsync("Network.enable");
@@ -54,7 +53,10 @@ public sealed class WeightTests(Chromium chromium, PublishedAppProcess app)
 
         await Page.GotoAsync(address, new() { WaitUntil = Microsoft.Playwright.WaitUntilState.NetworkIdle });
 
-        Assert.InRange(received.Count - icons, 4, RequestsMax);
+        // Only a Chromium with windows asks for the tab's icon, and "data:" never goes over the wire.
+        var requests = asked.Count(url =>
+            !url.Contains("/icon.", StringComparison.Ordinal) && !url.StartsWith("data:", StringComparison.Ordinal));
+        Assert.InRange(requests, 4, RequestsMax);
         Assert.InRange(received.Sum() / 1024, 50, kilobytes);
     }
 }
