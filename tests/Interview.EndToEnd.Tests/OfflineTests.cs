@@ -136,7 +136,7 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app) : BrowserTes
 
         await account.SignOut();
 
-        await Page.WaitForFunctionAsync("!document.cookie.includes('signed-out')");
+        await Page.WaitForFunctionAsync("() => !document.cookie.includes('signed-out')");
         Assert.False(await Page.EvaluateAsync<bool>($"caches.match('{Guide}').then(page => !!page)"));
         Assert.Equal("A cache", await Page.EvaluateAsync<string>("localStorage.getItem('unsent')"));
         Assert.True(await Page.EvaluateAsync<bool>(
