@@ -1,4 +1,3 @@
-using System.Reflection;
 using Interview.Data;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
@@ -14,11 +13,9 @@ namespace Interview.EndToEnd.Tests;
 public sealed class BadInputTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     /// <summary>The pages that anybody can open, except the one that says that something went wrong.</summary>
-    private static IEnumerable<string> PublicPages =>
-        typeof(PageAccessibilityTests).GetMethod(nameof(PageAccessibilityTests.A_page_has_no_finding))!
-            .GetCustomAttributes<InlineDataAttribute>().Select(page => (string)page.Data[0]!)
-            .Where(page => page != "/error")
-            .DistinctBy(page => page.Split('?', '#')[0], StringComparer.Ordinal);
+    private static IEnumerable<string> PagesOfAnybody => PublicPages.Addresses
+        .Where(page => page != "/error")
+        .DistinctBy(page => page.Split('?', '#')[0], StringComparer.Ordinal);
 
     [Fact]
     public async Task On_pages_without_an_account()
@@ -27,7 +24,7 @@ public sealed class BadInputTests(Chromium chromium, AppProcess app) : BrowserTe
         Visitor.ExpectStatus(422); // the text is no number, so as an offline answer it is refused
         var input = new BadInput(Page);
         var fields = 0;
-        foreach (var address in PublicPages)
+        foreach (var address in PagesOfAnybody)
         {
             fields += await input.HasFields(address) ? await input.FillAll(address) : 0;
         }

@@ -5,25 +5,9 @@ using Interview.EndToEnd.Tests.Pages;
 
 namespace Interview.EndToEnd.Tests;
 
-/// <summary>Each test has an app of its own, which it kills.</summary>
-public sealed class CrashTests(Chromium chromium) : BrowserTest(chromium, new AppProcess())
+/// <summary>A quiz while the server is killed.</summary>
+public sealed class CrashTests(Chromium chromium, AppProcess app) : CrashTest(chromium, app)
 {
-    protected override bool HasServiceWorker => true;
-
-    /// <inheritdoc/>
-    public override async ValueTask InitializeAsync()
-    {
-        await base.InitializeAsync(); // may skip, before there is a process to end
-        await App.InitializeAsync();
-    }
-
-    /// <inheritdoc/>
-    public override async ValueTask DisposeAsync()
-    {
-        await App.DisposeAsync();
-        await base.DisposeAsync();
-    }
-
     [Theory]
     [InlineData(QuizMode.Practice)]
     [InlineData(QuizMode.Exam)]

@@ -1,5 +1,6 @@
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
+using Interview.EndToEnd.Tests.Pages;
 using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests;
@@ -8,92 +9,24 @@ public sealed class PageAccessibilityTests(Chromium chromium, AppProcess app) : 
 {
     private readonly List<string> _findings = [];
 
-    [Theory]
-    [InlineData("/quiz/distributed-systems-30")]
-    [InlineData("/history")]
-    [InlineData("/practice")]
-    [InlineData("/practice?nothing=OnlyDue&module=consensus")]
-    [InlineData("/progress")]
-    [InlineData("/questions")]
-    [InlineData("/questions?q=quorum&level=9")]
-    [InlineData("/search?q=quroum&in=guides")]
-    [InlineData("/search?q=quorum+zebra")]
-    [InlineData("/bookmarks")]
-    [InlineData("/questions/import")]
-    [InlineData("/questions?kept=mine")]
-    [InlineData("/bookmarks/note/scenario/raft-election")]
-    [InlineData("/report/question/concurrency/redlock-validity")]
-    [InlineData("/keys")]
-    [InlineData("/offline")]
-    [InlineData("/practice/last")]
-    [InlineData("/coverage/reports")]
-    [InlineData("/coverage")]
-    [InlineData("/coverage/replication")]
-    [InlineData("/coverage/quizzes/consensus?show=review")]
-    [InlineData("/guides")]
-    [InlineData("/guides/fundamentals/protocols")]
-    [InlineData("/guides/load/load-balancer")]
-    [InlineData("/guides/replication")]
-    [InlineData("/guides/replication/lag")]
-    [InlineData("/lookup")]
-    [InlineData("/lookup/numbers-to-know")]
-    [InlineData("/speak/design/chat/sizing")]
-    [InlineData("/interview-day")]
-    [InlineData("/interview-day/after?problem=date")]
-    [InlineData("/practice/offline")]
-    [InlineData("/mock")]
-    [InlineData("/designs/url-shortener")]
-    [InlineData("/designs/consensus")]
-    [InlineData("/glossary")]
-    [InlineData("/sources")]
-    [InlineData("/plans")]
-    [InlineData("/plans/interview?problem=date")]
-    [InlineData("/quiz/exam")]
-    [InlineData("/emails/off/key")]
-    [InlineData("/docs")]
-    [InlineData("/settings")]
-    [InlineData("/docs/authoring")]
-    [InlineData("/scenarios")]
-    [InlineData("/scenarios?q=clock&module=nowhere")]
-    [InlineData("/sandbox?acts=3000c0_3000x1-2&at=3400")]
-    [InlineData("/code")]
-    [InlineData("/code/blocking-queue")]
-    [InlineData("/embed?page=/scenarios/quorum&note=Ours")]
-    [InlineData("/try")]
-    [InlineData("/try/code")]
-    [InlineData("/try/history?example=overlap")]
-    [InlineData("/try/history?example=two-objects")]
-    [InlineData("/try/log?example=commit")]
-    [InlineData("/try/log?example=wrong-clock")]
-    [InlineData("/try/programs?example=lost-update")]
-    [InlineData("/scenarios/quorum?n=99")]
-    [InlineData("/scenarios/ring#numbers")]
-    [InlineData("/scenarios/gossip#compare")]
-    [InlineData("/scenarios/quorum?n=7&w=4&r=4&down=2&said=both")]
-    [InlineData("/scenarios/quorum?n=3&w=2&r=2&down=2&sloppy=on&said=both")]
-    [InlineData("/questions/concurrency/redlock-validity")]
-    [InlineData("/docs/operating")]
-    [InlineData("/account/sign-in?refused=passkey")]
-    [InlineData("/account/register")]
-    [InlineData("/account/forgot")]
-    [InlineData("/account/reset")]
-    [InlineData("/account/data")]
-    [InlineData("/there-is-no-such-page")]
-    [InlineData("/questions/no/such")]
-    [InlineData("/quiz/none")]
-    [InlineData("/quiz/distributed-systems-30/00000000-0000-0000-0000-000000000000")]
-    [InlineData("/scenarios/none")]
-    [InlineData("/error")]
-    public async Task A_page_has_no_finding(string address)
+    /// <summary>One tab opens them all: a new one would compile axe and the pages' scripts again.</summary>
+    [Fact]
+    public async Task No_page_has_a_finding_for_a_new_visitor()
     {
         Visitor.ExpectNotFound();
-        await Page.GotoAsync(address);
-        if (address.Contains("said=", StringComparison.Ordinal))
+        foreach (var address in PublicPages.Addresses)
         {
-            await Expect(Page.Locator("#set-n")).ToBeEnabledAsync();
+            await Page.GotoAsync(address);
+            if (address.Contains("said=", StringComparison.Ordinal))
+            {
+                await Expect(Page.Locator("#set-n")).ToBeEnabledAsync();
+            }
+
+            await Look(address);
+            await Page.EvaluateAsync("localStorage.clear(); sessionStorage.clear()");
+            await Visitor.Context.ClearCookiesAsync();
         }
 
-        await Look(address);
         Report();
     }
 
@@ -126,7 +59,7 @@ public sealed class PageAccessibilityTests(Chromium chromium, AppProcess app) : 
 
         var finding = Assert.Single(await Axe.Findings(Page, "sample"));
 
-        Assert.Contains("Dark: color-contrast at p", finding, StringComparison.Ordinal);
+        Assert.Contains("Dark: color-contrast at <p ", finding, StringComparison.Ordinal);
     }
 
     private async Task Look(string state) => _findings.AddRange(await Axe.Findings(Page, state));

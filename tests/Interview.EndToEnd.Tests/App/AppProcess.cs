@@ -29,8 +29,8 @@ public class AppProcess : IAsyncLifetime
 
     private DirectoryInfo Folder => _folder ??= Directory.CreateTempSubdirectory("interview-e2e-");
 
-    /// <summary>Starts the app, for the first time or after it was ended, and waits until it answers.</summary>
-    public async Task Start() => _process = await ServerProcess.Start(StartInfo(), Address);
+    /// <summary>Starts the app unless it's running, and waits until it answers.</summary>
+    public async Task Start() => _process ??= await ServerProcess.Start(StartInfo(), Address);
 
     /// <summary>Ends the app as a power cut does (SIGKILL): it cannot finish anything.</summary>
     public Task Kill() => End(process => process.Kill());

@@ -12,12 +12,17 @@ internal static class Axe
 
     /// <summary>Runs some rules and gives a line for each finding: which rule, on what and why.</summary>
     private const string Run = """
-        async runOnly => (await axe.run({ runOnly, resultTypes: ['violations'] })).violations.flatMap(
-            rule => rule.nodes.map(node => `${rule.id} at ${node.target}: `
-                + [...node.any, ...node.all, ...node.none].map(check => check.message).join(' ')))
+        async runOnly => {
+          window.axe || loadAxe();
+          const { violations } = await axe.run({ runOnly, resultTypes: ["violations"], selectors: false });
+          return violations.flatMap(rule => rule.nodes.map(node => `${rule.id} at ${node.html.slice(0, 200)}: `
+            + [...node.any, ...node.all, ...node.none].map(check => check.message).join(" ")));
+        }
         """;
 
-    private static readonly string Script = new BundledAxeScriptProvider().GetScript();
+    /// <summary>A tab gets this once for all its pages, since sending it takes as long as loading one.</summary>
+    private static readonly string Loader =
+        $"void (window.loadAxe = () => {{ {new BundledAxeScriptProvider().GetScript()}\n}})";
 
     private static readonly string[] Standards =
         ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
@@ -37,9 +42,10 @@ internal static class Axe
     {
         var findings = new List<string>();
         await Expect(page.Locator(".live:disabled")).ToHaveCountAsync(0); // its elements are replaced by then
-        if (await page.EvaluateAsync<bool>("!window.axe"))
+        if (await page.EvaluateAsync<bool>("!window.loadAxe"))
         {
-            await page.EvaluateAsync(Script);
+            await page.AddInitScriptAsync(Loader);
+            await page.EvaluateAsync(Loader);
         }
 
         foreach (var (width, theme) in inAllWays ? All : Usual)

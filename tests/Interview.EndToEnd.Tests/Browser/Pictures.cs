@@ -5,10 +5,12 @@ namespace Interview.EndToEnd.Tests.Browser;
 /// <summary>Pictures of a test's steps, for people to look at. They are only taken with <c>PICTURES=1</c>.</summary>
 internal static class Pictures
 {
+    public static bool AreTaken => Environment.GetEnvironmentVariable("PICTURES") == "1";
+
     /// <summary>Saves the whole page in "pictures" beside the tests.</summary>
     public static async Task SavePicture(this IPage page, string name)
     {
-        if (Environment.GetEnvironmentVariable("PICTURES") == "1")
+        if (AreTaken)
         {
             var file = Path.Combine(AppContext.BaseDirectory, "pictures", $"{name}.png");
             await page.ScreenshotAsync(new() { Path = file, FullPage = true });

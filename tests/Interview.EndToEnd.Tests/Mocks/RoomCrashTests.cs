@@ -3,27 +3,11 @@ using Interview.EndToEnd.Tests.Browser;
 
 namespace Interview.EndToEnd.Tests.Mocks;
 
-/// <summary>Notes while the server is killed. Each test has an app of its own.</summary>
-public sealed class RoomCrashTests(Chromium chromium) : BrowserTest(chromium, new AppProcess())
+/// <summary>Notes while the server is killed.</summary>
+public sealed class RoomCrashTests(Chromium chromium, AppProcess app) : CrashTest(chromium, app)
 {
     private const string Before = "Ten at once.";
     private const string After = "Ten at once. One shared count.";
-
-    protected override bool HasServiceWorker => true;
-
-    /// <inheritdoc/>
-    public override async ValueTask InitializeAsync()
-    {
-        await base.InitializeAsync(); // may skip, before there is a process to end
-        await App.InitializeAsync();
-    }
-
-    /// <inheritdoc/>
-    public override async ValueTask DisposeAsync()
-    {
-        await App.DisposeAsync();
-        await base.DisposeAsync();
-    }
 
     [Fact]
     public async Task What_was_typed_while_the_server_was_gone_is_saved_once_it_is_back()

@@ -87,6 +87,11 @@ internal sealed class Member(string name, Visitor visitor)
     public async Task Picture(string state)
     {
         Findings.AddRange([.. await Axe.Findings(Page, state), .. await Adapting.Faults(Page)]);
+        if (!Pictures.AreTaken)
+        {
+            return;
+        }
+
         foreach (var (width, height, scheme) in new[] { (390, 844, ColorScheme.Dark), (1280, 720, ColorScheme.Light) })
         {
             await Page.SetViewportSizeAsync(width, height);
