@@ -79,8 +79,8 @@ internal sealed class ClusterSymmetry<TState, TMessage>
         : _draft.Of(
             [.. Enumerable.Range(0, state.NodeParts.Length).Select(number => Process(state, other, number))],
             Array.ConvertAll(state.MessageParts, message => _messages.Of(message, other)),
-            _all[other].Of(state.History),
-            _all[other].Of(state.SurroundingsPart.Value));
+            _all[other].HistoryOf(state.History),
+            _all[other].SurroundingsOf(state.SurroundingsPart.Value));
 
     /// <summary>Swapping two processes before the next step has to be the same as swapping them after it.</summary>
     private void RefuseIfAsymmetric(ClusterState<TState, TMessage> state)

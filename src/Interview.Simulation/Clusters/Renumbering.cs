@@ -32,13 +32,13 @@ internal sealed class Renumbering
     /// <summary>The process that gets a number.</summary>
     public int OldOf(int number) => _old[number];
 
-    public ClientHistory Of(ClientHistory history) => new(
+    public ClientHistory HistoryOf(ClientHistory history) => new(
     [
         .. Moved(history.Clients).Select(operations =>
             (Sequence<ClientOperation>)[.. operations.Select(one => one with { Seen = Moved(one.Seen) })]),
     ]);
 
-    public Surroundings Of(Surroundings around) => around with
+    public Surroundings SurroundingsOf(Surroundings around) => around with
     {
         Timers =
         [

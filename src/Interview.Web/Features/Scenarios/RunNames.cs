@@ -39,7 +39,7 @@ internal sealed partial class RunNames(ScenarioStory? story)
     public string Step(string name) =>
         In(Terms.Sentence(name is [_, ':' or (>= '0' and <= '9'), ..] ? name : Say.Capital(name)));
 
-    public Trace Of(Trace trace) => new(
+    public Trace TraceOf(Trace trace) => new(
         [.. trace.Lanes.Select(lane => new Lane(Node(lane.Id), lane.Role))],
         [
             .. trace.Events.Select(happened => happened with
@@ -54,15 +54,15 @@ internal sealed partial class RunNames(ScenarioStory? story)
             }),
         ]);
 
-    public ScenarioRun Of(ScenarioRun run) => run with
+    public ScenarioRun RunOf(ScenarioRun run) => run with
     {
-        Facts = [.. run.Facts.Select(Of)],
+        Facts = [.. run.Facts.Select(FactOf)],
         Verdicts =
         [
             .. run.Verdicts.Select(one => new InvariantVerdict(
                 one.Invariant with { Text = In(one.Invariant.Text) }, one.Holds, In(one.Reason))),
         ],
-        Trace = Of(run.Trace),
+        Trace = TraceOf(run.Trace),
     };
 
     /// <summary>A process as a sentence has it, such as "the database"; null where it keeps its ID.</summary>
@@ -100,7 +100,7 @@ internal sealed partial class RunNames(ScenarioStory? story)
         ? Node(value)
         : value;
 
-    private Fact Of(Fact fact) => fact with
+    private Fact FactOf(Fact fact) => fact with
     {
         Definition = fact.Definition with { Label = In(fact.Definition.Label), Meaning = In(fact.Definition.Meaning) },
         Steps = fact.Steps.IsDefault

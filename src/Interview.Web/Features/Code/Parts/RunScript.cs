@@ -47,7 +47,7 @@ internal sealed record RunScript(
             check,
             run.Length,
             ThreadsOf(judgment.Threads, steps),
-            [.. kept.Select((step, place) => Shown(step.Item, step.Index + 1, FoldOf(steps, place), check is null))]);
+            [.. kept.Select((step, place) => StepOf(step.Item, step.Index + 1, FoldOf(steps, place), check is null))]);
     }
 
     /// <summary>The text of a step's line; null where it's hidden.</summary>
@@ -56,7 +56,7 @@ internal sealed record RunScript(
 
     public string Json() => JsonSerializer.Serialize(this, JsonSerializerOptions.Web);
 
-    private static ShownStep Shown(RunStep step, int number, int? fold, bool hidesCheck)
+    private static ShownStep StepOf(RunStep step, int number, int? fold, bool hidesCheck)
     {
         var inCheck = step.Place.Source == Source.Check;
         return new(number, step.Thread, inCheck && hidesCheck ? 0 : step.Place.Line, inCheck, step.Did, step.Told)
@@ -65,11 +65,11 @@ internal sealed record RunScript(
             Matters = step.Matters,
             Fold = fold,
             Fields = step.Fields,
-            Standings = [.. step.Standings.Select(Shown)],
+            Standings = [.. step.Standings.Select(StandingOf)],
         };
     }
 
-    private static ShownStanding Shown(ThreadStanding standing) => new(
+    private static ShownStanding StandingOf(ThreadStanding standing) => new(
         standing.Place is { Source: Source.Code } place ? place.Line : 0,
         standing.Status switch
         {

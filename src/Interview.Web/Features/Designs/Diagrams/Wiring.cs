@@ -37,7 +37,7 @@ internal sealed class Wiring(MockDiagram diagram, Rectangle[] boxes, Tracks colu
         var placed = new PlacedArrow[diagram.Arrows.Length];
         foreach (var (index, arrow) in order)
         {
-            placed[index] = Draw(arrow);
+            placed[index] = DrawArrow(arrow);
         }
 
         return [.. placed];
@@ -46,7 +46,7 @@ internal sealed class Wiring(MockDiagram diagram, Rectangle[] boxes, Tracks colu
     private static int Distance(Rectangle one, Rectangle other) =>
         (Math.Abs(one.X - other.X) / one.Width) + (Math.Abs(one.Y - other.Y) / one.Height * 2 / 3);
 
-    private PlacedArrow Draw(DiagramArrow arrow)
+    private PlacedArrow DrawArrow(DiagramArrow arrow)
     {
         var width = Lettering.WidthOf(arrow.Mentions);
         var ways = Starts.Select(start => _router.Find(arrow.From, arrow.To, start)).OfType<Route>()

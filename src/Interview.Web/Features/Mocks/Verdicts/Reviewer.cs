@@ -46,13 +46,13 @@ internal sealed class Reviewer
         [
             .. _round.Script.Points
                 .Where(point => _round.Session.Level != InterviewLevel.Mid || dives.Contains(point.Dive ?? dives[0]))
-                .Select(Judge),
+                .Select(JudgePoint),
         ];
         return new RoundReview(
             points,
-            [.. _round.Script.Flags.Select(Judge).OfType<JudgedFlag>()],
-            [.. dives.Select(dive => Judge(dive, points))],
-            [.. _findings.Curveballs.Select(Judge)],
+            [.. _round.Script.Flags.Select(JudgeFlag).OfType<JudgedFlag>()],
+            [.. dives.Select(dive => JudgeDive(dive, points))],
+            [.. _findings.Curveballs.Select(JudgeCurveball)],
             OwnSentence.In(_round));
     }
 
@@ -64,7 +64,7 @@ internal sealed class Reviewer
             .Order();
     }
 
-    private JudgedPoint Judge(RubricPoint point)
+    private JudgedPoint JudgePoint(RubricPoint point)
     {
         var place = Findings.PlaceOf(point);
         var correction = _log.CorrectionOf($"{place}");
@@ -79,7 +79,7 @@ internal sealed class Reviewer
     private Proof? Found(MockPlace place) =>
         _log.Model?.Marks.GetValueOrDefault($"{place}") ?? ProofOf(_findings.Points.GetValueOrDefault(place));
 
-    private JudgedFlag? Judge(RedFlag flag, int number)
+    private JudgedFlag? JudgeFlag(RedFlag flag, int number)
     {
         var id = FlagId(number);
         var proof = ProofOf(_findings.OpenFlags.FirstOrDefault(open => open.Number == number)?.Said)
@@ -89,7 +89,7 @@ internal sealed class Reviewer
             : new JudgedFlag(id, proof, _log.CorrectionOf(id) is not null, flag.Open, flag.Read);
     }
 
-    private JudgedDive Judge(int dive, ImmutableArray<JudgedPoint> points)
+    private JudgedDive JudgeDive(int dive, ImmutableArray<JudgedPoint> points)
     {
         var said = _round.Lines.Where(line => line is { IsCandidates: true, Words.Length: > 0 } && line.Dive == dive);
         var words = said.Sum(line => OwnSentence.WordsIn(line.Words));
@@ -105,7 +105,7 @@ internal sealed class Reviewer
         };
     }
 
-    private JudgedCurveball Judge(CurveballAnswer answer) => new(
+    private JudgedCurveball JudgeCurveball(CurveballAnswer answer) => new(
         _round.Mock.Stages[^1].Prompts[answer.Number],
         Part(answer.Number, CurveballPart.Cause, answer.Cause),
         Part(answer.Number, CurveballPart.Fix, answer.Fix),
@@ -119,7 +119,7 @@ internal sealed class Reviewer
             return ProofOf(heard);
         }
 
-        var point = Judge(rubric);
+        var point = JudgePoint(rubric);
         var isRemoved = point is { IsCorrected: true, Proof: null } && Found(point.Place)?.Line == heard?.Line?.Number;
         var answers = _round.Lines.FirstOrDefault(line => line.Number == point.Proof?.Line)?.RepliesTo?.Cue
             is { Move: Move.Curveball or Move.Run or Move.Price } cue && cue.Number == curveball;

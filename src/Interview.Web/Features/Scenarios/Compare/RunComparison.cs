@@ -41,7 +41,7 @@ public sealed record RunComparison(ComparedRun One, ComparedRun Other, string? P
             return null;
         }
 
-        var (run, beside) = (names.Of(state.Run), names.Of(state.Scenario.Run(settings, state.Seed)));
+        var (run, beside) = (names.RunOf(state.Run), names.RunOf(state.Scenario.Run(settings, state.Seed)));
         if (state.Choices is not { } choices)
         {
             return new(ComparedRun.Recorded(run), ComparedRun.Recorded(beside), PartedAt: null);
@@ -52,7 +52,9 @@ public sealed record RunComparison(ComparedRun One, ComparedRun Other, string? P
         var followed = new FollowedRun(played, playable.Model(settings).Start(), names);
         var (one, other) = (ComparedRun.Steered(run, played), ComparedRun.Steered(beside, followed.Playback));
         return new(
-            one with { Trace = names.Of(one.Trace) }, other with { Trace = names.Of(other.Trace) }, followed.PartedAt);
+            one with { Trace = names.TraceOf(one.Trace) },
+            other with { Trace = names.TraceOf(other.Trace) },
+            followed.PartedAt);
     }
 
     private static string Word(InvariantVerdict verdict) => verdict.Holds ? "holds" : "broken";

@@ -38,7 +38,7 @@ public sealed class ScenarioView
     internal ScenarioRun Run => field ??= _runs.Of(State, Story);
 
     /// <summary>The same with the names of the stage.</summary>
-    internal ScenarioRun Named => field ??= Names.Of(Run);
+    internal ScenarioRun Named => field ??= Names.RunOf(Run);
 
     /// <summary>The run that was steered or found; null where the stage has the scenario's own.</summary>
     internal SteeredRun? Own =>

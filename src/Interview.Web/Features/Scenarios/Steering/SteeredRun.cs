@@ -24,7 +24,7 @@ internal sealed class SteeredRun
         (_scenario, _story, Names) = (state.Scenario, story, new RunNames(story));
         _playback = state.Standing(null).Playback();
         Raw = _playback.Trace;
-        Trace = Names.Of(Raw);
+        Trace = Names.TraceOf(Raw);
         IsOver = _playback.Options.IsEmpty;
         Promise = _playback.Properties
             .OrderBy(one => one.Property.Name != sought)

@@ -23,7 +23,7 @@ internal sealed class Errands(
                 $"Mark {Count(one.Answers, "answer")}",
                 one.Title,
                 $"{start}/assessments/{one.Assessment}/mark")),
-            .. (await reviews.Of(user, team, cancel) ?? []).Select(review => Of(review, start)),
+            .. (await reviews.Of(user, team, cancel) ?? []).Select(review => ErrandOf(review, start)),
             .. from one in all
                let count = unsent?.GetValueOrDefault(one.Id) ?? 0
                where count > 0
@@ -39,7 +39,7 @@ internal sealed class Errands(
     /// <summary>A number with its noun, such as <c>1,000 answers</c>.</summary>
     public static string Count(int count, string noun) => $"{Numbers.Count(count)} {noun}{(count == 1 ? "" : "s")}";
 
-    private static Errand Of(OpenReview review, string start)
+    private static Errand ErrandOf(OpenReview review, string start)
     {
         var what = review.IsSet ? "question set" : "question";
         return new Errand(

@@ -18,14 +18,14 @@ internal sealed class ResultErrands(AssessmentReports reports)
         {
             if (await reports.Standing(user, team, assessment.Id) is { } standing)
             {
-                errands.AddRange(Of(assessment, standing, $"/teams/{team}/assessments/{assessment.Id}"));
+                errands.AddRange(ErrandsOf(assessment, standing, $"/teams/{team}/assessments/{assessment.Id}"));
             }
         }
 
         return errands;
     }
 
-    private static IEnumerable<Errand> Of(Assessment assessment, AssessmentStanding standing, string address)
+    private static IEnumerable<Errand> ErrandsOf(Assessment assessment, AssessmentStanding standing, string address)
     {
         var open = standing.Ranking.Count(one => CandidateStep.Of(one).View == RankingView.Decide);
         if (open == 0)

@@ -18,7 +18,7 @@ public sealed record OpenPoint(string Title, string Reason, string Page)
         var questions = standing.Statistics.Items
             .OrderBy(item => item is { CommonMistake: null, Misscored: 0 }
                 && seen.GetValueOrDefault(item.Question.Id)?.Leak is null)
-            .Select(item => Of(item, seen.GetValueOrDefault(item.Question.Id))).OfType<OpenPoint>().ToList();
+            .Select(item => PointOf(item, seen.GetValueOrDefault(item.Question.Id))).OfType<OpenPoint>().ToList();
         var more = questions.Count - QuestionsMost;
         return
         [
@@ -30,7 +30,7 @@ public sealed record OpenPoint(string Title, string Reason, string Page)
         ];
     }
 
-    private static OpenPoint? Of(ItemReport item, Exposure? exposure)
+    private static OpenPoint? PointOf(ItemReport item, Exposure? exposure)
     {
         var (title, page) = ($"“{item.Question.Title}”", $"/questions#{item.ContentHash}");
         return item switch
