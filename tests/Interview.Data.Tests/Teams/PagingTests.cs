@@ -79,9 +79,10 @@ public abstract class PagingTests(Database database)
         var (first, last, found) = (await List("", 1), await List("", int.MaxValue), await List("P6", 1));
 
         Assert.Equal(Enumerable.Range(1, 50), first.Candidates.Select(one => one.Number));
-        Assert.Equal((2, 62, 12, 10), (first.Pages, first.Invited, first.Missed, first.FirstMissed.Count));
+        Assert.Equal((62, 12, 10), (first.Invited, first.Missed, first.FirstMissed.Count));
         Assert.Equal((2, 51, 12), (last.Page, last.Candidates[0].Number, last.Candidates.Count));
         Assert.Equal([6, 60, 61, 62], found.Candidates.Select(one => one.Number));
+        Assert.Equal((62, 4), (first.Found, found.Found));
 
         Task Invite(InvitationRequest request) =>
             database.Repeatable.Invite(team.Curator, team.Id, assessment, request, Learner.Cancel);

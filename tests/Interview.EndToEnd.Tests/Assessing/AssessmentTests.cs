@@ -167,6 +167,29 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
         Assert.Equal((exercise.Solutions[0].Code, Verdict.Holds), (answer.Response, answer.Verdict));
     }
 
+    [Fact]
+    public async Task A_candidate_on_another_page_is_found_by_typing_and_the_forms_follow_the_list()
+    {
+        var team = await Team(HiringTeam.Terms);
+        await new AccountPages(Page, App) { Email = team.Email }.SignIn(HiringTeam.Password);
+        await Expect(Heading(Page)).ToHaveTextAsync("Account");
+        await Page.GotoAsync($"{team.Address}/assessments/{team.Assessment}/candidates");
+        await Page.Locator("[name=people]").FillAsync(
+            string.Join('\n', Enumerable.Range(1, 52).Select(number => $"Guest {number} <p{number}@example.org>")));
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Invite", Exact = true }).ClickAsync();
+        var rows = Page.Locator("#listed tbody tr");
+        await Expect(rows).ToHaveCountAsync(50);
+
+        await Page.GetByLabel("Search candidates").FillAsync("p52");
+
+        await Expect(rows).ToHaveCountAsync(1);
+        await Expect(Page.Locator("#extra-time option")).ToHaveTextAsync("Guest 52 (p52@example.org)");
+        Assert.Empty(await Axe.Findings(Page, "one candidate found"));
+        await Page.GetByLabel("Revoke the invitation of Guest 52").ClickAsync();
+        await Expect(Page.Locator("#extra-time")).ToBeHiddenAsync();
+        await Expect(rows).ToContainTextAsync("Revoked");
+    }
+
     private static async Task<QuizPage> Start(IPage page)
     {
         await Press(page, "Start the clock");

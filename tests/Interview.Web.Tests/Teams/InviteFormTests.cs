@@ -24,7 +24,7 @@ public sealed class InviteFormTests(SmallApp app) : IClassFixture<SmallApp>
         var question = await asked.Page();
         Assert.Equal("ANN@example.org: Invited", question.QuerySelector("[role=alert] li")!.TextContent);
         Assert.Equal(["skip", "again"], question.QuerySelectorAll("button[name=known]").Select(Value));
-        Assert.Equal(invited, (await answered.Page()).QuerySelectorAll(".account-list li").Length);
+        Assert.Equal(invited, Listed(await answered.Page()).Length);
     }
 
     [Fact]
@@ -57,7 +57,7 @@ public sealed class InviteFormTests(SmallApp app) : IClassFixture<SmallApp>
         using var withdrawn = await owner.Browser.Submit($"{page}?page=2", "#withdraw", ("candidate", last));
 
         Assert.Equal((50, "52 invited"), (Listed(first).Length, first.QuerySelector("#invited")!.TextContent));
-        Assert.Equal($"{page}?page=2#invited", first.QuerySelector("a[rel=next]")!.GetAttribute("href"));
+        Assert.Equal($"{page}?page=2", first.QuerySelector("a[rel=next]")!.GetAttribute("href"));
         Assert.Equal(["p51@example.org", "p52@example.org"], Listed(second));
         Assert.Equal(2, second.QuerySelectorAll("select[name=candidate] option").Length);
         Assert.Equal($"{page}?page=2", withdrawn.Target());
@@ -96,7 +96,7 @@ public sealed class InviteFormTests(SmallApp app) : IClassFixture<SmallApp>
         string.Join('\n', Enumerable.Range(1, count).Select(number => $"Some Name <p{number}@example.org>"));
 
     private static string[] Listed(IDocument page) =>
-        [.. page.QuerySelectorAll(".account-list small:first-of-type").Select(address => address.TextContent)];
+        [.. page.QuerySelectorAll("#listed small:first-of-type").Select(address => address.TextContent)];
 
     private static string Value(IElement element) => element.GetAttribute("value")!;
 

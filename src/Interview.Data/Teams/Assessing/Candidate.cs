@@ -34,14 +34,14 @@ public sealed record Candidate(
 /// <summary>A page of those who are invited to an assessment.</summary>
 /// <param name="Candidates">Those on the page.</param>
 /// <param name="Page">Its number, from 1.</param>
-/// <param name="Pages">How many pages there are.</param>
+/// <param name="Found">How many are on all pages together.</param>
 /// <param name="Invited">How many are invited in all.</param>
 /// <param name="Missed">How many of all haven't started, and got no email although one was wanted.</param>
 /// <param name="FirstMissed">The addresses of the first few of those.</param>
 public sealed record CandidateList(
     IReadOnlyList<Candidate> Candidates,
     int Page,
-    int Pages,
+    int Found,
     int Invited,
     int Missed,
     IReadOnlyList<string> FirstMissed);

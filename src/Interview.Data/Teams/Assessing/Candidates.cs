@@ -74,14 +74,14 @@ public sealed class Candidates
 
             var all = Invited(work, assessment);
             var found = search.Length == 0 ? all : await Matching(all, search, cancel);
-            var pages = Math.Max(1, (await found.CountAsync(cancel) + PageSize - 1) / PageSize);
-            var shown = Math.Clamp(page, 1, pages);
+            var count = await found.CountAsync(cancel);
+            var shown = Math.Clamp(page, 1, Math.Max(1, (count + PageSize - 1) / PageSize));
             var missed = all.Where(
                 row => row.SessionId == null && row.Email != null && Unsent.Contains(row.EmailState));
             return new CandidateList(
                 await CandidatesOf(work, found.Skip((shown - 1) * PageSize).Take(PageSize), cancel),
                 shown,
-                pages,
+                count,
                 await all.CountAsync(cancel),
                 await missed.CountAsync(cancel),
                 await missed.Select(row => row.Email!).Take(MissedNamedMost).ToListAsync(cancel));

@@ -29,6 +29,10 @@ public sealed partial class DataList<T>(NavigationManager navigation)
     [Parameter]
     public int? Page { get; set; }
 
+    /// <summary>How many rows a page has.</summary>
+    [Parameter]
+    public int PageSize { get; set; } = Pager.Size;
+
     /// <summary>How many rows all pages have, where the database has sorted them and the items are one page.</summary>
     [Parameter]
     public int? Total { get; set; }
@@ -47,7 +51,7 @@ public sealed partial class DataList<T>(NavigationManager navigation)
 
     private int Count => Total ?? Items.Count;
 
-    private int Pages => Page is null ? 1 : Pager.Count(Count, Pager.Size);
+    private int Pages => Page is null ? 1 : Pager.Count(Count, PageSize);
 
     private int ShownPage => Math.Min(Page ?? 1, Pages);
 
@@ -70,7 +74,7 @@ public sealed partial class DataList<T>(NavigationManager navigation)
         var sorted = _columns.Find(column => column.SortsBy(sort)) is not { Value: { } value } ? Items.AsEnumerable()
             : sort![0] == '-' ? Items.OrderBy(value)
             : Items.OrderByDescending(value);
-        return Page is null ? sorted : sorted.Skip((ShownPage - 1) * Pager.Size).Take(Pager.Size);
+        return Page is null ? sorted : sorted.Skip((ShownPage - 1) * PageSize).Take(PageSize);
     }
 
     private string? DirectionOf(ListColumn<T> column) =>
