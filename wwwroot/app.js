@@ -384,6 +384,20 @@ function refill(part, fresh) {
   part.querySelectorAll("a")[place]?.focus();
 }
 
+// The framework would stay at the end of a list after "Next". The new page is read from its first row instead.
+const pagers = () => [...document.querySelectorAll(".pager")];
+let turned = -1;
+document.addEventListener("click", ({ target }) => { turned = pagers().indexOf(target.closest(".pager")); });
+window.Blazor.addEventListener("enhancedload", () => {
+  const list = pagers()[turned]?.parentElement;
+  turned = -1;
+  if (list) {
+    list.tabIndex = -1;
+    list.focus({ preventScroll: true });
+    list.scrollIntoView();
+  }
+});
+
 // [data-loads="file"]: an element with a script of its own, which comes with the first page that has one.
 function loadScripts() {
   document.querySelectorAll("[data-loads]").forEach((element) => import(new URL(element.dataset.loads, document.baseURI)));

@@ -117,6 +117,20 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
     }
 
     /// <summary>Keys, arrows and the space bar all pick; each question is answered in another way.</summary>
+    [Theory]
+    [InlineData("/questions", ".data-list tbody tr")]
+    [InlineData("/search?q=quorum", "main li")]
+    public async Task The_next_page_of_a_list_is_read_from_its_first_row(string address, string rows)
+    {
+        await Page.GotoAsync(address);
+
+        await Page.Locator("a[rel=next]").PressAsync("Enter");
+
+        await Expect(Page.Locator(".pager")).ToContainTextAsync("Page 2 of");
+        await Expect(Focused.Locator(".pager")).ToBeVisibleAsync();
+        await Expect(Page.Locator(rows).First).ToBeInViewportAsync();
+    }
+
     private async Task PickOneOfFour(QuizPage quiz, int number)
     {
         switch (number % 3)
