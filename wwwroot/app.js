@@ -385,7 +385,7 @@ function refill(part, fresh) {
 }
 
 // The framework would stay at the end of a list after "Next". The new page is read from its first row instead.
-const pagers = () => [...document.querySelectorAll(".pager")];
+const pagers = () => [...document.querySelectorAll(".pager[aria-label=Pages]")];
 let turned = -1;
 document.addEventListener("click", ({ target }) => { turned = pagers().indexOf(target.closest(".pager")); });
 window.Blazor.addEventListener("enhancedload", () => {
