@@ -27,6 +27,9 @@ public class AppProcess : IAsyncLifetime
     /// <summary>The bank that the app asks; null for that of this repository.</summary>
     protected virtual string? Content => null;
 
+    /// <summary>The SQLite file that the app finds at its first start; null for none.</summary>
+    protected virtual byte[]? FirstDatabase => Web.Tests.Hosting.App.NewDatabase;
+
     private DirectoryInfo Folder => _folder ??= Directory.CreateTempSubdirectory("interview-e2e-");
 
     /// <summary>Starts the app unless it's running, and waits until it answers.</summary>
@@ -39,7 +42,15 @@ public class AppProcess : IAsyncLifetime
     public Task Stop() => End(process => process.Stop());
 
     /// <inheritdoc/>
-    public virtual async ValueTask InitializeAsync() => await Start();
+    public virtual async ValueTask InitializeAsync()
+    {
+        if (FirstDatabase is { } first)
+        {
+            await File.WriteAllBytesAsync(Database.File, first);
+        }
+
+        await Start();
+    }
 
     /// <inheritdoc/>
     public virtual async ValueTask DisposeAsync()

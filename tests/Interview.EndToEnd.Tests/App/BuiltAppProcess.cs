@@ -5,4 +5,7 @@ public sealed class BuiltAppProcess : AppProcess
 {
     /// <inheritdoc/>
     protected override string Program => Repository.BuiltApp;
+
+    /// <inheritdoc/>
+    protected override byte[]? FirstDatabase => null;
 }

@@ -35,10 +35,6 @@ public sealed class UpgradeTests(Chromium chromium, UpgradeTests.UpgradedApp app
             .MaxBy(file => int.Parse(Path.GetFileName(file), CultureInfo.InvariantCulture))!;
 
         /// <inheritdoc/>
-        public override async ValueTask InitializeAsync()
-        {
-            File.Copy($"{Format}.sqlite", Database.File);
-            await base.InitializeAsync();
-        }
+        protected override byte[] FirstDatabase => File.ReadAllBytes($"{Format}.sqlite");
     }
 }
