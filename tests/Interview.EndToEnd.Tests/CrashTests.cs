@@ -5,7 +5,7 @@ using Interview.EndToEnd.Tests.Pages;
 
 namespace Interview.EndToEnd.Tests;
 
-/// <summary>A quiz while the server is killed.</summary>
+/// <summary>A quiz while the server is killed, or its database refuses.</summary>
 public sealed class CrashTests(Chromium chromium, AppProcess app) : CrashTest(chromium, app)
 {
     [Theory]
@@ -33,6 +33,24 @@ public sealed class CrashTests(Chromium chromium, AppProcess app) : CrashTest(ch
         await quiz.Pick(0);
         await quiz.Primary.ClickAsync();
         await Expect(quiz.Bar).ToContainTextAsync("4 of 30 answered");
+    }
+
+    [Fact]
+    public async Task An_exam_whose_time_is_up_while_the_database_refuses_leads_to_the_result_once_it_is_back()
+    {
+        var quiz = await QuizPage.Start(Page, QuizMode.Exam);
+        await quiz.PickAndSave(0);
+        App.Database.EndIn(quiz.Session, TimeSpan.FromSeconds(8));
+        App.Database.Execute($"""
+            CREATE TRIGGER refusal BEFORE UPDATE ON sessions WHEN upper(old.id) = upper('{quiz.Session}')
+            BEGIN SELECT RAISE(ABORT, 'no room is left'); END
+            """);
+        await Page.ReloadAsync();
+        await Expect(quiz.Status).ToContainTextAsync("We'll keep trying.");
+
+        App.Database.Execute("DROP TRIGGER refusal");
+
+        await Expect(Page.Locator(".score")).ToContainTextAsync("of 30");
     }
 
     private static async Task AnswerThree(QuizPage quiz, bool isExam)

@@ -113,6 +113,15 @@ internal sealed class Database
         Assert.Equal(1, command.ExecuteNonQuery());
     }
 
+    /// <summary>Runs a statement.</summary>
+    public void Execute(string sql)
+    {
+        using var connection = Open();
+        using var command = connection.CreateCommand();
+        command.CommandText = sql;
+        command.ExecuteNonQuery();
+    }
+
     private SqliteConnection Open()
     {
         var connection = new SqliteConnection(_connection);
