@@ -29,18 +29,23 @@ window.Blazor.start({ circuit: { reconnectionOptions, circuitHandlers, configure
 // The framework ends the circuit when the page goes, and Back may bring that very page out of the browser's cache.
 window.addEventListener("pageshow", ({ persisted }) => persisted && needsCircuit && location.reload());
 
-// Firefox closes the connection as soon as a link is followed, and a reload would cancel the link. No event says that
-// the page stays after all, as it does for a download: it does once it is used again, or after a minute.
+// A script that reloads or redirects on its own asks this first, or it would cancel a link or a form that's under way.
+// No event says that the page stays after all, as for a download, so that's assumed on its next use or after a minute.
 let leftAt = -Infinity;
 const isLeaving = () => performance.now() - leftAt < 60000;
+window.isLeaving = isLeaving;
 window.addEventListener("beforeunload", () => { leftAt = performance.now(); });
+window.addEventListener("submit", ({ target, defaultPrevented }) => { // iOS has no beforeunload
+  leftAt = target.matches("[method=post]") && !defaultPrevented ? performance.now() : leftAt;
+});
 for (const use of ["pageshow", "click", "keydown", "input"]) {
   window.addEventListener(use, () => { leftAt = -Infinity; }, true);
 }
 
 // Its states reach us as classes on the dialog. Rejected: the server lives but knows the circuit no more. Hide: the
 // circuit is back, but what was picked meanwhile looks picked and has reached nobody. In both cases the page is asked
-// for again; where the learner was is in the database. On a page that is being left, nothing was picked.
+// for again; where the learner was is in the database. On a page that is being left, nothing was picked: Firefox closes
+// the connection as soon as a link is followed.
 const dialog = document.getElementById("components-reconnect-modal");
 const observer = new MutationObserver(() => {
   const isBack = dialog.matches(".components-reconnect-hide");

@@ -196,6 +196,10 @@ class MockRoom extends HTMLElement {
       this.#isStale = false;
       const last = this.querySelector("#lines > li:last-child")?.id.replace("line-", "") ?? "";
       const answer = await load(`${location.pathname}?after=${last}`, { cache: "no-store" });
+      while (window.isLeaving()) {
+        await new Promise((resolve) => setTimeout(resolve, togetherMs));
+      }
+
       if (answer?.ok) {
         this.#show(answer.text);
       } else if (answer?.status === 404) {

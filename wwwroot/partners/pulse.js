@@ -27,7 +27,7 @@ export class PartnerPulse extends HTMLElement {
     const body = new URLSearchParams({ [name]: value });
     const request = { method: "POST", body, signal: AbortSignal.timeout(15000) };
     const pulse = await fetch(this.getAttribute("address"), request).then((answer) => answer.json()).catch(() => null);
-    this.#isBusy = Boolean(pulse && this.isConnected && this.#follow(pulse));
+    this.#isBusy = Boolean(pulse && this.isConnected && !window.isLeaving() && this.#follow(pulse));
   }
 
   // Whether the page is being left.

@@ -1,0 +1,58 @@
+using Interview.EndToEnd.Tests.Browser;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Playwright;
+
+namespace Interview.EndToEnd.Tests.Partners;
+
+/// <summary>A match's pages follow the server by themselves, but never cancel what someone has pressed.</summary>
+public sealed class LeavingTests(Chromium chromium, AppWithPartners app) : IClassFixture<AppWithPartners>
+{
+    [Fact]
+    public async Task A_slow_button_leads_where_it_should_although_the_match_changes_meanwhile()
+    {
+        var (ivy, jo) = (await GetInLine("Ivy"), await GetInLine("Jo"));
+        await ivy.Press("Start now");
+
+        // The server has Jo's yes, and his old page hears of it before the browser gets the answer.
+        await PressSlowly(jo, "Start now", "**/agree", async () =>
+        {
+            await jo.Page.WaitForResponseAsync("**/pulse");
+            await jo.Page.WaitForResponseAsync("**/pulse");
+        });
+        await Expect(jo.Page.Locator("#moves")).ToContainTextAsync("minutes");
+        await jo.Room.IsReady();
+        await ivy.Room.IsReady();
+
+        // Jo's room finds that it's gone while he's on his way to report Ivy.
+        jo.Visitor.ExpectNotFound();
+        await ivy.Press("Report");
+        await ivy.Page.GetByLabel("Rude or insulting").CheckAsync();
+        await PressSlowly(jo, "Report", "**/report", () => jo.Page.RunAndWaitForResponseAsync(
+            () => ivy.Press("Report Jo"), response => response.Status == 404));
+        await Expect(jo.Page.GetByLabel("Rude or insulting")).ToBeVisibleAsync();
+
+        await Task.WhenAll(ivy.Visitor.Context.CloseAsync(), jo.Visitor.Context.CloseAsync());
+        Assert.Empty(ivy.Visitor.Complaints.Concat(jo.Visitor.Complaints));
+    }
+
+    /// <summary>Presses a button or a link, and holds back the server's answer until something has happened.</summary>
+    private static async Task PressSlowly(Member member, string button, string address, Func<Task> meanwhile)
+    {
+        var asked = new TaskCompletionSource<IRoute>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await member.Page.RouteAsync(address, asked.SetResult, new() { Times = 1 });
+        var pressed = member.Press(button);
+        await await Task.WhenAny(asked.Task, pressed);
+        var route = await asked.Task;
+        var answer = await route.FetchAsync(new() { MaxRedirects = 0 });
+        await meanwhile();
+        await route.FulfillAsync(new() { Response = answer });
+        await pressed;
+    }
+
+    private async Task<Member> GetInLine(string name)
+    {
+        var member = await Member.SignIn(chromium.Browser, app, name);
+        await member.Page.GotoAsync("/partners/now", new() { WaitUntil = WaitUntilState.Commit });
+        return member;
+    }
+}
