@@ -65,7 +65,8 @@ public abstract class AssessedCodeTests(Database database)
     {
         var (team, assessment, attempt) = await Unknown();
 
-        var waiting = (await database.TeamReports.Rank(team.Viewer, team.Id, assessment, Learner.Cancel))!.Single();
+        var waiting =
+            (await database.TeamReports.RankedCandidates(team.Viewer, team.Id, assessment, Learner.Cancel))!.Single();
         Assert.Equal((0, 0, true), (waiting.Points, waiting.Highest, waiting.NeedsReview));
         Assert.Equal((0, 0), await Counted(team, assessment));
         Assert.Empty(await database.Log.Of(attempt.Seat.Learner, Learner.Cancel));
@@ -151,7 +152,7 @@ public abstract class AssessedCodeTests(Database database)
     }
 
     private async Task<PaperItem> Answer(Team team, Attempt attempt) =>
-        (await database.TeamReports.Find(team.Viewer, team.Id, attempt.Candidate, Learner.Cancel))!.Items[0];
+        (await database.TeamReports.Report(team.Viewer, team.Id, attempt.Candidate, Learner.Cancel))!.Items[0];
 
     private async Task<int> Told(Team team) =>
         (await database.Webhooks.Deliveries(team.Owner, team.Id, Learner.Cancel))!

@@ -17,8 +17,8 @@ public abstract class LeakTests(Database database)
         ApiKeys.Create: Owner
         ApiKeys.Of: Owner
         ApiKeys.Withdraw: Owner
-        AssessmentReports.Find: Viewer
-        AssessmentReports.Rank: Viewer
+        AssessmentReports.RankedCandidates: Viewer
+        AssessmentReports.Report: Viewer
         AssessmentReports.Standing: Viewer
         AssessmentReports.Statistics: Viewer
         Assessments.Change: Curator

@@ -101,7 +101,7 @@ internal sealed partial class Tour(IServiceProvider services)
 
     /// <summary>What the team learns about a candidate who has finished.</summary>
     public async Task<CandidateReport> Report(Guid candidate) =>
-        (await Of<AssessmentReports>().Find(_owner, _team, candidate, Cancel))!;
+        (await Of<AssessmentReports>().Report(_owner, _team, candidate, Cancel))!;
 
     private IEnumerable<string> Fill(string route)
     {

@@ -84,7 +84,7 @@ internal sealed class HiringTeam
 
     /// <summary>What the team learns about a candidate who has finished.</summary>
     public async Task<CandidateReport> Report(Guid candidate) =>
-        (await _services.GetRequiredService<AssessmentReports>().Find(_owner, _id, candidate, Cancel))!;
+        (await _services.GetRequiredService<AssessmentReports>().Report(_owner, _id, candidate, Cancel))!;
 
     private static async Task<Guid> Register(IServiceProvider services)
     {

@@ -16,12 +16,10 @@ public sealed class AssessmentReports
     }
 
     /// <summary>Everybody whose attempt is over, the best first.</summary>
-    public Task<IReadOnlyList<RankedCandidate>?> Rank(
+    public Task<IReadOnlyList<RankedCandidate>?> RankedCandidates(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _door.Read<IReadOnlyList<RankedCandidate>?>(user, organization, TeamRight.Read, async work =>
-            await work.Assessment(assessment).SingleOrDefaultAsync(cancel) is { } row
-                ? await Rank(work, row, cancel)
-                : null, cancel);
+            await Board(work, assessment, cancel) is { } board ? [.. board.Ranking] : null, cancel);
 
     /// <summary>The ranking with all that it rests on.</summary>
     public Task<AssessmentStanding?> Standing(
@@ -37,7 +35,7 @@ public sealed class AssessmentReports
             (await Board(work, assessment, cancel))?.Statistics, cancel);
 
     /// <summary>All about one attempt; null before its end, and for a colleague of the trial group.</summary>
-    public Task<CandidateReport?> Find(
+    public Task<CandidateReport?> Report(
         Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _door.Read(user, organization, TeamRight.Read, async work =>
         {
@@ -52,11 +50,6 @@ public sealed class AssessmentReports
                 ? await ReportOf(work, await Board(work, assessment, cancel), paper, cancel)
                 : null;
         }, cancel);
-
-    /// <summary>The ranking, as a reader may see it.</summary>
-    internal async Task<IReadOnlyList<RankedCandidate>> Rank(
-        TeamWork work, AssessmentRow assessment, CancellationToken cancel) =>
-        [.. (await Board(work, assessment, cancel)).Ranking];
 
     /// <summary>All attempts, as a reader may see them.</summary>
     internal Task<Scoreboard> Board(TeamWork work, AssessmentRow assessment, CancellationToken cancel) =>

@@ -65,7 +65,7 @@ public abstract class AssessmentTests(Database database)
         Assert.Equal([true, false], session.Items.Select(item => item.Answer is not null));
         Assert.Equal(AnswerOutcome.Saved, await (first with { Seat = seat }).Answers(1, "1"));
         await database.Sessions.Finish(seat.Learner, seat.Session, Learner.Cancel);
-        var report = await database.TeamReports.Find(team.Owner, team.Id, first.Candidate, Learner.Cancel);
+        var report = await database.TeamReports.Report(team.Owner, team.Id, first.Candidate, Learner.Cancel);
         Assert.Equal([EvidenceKind.MovedDevice], report!.Evidence.Select(one => one.Kind));
     }
 
@@ -201,7 +201,7 @@ public abstract class AssessmentTests(Database database)
 
         await database.Data.Delete(attempt.Browser, Learner.Cancel);
 
-        var report = await database.TeamReports.Find(team.Owner, team.Id, attempt.Candidate, Learner.Cancel);
+        var report = await database.TeamReports.Report(team.Owner, team.Id, attempt.Candidate, Learner.Cancel);
         Assert.Null(report!.Candidate.Name);
         Assert.Equal(1, report.Candidate.Points);
     }

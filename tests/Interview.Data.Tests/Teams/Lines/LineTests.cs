@@ -107,7 +107,7 @@ public abstract class LineTests(Database database)
         Assert.True(standing.Trial is { Points: [0, 0, 1, 1, 1], Reaching: 3, CastsDoubt: true });
         Assert.Equal(60, (int)standing.Trial.MedianTime!.Value.TotalSeconds);
         Assert.True(standing is { Ranking: [], Statistics.Items: [], Scale.People: 0 });
-        Assert.Null(await database.TeamReports.Find(team.Owner, team.Id, last.Candidate, Learner.Cancel));
+        Assert.Null(await database.TeamReports.Report(team.Owner, team.Id, last.Candidate, Learner.Cancel));
         await database.CandidateData.Delete(team.Owner, team.Id, last.Candidate, Learner.Cancel);
         Assert.Empty((await round.Standing()).Statistics.Items);
     }

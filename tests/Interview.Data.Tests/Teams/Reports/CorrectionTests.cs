@@ -236,14 +236,14 @@ public abstract class CorrectionTests(Database database)
             Database.Corrections.Undo(Team.Curator, Team.Id, Assessment, Question.ContentHash, number, Later());
 
         public async Task<PaperItem> Item(int candidate) =>
-            (await Database.TeamReports.Find(Team.Viewer, Team.Id, Candidates[candidate], Learner.Cancel))!.Items[0];
+            (await Database.TeamReports.Report(Team.Viewer, Team.Id, Candidates[candidate], Learner.Cancel))!.Items[0];
 
         public async Task<ItemReport> Report() =>
             (await Database.TeamReports.Statistics(Team.Viewer, Team.Id, Assessment, Learner.Cancel))!.Items[0];
 
         public async Task<string> Standing() => string.Join(
             ", ",
-            (await Database.TeamReports.Rank(Team.Viewer, Team.Id, Assessment, Learner.Cancel))!
+            (await Database.TeamReports.RankedCandidates(Team.Viewer, Team.Id, Assessment, Learner.Cancel))!
                 .OrderBy(one => one.Number).Select(one => $"{(int)one.Points} {one.Decision}"));
 
         public async Task<TeamAct> LastAct() =>

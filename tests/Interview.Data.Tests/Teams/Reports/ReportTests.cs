@@ -108,7 +108,7 @@ public abstract class ReportTests
             await attempt.Submits();
         }
 
-        var ranking = (await database.TeamReports.Rank(team.Viewer, team.Id, assessment, Learner.Cancel))!;
+        var ranking = (await database.TeamReports.RankedCandidates(team.Viewer, team.Id, assessment, Learner.Cancel))!;
         var statistics = (await database.TeamReports.Statistics(team.Viewer, team.Id, assessment, Learner.Cancel))!;
 
         Assert.Equal(Enumerable.Range(1, 12), ranking.Select(one => one.Number));
@@ -138,7 +138,7 @@ public abstract class ReportTests
         database.Clock.Advance(TimeSpan.FromDays(1));
         Assert.Equal(1, await database.CandidateData.DeleteDue(Learner.Cancel));
 
-        Assert.Empty((await database.TeamReports.Rank(team.Owner, team.Id, assessment, Learner.Cancel))!);
+        Assert.Empty((await database.TeamReports.RankedCandidates(team.Owner, team.Id, assessment, Learner.Cancel))!);
         var statistics = (await database.TeamReports.Statistics(team.Owner, team.Id, assessment, Learner.Cancel))!;
         Assert.Equal([50, 100], statistics.Items.Select(item => item.Statistics.Facility!.Value).Order());
         await using var db = database.Context();
@@ -158,7 +158,7 @@ public abstract class ReportTests
             member, team.Id, attempt.Candidate, [new ReviewMark(1, [.. found])], "", Learner.Cancel);
 
     private static async Task<CandidateReport> Report(Team team, Guid member, Attempt attempt) =>
-        (await team.Database.TeamReports.Find(member, team.Id, attempt.Candidate, Learner.Cancel))!;
+        (await team.Database.TeamReports.Report(member, team.Id, attempt.Candidate, Learner.Cancel))!;
 }
 
 public sealed class ReportsOnSqlite : ReportTests

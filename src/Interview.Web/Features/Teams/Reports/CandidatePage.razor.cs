@@ -68,7 +68,7 @@ public sealed partial class CandidatePage
         _time = (await Attempts.Of(User, Id, AssessmentId))?.GetValueOrDefault(CandidateId);
         if (_time is not null)
         {
-            _report = await Reports.Find(User, Id, CandidateId);
+            _report = await Reports.Report(User, Id, CandidateId);
             _decisions = await Decisions.Of(User, Id, CandidateId) ?? [];
             await ReadInterviews();
         }

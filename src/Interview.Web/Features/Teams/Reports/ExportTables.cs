@@ -14,7 +14,7 @@ internal sealed class ExportTables(
     public async Task<ImmutableArray<ExportTable>?> Read(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel)
     {
-        if (await reports.Rank(user, organization, assessment, cancel) is not { } ranking
+        if (await reports.RankedCandidates(user, organization, assessment, cancel) is not { } ranking
             || await attempts.Of(user, organization, assessment, cancel) is not { } times
             || await reports.Statistics(user, organization, assessment, cancel) is not { } statistics
             || await interviews.OfAssessment(user, organization, assessment, cancel) is not { } held)
