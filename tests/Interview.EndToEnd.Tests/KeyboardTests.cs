@@ -116,11 +116,10 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
         await Expect(Page.Locator(".predicted")).ToBeFocusedAsync();
     }
 
-    /// <summary>Keys, arrows and the space bar all pick; each question is answered in another way.</summary>
     [Theory]
-    [InlineData("/questions", ".data-list tbody tr")]
-    [InlineData("/search?q=quorum", "main li")]
-    public async Task The_next_page_of_a_list_is_read_from_its_first_row(string address, string rows)
+    [InlineData("/questions")]
+    [InlineData("/search?q=quorum")]
+    public async Task The_next_page_of_a_list_is_read_from_its_first_row(string address)
     {
         await Page.GotoAsync(address);
 
@@ -128,9 +127,10 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
 
         await Expect(Page.Locator(".pager")).ToContainTextAsync("Page 2 of");
         await Expect(Focused.Locator(".pager")).ToBeVisibleAsync();
-        await Expect(Page.Locator(rows).First).ToBeInViewportAsync();
+        await Expect(Page.Locator(".data-list tbody tr").First).ToBeInViewportAsync();
     }
 
+    /// <summary>Keys, arrows and the space bar all pick; each question is answered in another way.</summary>
     private async Task PickOneOfFour(QuizPage quiz, int number)
     {
         switch (number % 3)

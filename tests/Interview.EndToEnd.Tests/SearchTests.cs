@@ -74,7 +74,7 @@ public sealed class SearchTests(Chromium chromium, AppProcess app) : BrowserTest
         await Page.Locator("#filter-in").GetByText("Guides").ClickAsync();
         await Page.WaitForURLAsync("**/search?q=quorum&in=guides");
         await Expect(Page.Locator("#filter-in [aria-current]")).ToContainTextAsync("Guides");
-        await Expect(Page.Locator(".question-list li").First).ToContainTextAsync("Guide");
+        await Expect(Page.Locator(".data-list tbody tr").First).ToContainTextAsync("Guide");
         var found = await Page.Locator(".count").InnerTextAsync();
 
         await Page.ReloadAsync();

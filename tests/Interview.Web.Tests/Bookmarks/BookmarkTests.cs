@@ -105,8 +105,8 @@ public sealed class BookmarkTests(App app) : IClassFixture<App>
             .TextContent);
         foreach (var address in new[] { "/search?q=quorum&in=questions&kept=bookmarks", GuidePage })
         {
-            var row = (await _browser.Page(address)).QuerySelectorAll("main li")
-                .Single(item => item.QuerySelector($":scope > a[href='{QuestionPage}']") is not null);
+            var row = (await _browser.Page(address)).QuerySelectorAll("main li, main tr")
+                .Single(item => item.QuerySelector($"a[href='{QuestionPage}']") is not null);
             Assert.Equal(["Bookmarked"], row.QuerySelectorAll(".kept").Select(mark => mark.TextContent));
             Assert.NotNull(row.QuerySelector(".question-status"));
         }

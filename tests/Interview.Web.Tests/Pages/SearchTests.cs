@@ -105,7 +105,7 @@ public sealed class SearchTests : IClassFixture<App>
     {
         var page = await _browser.Page("/search?q=quroum");
 
-        var found = page.QuerySelectorAll(".question-list li > a").Select(link => link.GetAttribute("href"));
+        var found = page.QuerySelectorAll(".data-list td > a").Select(link => link.GetAttribute("href"));
         Assert.Superset(
             new HashSet<string?>
             {

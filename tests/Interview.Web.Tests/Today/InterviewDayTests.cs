@@ -93,7 +93,7 @@ public sealed class InterviewDayTests(AppWithClock app) : PlanTest(app)
 
         var found = await Browser.Page($"/search?q={Uri.EscapeDataString(words)}");
 
-        Assert.Equal($"/lookup/{slug}", found.QuerySelector(".question-list a")!.GetAttribute("href"));
+        Assert.Equal($"/lookup/{slug}", found.QuerySelector(".data-list td > a")!.GetAttribute("href"));
         var page = await Browser.Page($"/lookup/{slug}");
         Assert.All(page.QuerySelectorAll(".lists .card"), list => Assert.NotNull(list.QuerySelector("a")));
     }

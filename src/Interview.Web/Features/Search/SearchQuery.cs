@@ -13,7 +13,6 @@ namespace Interview.Web.Features.Search;
 /// <summary>What a reader looks for, as it stands in the address.</summary>
 public sealed record SearchQuery
 {
-    public const int PageSize = Pager.Size;
     public const int TextMost = FilterForm.WordsMost;
 
     /// <summary>The page that asks.</summary>
