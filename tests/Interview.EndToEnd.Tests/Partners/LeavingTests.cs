@@ -27,8 +27,11 @@ public sealed class LeavingTests(Chromium chromium, AppWithPartners app) : IClas
         jo.Visitor.ExpectNotFound();
         await ivy.Press("Report");
         await ivy.Page.GetByLabel("Rude or insulting").CheckAsync();
-        await PressSlowly(jo, "Report", "**/report", () => jo.Page.RunAndWaitForResponseAsync(
-            () => ivy.Press("Report Jo"), response => response.Status == 404));
+        await PressSlowly(jo, "Report", "**/report", async () =>
+        {
+            await jo.Page.RunAndWaitForResponseAsync(() => ivy.Press("Report Jo"), answer => answer.Status == 404);
+            await jo.Page.WaitForResponseAsync("**/pulse"); // so the room has stayed
+        });
         await Expect(jo.Page.GetByLabel("Rude or insulting")).ToBeVisibleAsync();
 
         await Task.WhenAll(ivy.Visitor.Context.CloseAsync(), jo.Visitor.Context.CloseAsync());
