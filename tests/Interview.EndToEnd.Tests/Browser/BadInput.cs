@@ -110,8 +110,8 @@ internal sealed partial class BadInput(IPage page)
               form.removeAttribute("data-enhance");
               form.removeAttribute("data-toggles");
               // A click may go through the circuit first: the form is on its way from then on.
-              form.addEventListener("click", ({ target }) => { window.isLeaving = !!target.closest("[type=submit]"); });
-              addEventListener("submit", ({ defaultPrevented }) => { window.isLeaving = !defaultPrevented; });
+              form.addEventListener("click", ({ target }) => { window.isSending = !!target.closest("[type=submit]"); });
+              addEventListener("submit", ({ defaultPrevented }) => { window.isSending = !defaultPrevented; });
               return drafts.save(); // else the click waits for it, and the form goes later
             }
             """);
@@ -125,7 +125,7 @@ internal sealed partial class BadInput(IPage page)
             await form.Locator(Fields).Locator("visible=true").First.PressAsync("Enter");
         }
 
-        await page.WaitForFunctionAsync("() => !window.isLeaving"); // until the page that answers has replaced it
+        await page.WaitForFunctionAsync("() => !window.isSending"); // until the page that answers has replaced it
         await page.WaitForLoadStateAsync();
         await page.UntilReady();
     }
