@@ -1,21 +1,38 @@
 using Interview.Data.Tests.Databases;
+using Npgsql;
 
 namespace Interview.EndToEnd.Tests.App;
 
 /// <summary>The app with a database on the tests' own PostgreSQL server.</summary>
 public sealed class PostgreSqlAppProcess(OwnServer server) : AppProcess
 {
-    /// <summary>How to reach the database; empty before the start.</summary>
+    private CutLine? _line;
+
+    /// <summary>How to reach the database directly; empty before the start.</summary>
     public string Connection { get; private set; } = "";
+
+    /// <summary>The network between the app and its database.</summary>
+    internal CutLine Line => _line ??= new(new UriBuilder { Port = server.Port }.Uri);
 
     /// <inheritdoc/>
     protected override IEnumerable<string> Settings =>
-        ["--Database:Provider", "PostgreSQL", "--ConnectionStrings:Interview", Connection];
+    [
+        "--Database:Provider", "PostgreSQL",
+        "--ConnectionStrings:Interview",
+        new NpgsqlConnectionStringBuilder(Connection) { Port = Line.Address.Port }.ConnectionString,
+    ];
 
     /// <inheritdoc/>
     public override async ValueTask InitializeAsync()
     {
         Connection = await server.CreateDatabase();
         await base.InitializeAsync();
+    }
+
+    /// <inheritdoc/>
+    public override async ValueTask DisposeAsync()
+    {
+        await base.DisposeAsync();
+        _line?.Dispose();
     }
 }

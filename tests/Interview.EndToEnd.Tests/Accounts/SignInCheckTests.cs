@@ -1,0 +1,65 @@
+using Interview.Data.Sessions;
+using Interview.EndToEnd.Tests.App;
+using Interview.EndToEnd.Tests.Browser;
+using Interview.EndToEnd.Tests.Pages;
+
+namespace Interview.EndToEnd.Tests.Accounts;
+
+/// <summary>Once a minute, the messages of a live page wait for PostgreSQL to confirm the sign-in.</summary>
+public sealed class SignInCheckTests(Chromium chromium, PostgreSqlAppProcess app)
+    : BrowserTest(chromium, app), IClassFixture<PostgreSqlAppProcess>
+{
+    [Fact]
+    public async Task Clicks_that_wait_for_the_check_keep_their_order()
+    {
+        var quiz = await QuizDueForACheck(QuizMode.Practice);
+
+        await quiz.Answer.EvaluateAsync("""
+            answer => {
+              const [first, ...others] = answer.querySelectorAll("input[type=radio]");
+              for (let round = 0; round < 10; round++) {
+                others.forEach(input => input.click());
+              }
+
+              first.click();
+              first.form.requestSubmit();
+            }
+            """);
+
+        await Expect(quiz.Verdict).ToBeVisibleAsync();
+        await Expect(quiz.Answer.Locator("[data-state=right], [data-state=wrong]").Locator("kbd")).ToHaveTextAsync("1");
+    }
+
+    [Fact]
+    public async Task An_answer_is_saved_after_an_outage_in_which_the_check_was_due()
+    {
+        var quiz = await QuizDueForACheck(QuizMode.Exam);
+        var line = ((PostgreSqlAppProcess)App).Line;
+
+        line.Cut();
+        try
+        {
+            await quiz.Pick(1);
+            await Expect(quiz.Status).ToContainTextAsync("We'll keep trying.");
+        }
+        finally
+        {
+            line.Mend();
+        }
+
+        await Expect(quiz.Status).ToContainTextAsync("Saved at");
+    }
+
+    /// <summary>Signing out in another browser makes the app check the account's other sign-ins again.</summary>
+    private async Task<QuizPage> QuizDueForACheck(QuizMode mode)
+    {
+        var account = new AccountPages(Page, App);
+        await account.Register();
+        var quiz = await QuizPage.Start(Page, mode);
+        var elsewhere = new AccountPages((await Arrive()).Page, App) { Email = account.Email };
+        await elsewhere.SignIn();
+        await Expect(elsewhere.Heading).ToHaveTextAsync("Account");
+        await elsewhere.SignOut();
+        return quiz;
+    }
+}
