@@ -62,6 +62,38 @@ public sealed class AccountTests(Chromium chromium, AppProcess app) : BrowserTes
     }
 
     [Fact]
+    public async Task A_live_page_that_reconnects_after_its_sign_in_has_ended_saves_nothing()
+    {
+        using var line = new CutLine(App.Address);
+        var account = new AccountPages(Page, App);
+        await account.Register();
+        var page = await Visitor.Context.NewPageAsync();
+        await page.GotoAsync(new Uri(line.Address, $"/quiz/{QuizPage.Slug}?mode=exam").ToString());
+        await page.GetByRole(AriaRole.Button, new() { Name = "Start" }).ClickAsync();
+        var quiz = new QuizPage(page);
+        await quiz.IsAt(1);
+        var session = quiz.Session;
+        await page.RouteAsync("**/healthz/ready", route => route.AbortAsync()); // or the page reloads by itself
+        await page.EvaluateAsync("""
+            () => {
+              const dialog = document.getElementById("components-reconnect-modal");
+              const pick = () => document.querySelector(".choice input").click();
+              new MutationObserver(() => dialog.matches(".components-reconnect-hide") && pick())
+                .observe(dialog, { attributeFilter: ["class"] });
+            }
+            """);
+        Visitor.ExpectLostServer();
+        Visitor.ExpectNotFound();
+
+        line.Cut();
+        await account.SignOut();
+        line.Mend();
+
+        await Expect(page.GetByText("Page not found").Or(page.GetByText("Saved at"))).ToBeVisibleAsync();
+        Assert.Empty(App.Database.Answers(session));
+    }
+
+    [Fact]
     public async Task The_pages_of_an_account_have_no_finding()
     {
         await new AccountPages(Page, App).Register();

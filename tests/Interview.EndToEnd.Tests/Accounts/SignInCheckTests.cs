@@ -5,7 +5,7 @@ using Interview.EndToEnd.Tests.Pages;
 
 namespace Interview.EndToEnd.Tests.Accounts;
 
-/// <summary>Once a minute, the messages of a live page wait for PostgreSQL to confirm the sign-in.</summary>
+/// <summary>A live page's messages wait while PostgreSQL confirms the sign-in.</summary>
 public sealed class SignInCheckTests(Chromium chromium, PostgreSqlAppProcess app)
     : BrowserTest(chromium, app), IClassFixture<PostgreSqlAppProcess>
 {
@@ -31,7 +31,7 @@ public sealed class SignInCheckTests(Chromium chromium, PostgreSqlAppProcess app
     }
 
     [Fact]
-    public async Task An_answer_is_saved_after_an_outage_in_which_the_check_was_due()
+    public async Task After_an_outage_the_answer_is_saved_and_the_sign_in_is_checked_again()
     {
         var quiz = await QuizDueForACheck(QuizMode.Exam);
         var line = ((PostgreSqlAppProcess)App).Line;
@@ -48,6 +48,11 @@ public sealed class SignInCheckTests(Chromium chromium, PostgreSqlAppProcess app
         }
 
         await Expect(quiz.Status).ToContainTextAsync("Saved at");
+        Visitor.ExpectNotFound();
+        await new AccountPages(await Visitor.Context.NewPageAsync(), App).SignOut();
+        await Page.EvaluateAsync(
+            "() => { setInterval(() => document.querySelector('.choice input:not(:checked)').click(), 200); }");
+        await Expect(Page.GetByText("Page not found")).ToBeVisibleAsync();
     }
 
     /// <summary>Signing out in another browser makes the app check the account's other sign-ins again.</summary>

@@ -1,4 +1,6 @@
+using System.Security.Claims;
 using Interview.Data;
+using Interview.Web.Features.Visitors;
 using Microsoft.AspNetCore.Components.Authorization;
 using Microsoft.AspNetCore.Components.Server.Circuits;
 using Microsoft.JSInterop;
@@ -6,8 +8,8 @@ using Microsoft.JSInterop;
 namespace Interview.Web.Features.Accounts.SigningIn;
 
 /// <summary>
-/// A live page hears nothing more from a browser whose sign-in has ended, and is asked for again: so is the page of a
-/// visitor who has signed in meanwhile, and it goes on in the account.
+/// Drops a live page's messages and reloads it once its sign-in has ended. A visitor's page also reloads after they
+/// sign in, and continues in their account.
 /// </summary>
 internal sealed class SignedInCircuits(
     AuthenticationStateProvider authentication, CookieCheck check, IJSRuntime scripts, TimeProvider time)
@@ -17,6 +19,7 @@ internal sealed class SignedInCircuits(
     private static readonly TimeSpan PauseAfterOutage = TimeSpan.FromSeconds(5);
 
     private Task _lastTurn = Task.CompletedTask;
+    private ClaimsPrincipal? _opener;
     private DateTimeOffset _pausedUntil;
     private bool _holds = true; // the request that opened the circuit was checked
 
@@ -41,14 +44,22 @@ internal sealed class SignedInCircuits(
         await work;
     };
 
-    /// <summary>During an outage, the last result stands, so that a quiz can keep trying to save its answer.</summary>
     private async ValueTask<bool> Holds()
+    {
+        // A reconnect brings the user of its own request, but the page still acts for the one who opened it.
+        var user = (await authentication.GetAuthenticationStateAsync()).User;
+        _opener ??= user;
+        return user.VisitorId() == _opener.VisitorId() && user.SignInId() == _opener.SignInId() && await Check(user);
+    }
+
+    /// <summary>During an outage, the last result stands, so that a quiz can keep trying to save its answer.</summary>
+    private async ValueTask<bool> Check(ClaimsPrincipal user)
     {
         try
         {
             if (time.GetUtcNow() >= _pausedUntil)
             {
-                _holds = await check.Holds((await authentication.GetAuthenticationStateAsync()).User);
+                _holds = await check.Holds(user);
             }
         }
         catch (Exception reason) when (DatabaseUnavailableException.IsOutage(reason))
@@ -61,7 +72,7 @@ internal sealed class SignedInCircuits(
 
     private Task Reload()
     {
-        // Not awaited: the browser's answer would wait behind this very message.
+        // Not awaited: this handler would drop the browser's answer, too.
         _ = scripts.InvokeVoidAsync("location.reload").AsTask();
         return Task.CompletedTask;
     }
