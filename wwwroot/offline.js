@@ -46,13 +46,13 @@ class OfflineCopy extends HTMLElement {
   }
 }
 
-// <saved-pages>: its links lead to pages that may be saved; those that are not go.
+// <saved-pages hidden>: shows only its links to pages that are saved, or removes itself if there are none.
 class SavedPages extends HTMLElement {
   async connectedCallback() {
     const entries = [...this.querySelectorAll("li")];
     const saved = await Promise.all(entries.map((entry) => globalThis.caches?.match(entry.querySelector("a").href)));
     entries.filter((_, index) => !saved[index]).forEach((entry) => entry.remove());
-    this.hidden = saved.every((page) => !page);
+    saved.some(Boolean) ? this.removeAttribute("hidden") : this.remove();
   }
 }
 

@@ -10,7 +10,7 @@ internal static class Readiness
     /// </summary>
     public static Task UntilReady(this IPage page) => page.WaitForFunctionAsync("""
         () => !document.querySelector(".live:disabled, [data-early], .mud-disabled, :not(:defined)")
-          && !document.querySelector("scenario-stage .controls[hidden]")
+          && !document.querySelector("scenario-stage .controls[hidden], saved-pages[hidden]")
           && [...document.querySelectorAll("link[rel=stylesheet]")].every(({ sheet, href }) => sheet?.href === href)
         """);
 }
