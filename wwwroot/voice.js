@@ -276,7 +276,7 @@ class VoiceRecorder extends VoiceElement {
 
   #show() {
     const isRecording = this.#recording !== null;
-    this.#button.textContent = isRecording ? "Stop" : "Record";
+    this.#button.firstChild.data = isRecording ? "Stop" : "Record"; // Safari drops a click on a replaced text node
     this.toggleAttribute("data-recording", isRecording);
     this.#time.textContent = clock(this.#earlierMs + (isRecording ? Date.now() - this.#recording.start : 0));
   }

@@ -21,7 +21,8 @@ export class TimeLeft extends HTMLElement {
   #show() {
     const seconds = Math.round((this.#end - Date.now()) / 1000);
     const [days, hours, minutes] = [seconds / 86400, seconds / 3600 % 24, seconds / 60 % 60].map(Math.floor);
-    this.textContent = seconds < 1 ? "now"
+    // It can be part of a link, and Safari drops a click on a replaced text node.
+    this.firstChild.data = seconds < 1 ? "now"
       : days > 0 ? `in ${some(days, "day")}, ${some(hours, "hour")}`
       : hours > 0 ? `in ${some(hours, "hour")}, ${minutes} min`
       : `in ${minutes}:${String(seconds % 60).padStart(2, "0")}`;

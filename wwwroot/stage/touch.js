@@ -1,6 +1,6 @@
 // Steering on the stage. Each node, each message in flight, and a cut that's possible is a button over the picture.
 // They only press the links in the list of choices, so pointer, touch, and keyboard all make the same runs.
-import { clamp, color, dashed, line, mix, tip, widthOf } from "./paint.js";
+import { clamp, color, dashed, line, mix, tip, widthOf, write } from "./paint.js";
 
 const holdMs = 450;
 const faults = ["crash", "restart"];
@@ -70,7 +70,7 @@ export class Touch {
     const lines = this.#flights.map(({ button, from, to, label, message }) => {
       const words = view.small && this.#flights.length > 3 ? "" : label;
       const size = [Math.max(32, widthOf(words, 13) + 38), 30];
-      button.textContent = words;
+      write(button, words);
       button.hidden = message > known;
       this.#put(button, this.#free(from, to, size, taken, view));
       const way = this.#between(from, to);

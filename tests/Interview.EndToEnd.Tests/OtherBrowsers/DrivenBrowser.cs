@@ -44,7 +44,8 @@ public abstract class DrivenBrowser : IAsyncLifetime
     /// <summary>Clicks with the mouse, so that whatever covers the element gets the click.</summary>
     /// <param name="selector">What kind of element it is; the first one that can be used counts.</param>
     /// <param name="text">Some of its text.</param>
-    public async Task Click(string selector, string text = "")
+    /// <param name="heldUntil">An expression that must be true before the button is released.</param>
+    public async Task Click(string selector, string text = "", string? heldUntil = null)
     {
         await Until($$"""
             (() => {
@@ -60,13 +61,15 @@ public abstract class DrivenBrowser : IAsyncLifetime
             })()
             """);
         var spot = JsonSerializer.Deserialize<int[]>(await Evaluate("JSON.stringify(window.spot)"))!;
-        object[] steps =
-        [
-            new { type = "pointerMove", x = spot[0], y = spot[1] },
-            new { type = "pointerDown", button = 0 },
-            new { type = "pointerUp", button = 0 },
-        ];
-        await Perform([new { type = "pointer", id = "mouse", actions = steps }]);
+        await Mouse(new { type = "pointerMove", x = spot[0], y = spot[1] }, new { type = "pointerDown", button = 0 });
+        if (heldUntil is not null)
+        {
+            await Until(heldUntil);
+        }
+
+        await Mouse(new { type = "pointerUp", button = 0 });
+
+        Task Mouse(params object[] steps) => Perform([new { type = "pointer", id = "mouse", actions = steps }]);
     }
 
     /// <summary>Presses a key for each letter.</summary>

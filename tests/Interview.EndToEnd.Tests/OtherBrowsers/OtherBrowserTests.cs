@@ -108,8 +108,10 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
         await browser.Click("button", "On to sizing");
         await browser.Until("document.body.innerText.includes('On to high-level design')");
         var began = await browser.Evaluate("document.querySelector('voice-recorder .time').textContent");
-        await browser.Until($"document.querySelector('voice-recorder .time').textContent > '{began}'");
-        await browser.Click("voice-recorder button", "Stop");
+        await browser.Click(
+            "voice-recorder button",
+            "Stop",
+            heldUntil: $"document.querySelector('voice-recorder .time').textContent > '{began}'");
         await browser.Until("!document.querySelector('voice-recorder[data-recording]')");
         await browser.Open(new Uri($"{await browser.Evaluate("location.href")}/report"));
         await browser.Until($"{Sound}?.duration > 3");
