@@ -82,7 +82,7 @@ async function activate() {
 // From the network, or as it was saved if that fails or takes too long. A query may filter the page, so its response
 // isn't saved, and is worth waiting for.
 async function savedPage(event, { pathname: page, search }) {
-  const saved = await caches.match(page);
+  const saved = await withOfflineNotice(await caches.match(page));
   const latest = fetch(event.request);
   if (!search) {
     event.waitUntil(save(page, latest.then((answer) => answer.clone())).catch(() => {}));
@@ -94,6 +94,10 @@ async function savedPage(event, { pathname: page, search }) {
 
   const usable = latest.then((answer) => answer.status >= 500 ? saved : answer, () => saved);
   return search ? usable : Promise.race([usable, new Promise((resolve) => setTimeout(resolve, patienceMs(page), saved))]);
+}
+
+async function withOfflineNotice(page) {
+  return page && new Response((await page.text()).replace('<div class="saved-copy" hidden', '<div class="saved-copy"'), page);
 }
 
 let requests = 0;

@@ -111,16 +111,17 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
         await Page.GetByLabel("When is your interview?")
             .FillAsync(DateTime.UtcNow.AddDays(10).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture));
         await quiz.Press("Make my plan");
-        await IsSaved("/practice/offline", "ReadDesign");
+        await IsSaved("/practice/offline", "Speaking");
         await Page.ReloadAsync();
-        await IsSaved("/", "ReadDesign");
+        await IsSaved("/", "Speaking");
         Visitor.ExpectLostServer();
         await App.Kill();
         try
         {
-            await Page.Locator("[name=item][value=ReadDesign]").ClickAsync();
+            await Page.Locator("[name=item][value=Speaking]").ClickAsync();
             await Expect(Page.Locator("main h2")).ToHaveTextAsync("This needs a connection");
             await Page.GetByText("Back to today's list").ClickAsync();
+            await Expect(Page.GetByText("this is a saved list")).ToBeVisibleAsync();
             await Page.Locator("[name=item][value=NewTopics]").ClickAsync();
             var count = await RevealAll("Question");
             await Expect(Page.Locator("main h2")).ToHaveTextAsync($"{count} missed");

@@ -18,6 +18,9 @@ public sealed record FollowedPlan(
     /// <summary>The minutes a day in a plan for an interview; null where the learner hasn't chosen.</summary>
     public int? Minutes { get; init; }
 
+    /// <summary>When the learner first had a plan.</summary>
+    public DateTimeOffset StartedAt { get; init; }
+
     /// <summary>Whether the learner has stopped it.</summary>
     public bool IsStopped { get; init; }
 }

@@ -114,6 +114,7 @@ public sealed class FollowedPlans
         plan.Ticks)
     {
         Minutes = plan.Minutes,
+        StartedAt = plan.StartedAt,
         IsStopped = plan.IsStopped,
     };
 

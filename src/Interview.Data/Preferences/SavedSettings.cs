@@ -18,7 +18,7 @@ public sealed class SavedSettings
     /// <summary>The settings of a learner; the default ones for somebody who has chosen none.</summary>
     /// <param name="user">The learner, or null before there is one.</param>
     /// <param name="cancel">Stops it.</param>
-    public async Task<LearnerSettings> Of(Guid? user, CancellationToken cancel = default) =>
+    public async Task<LearnerSettings> Get(Guid? user, CancellationToken cancel = default) =>
         user is null ? LearnerSettings.Default : (await Load(user.Value, cancel)).Settings;
 
     /// <summary>Saves the settings of a learner in the place of earlier ones.</summary>

@@ -11,14 +11,18 @@ internal static class Coach
     {
         var countdown = Countdown.Of(goal, today);
         var standing = Standing.Of(syllabus, goal, history, day => day < today);
-        var list = MorningList.Of(today, standing, countdown);
-        list = history.LessTime is { } less ? ShorterDay.Of(list, less) : list;
         var (studied, lastStudied) = (standing.StudiedOn.Count, standing.StudiedOn.LastOrDefault());
 
-
         // After travel west, the latest work can be dated later than today.
-        standing.Take(history, day => day >= today);
-        var marks = new CheckMarks(today, standing, [.. history.Answers.Where(answer => answer.Day >= today)]);
+        var todaysAnswers = history.Answers.Where(answer => answer.Day >= today).ToList();
+        todaysAnswers.FindAll(answer => answer.IsBeforePlan).ForEach(standing.Take);
+        todaysAnswers.RemoveAll(answer => answer.IsBeforePlan);
+        var list = MorningList.Of(today, standing, countdown);
+        list = history.LessTime is { } less ? ShorterDay.Of(list, less) : list;
+
+
+        standing.Take(history with { Answers = todaysAnswers }, day => day >= today);
+        var marks = new CheckMarks(today, standing, todaysAnswers);
         list = list with { Items = [.. list.Items.Select(marks.On)] };
         var isEnded = standing.DidOn(DeedKind.Ended) == today;
         var outlook = new Lazy<Outlook>(() =>

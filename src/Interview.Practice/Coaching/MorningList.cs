@@ -60,8 +60,7 @@ internal sealed class MorningList
         {
             var reviewMinutes = _standing.UncoveredCore.Any() ? GetMinutesToReserve() : 0;
             _core = CoreWork.Choose(_standing, _left, Free, reviewMinutes);
-            _items.AddRange(DesignDays.On(_day, Free - reviewMinutes, _standing, _countdown)
-                .Where(item => _core.IsComplete || item.Activity == Activity.ReadDesign));
+            _items.AddRange(_core.IsComplete ? DesignDays.On(_day, Free - reviewMinutes, _standing, _countdown) : []);
         }
 
         var large = _items.Find(item => item.Activity is not (Activity.ReadDesign or Activity.DayPage));

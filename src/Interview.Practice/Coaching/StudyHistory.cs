@@ -21,6 +21,9 @@ internal readonly record struct DayAnswer(DateOnly Day, string Question, bool Is
 {
     public bool IsInExam { get; init; }
 
+    /// <summary>Whether it came before the learner made their plan, so that the first list can build on it.</summary>
+    public bool IsBeforePlan { get; init; }
+
     public Certainty? Certainty { get; init; }
 
     /// <summary>How long it took; null if that wasn't measured.</summary>

@@ -79,7 +79,7 @@ public abstract class MergeTests(Database database)
 
         await database.SignIn(owner.User, visitor.User);
 
-        Assert.Equal(interview with { DailyQuestions = 30 }, await database.Settings.Of(owner.User, Learner.Cancel));
+        Assert.Equal(interview with { DailyQuestions = 30 }, await database.Settings.Get(owner.User, Learner.Cancel));
     }
 
     [Theory]
@@ -99,7 +99,7 @@ public abstract class MergeTests(Database database)
 
         await database.SignIn(owner.User, visitor);
 
-        Assert.Equal(then, (await database.Settings.Of(owner.User, Learner.Cancel)).DailyQuestions);
+        Assert.Equal(then, (await database.Settings.Get(owner.User, Learner.Cancel)).DailyQuestions);
     }
 
     [Theory]

@@ -78,7 +78,7 @@ public abstract class DataFormatTests
 
         var plan = await database.Plans.Last(owner, Cancel);
 
-        Assert.Equal(shown.Settings, await database.Settings.Of(owner, Cancel));
+        Assert.Equal(shown.Settings, await database.Settings.Get(owner, Cancel));
         Assert.Equal((shown.Plan.Slug, shown.Plan.Dates), (plan!.Plan, plan.Dates));
         Assert.Equal(shown.Plan.Ticks, plan.Ticks.Keys);
         Assert.Equal(owner, await database.Calendars.OwnerOf(shown.Plan.CalendarKey, Cancel));

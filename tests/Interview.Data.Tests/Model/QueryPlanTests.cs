@@ -93,7 +93,7 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
         await database.Visitors.Exists(learner.User, Learner.Cancel);
         await database.Settings.Save(learner.User, LearnerSettings.Default, Learner.Cancel);
         await database.Settings.Save(learner.User, LearnerSettings.Default, Learner.Cancel);
-        await database.Settings.Of(learner.User, Learner.Cancel);
+        await database.Settings.Get(learner.User, Learner.Cancel);
         await database.Reminders.Wanted(Learner.Cancel);
         await database.Reminders.Enqueue(learner.User, new("name@example.org", "", ""), TimeSpan.Zero, Learner.Cancel);
         await database.Reminders.TurnOff(learner.User, Learner.Cancel);

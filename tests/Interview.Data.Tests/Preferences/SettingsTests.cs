@@ -27,8 +27,8 @@ public abstract class SettingsTests(Database database)
     {
         var user = await database.Visitors.Create(Learner.Cancel);
 
-        Assert.Equal(LearnerSettings.Default, await database.Settings.Of(user, Learner.Cancel));
-        Assert.Equal(LearnerSettings.Default, await database.Settings.Of(null, Learner.Cancel));
+        Assert.Equal(LearnerSettings.Default, await database.Settings.Get(user, Learner.Cancel));
+        Assert.Equal(LearnerSettings.Default, await database.Settings.Get(null, Learner.Cancel));
     }
 
     [Fact]
@@ -39,8 +39,8 @@ public abstract class SettingsTests(Database database)
 
         await database.Settings.Save(user, Chosen, Learner.Cancel);
 
-        Assert.Equal(Chosen, await database.Settings.Of(user, Learner.Cancel));
-        Assert.Equal(LearnerSettings.Default, await database.Settings.Of(other, Learner.Cancel));
+        Assert.Equal(Chosen, await database.Settings.Get(user, Learner.Cancel));
+        Assert.Equal(LearnerSettings.Default, await database.Settings.Get(other, Learner.Cancel));
     }
 
     [Fact]
@@ -52,7 +52,7 @@ public abstract class SettingsTests(Database database)
 
         await database.Settings.Save(user, later, Learner.Cancel);
 
-        Assert.Equal(later, await database.Settings.Of(user, Learner.Cancel));
+        Assert.Equal(later, await database.Settings.Get(user, Learner.Cancel));
     }
 
     [Fact]
@@ -63,7 +63,7 @@ public abstract class SettingsTests(Database database)
 
         await Task.WhenAll(each.Select(settings => database.Settings.Save(user, settings, Learner.Cancel)));
 
-        Assert.Contains(await database.Settings.Of(user, Learner.Cancel), each);
+        Assert.Contains(await database.Settings.Get(user, Learner.Cancel), each);
     }
 
     // At 20:00 in Berlin it is 11:00 of the same day in San Francisco; at 08:00 it is 23:00 of the day before.
@@ -82,7 +82,7 @@ public abstract class SettingsTests(Database database)
         Assert.Equal(
             [new DateOnly(2026, 11, 30), new DateOnly(2026, 12, 1), new DateOnly(2026, 12, 2)],
             new[] { morning.AddDays(-1), morning, morning.AddDays(2) }.Select(at => days.Of(at, TimeZoneInfo.Utc)));
-        Assert.Equal(Chosen, await database.Settings.Of(user, Learner.Cancel));
+        Assert.Equal(Chosen, await database.Settings.Get(user, Learner.Cancel));
     }
 
     [Fact]

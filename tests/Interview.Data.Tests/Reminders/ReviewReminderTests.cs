@@ -57,7 +57,7 @@ public abstract class ReviewReminderTests(Database database)
         await database.Reminders.TurnOff(user, Learner.Cancel);
 
         Assert.False(await Enqueue(user));
-        Assert.Equal(Wanted with { EmailsReviews = false }, await database.Settings.Of(user, Learner.Cancel));
+        Assert.Equal(Wanted with { EmailsReviews = false }, await database.Settings.Get(user, Learner.Cancel));
     }
 
     [Fact]

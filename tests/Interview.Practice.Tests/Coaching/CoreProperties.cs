@@ -18,7 +18,8 @@ public sealed class CoreProperties
 
         Assert.InRange(list.Minutes, 0, learner.Goal.Minutes);
         var hasOtherWork = listed.Except(Core).Any()
-            || list.Items.Any(item => item.Activity is Activity.GuidedDesign or Activity.TimedDesign or Activity.Exam);
+            || list.Items.Any(item => item.Activity
+                is Activity.ReadDesign or Activity.GuidedDesign or Activity.TimedDesign or Activity.Exam);
         Assert.True(!hasOtherWork || !uncovered.Except(listed).Any());
         Assert.True(uncovered.Length == 0 || list.Items[0].Subjects.Intersect(uncovered).Any());
         Assert.Equal(uncovered.TakeWhile(listed.Contains), uncovered.Intersect(listed));
@@ -56,6 +57,19 @@ public sealed class CoreProperties
         learner.Did(1, DeedKind.Closed, Core[0]);
 
         Assert.Equal([Core[0]], learner.On(2).List[Activity.CatchUp]!.ToRead);
+    }
+
+    [Fact]
+    public void A_quiz_taken_just_before_making_the_plan_shapes_its_first_day()
+    {
+        var learner = new Learner(Learner.For(10)) { Syllabus = SavedSyllabus.WithCore };
+        learner.Take(new DayAnswer(Learner.Monday, $"{Core[0]}#0", IsRight: true) { IsBeforePlan = true });
+        learner.Take(new DayAnswer(Learner.Monday, $"{Core[1]}#0", IsRight: false) { IsBeforePlan = true });
+
+        var list = learner.On(1).List;
+
+        Assert.Equal([Core[1]], list[Activity.CatchUp]!.ToRead);
+        Assert.Equal(Core[2], list[Activity.NewTopics]!.Subjects[0]);
     }
 
     private static string[] ListTopics(DayList list) =>

@@ -31,7 +31,7 @@ public sealed class ChallengeProgressTests(App app) : IClassFixture<App>
         Assert.Matches(@"Done\s*1 of \d challenges? solved", card.TextContent);
         var tally = (await _browser.Page("/progress")).QuerySelector(".hands-on .level-line span")!;
         Assert.StartsWith("1 of ", tally.TextContent, StringComparison.Ordinal);
-        Assert.NotNull((await _browser.Page("/bookmarks")).QuerySelector(".nothing-yet"));
+        Assert.NotNull((await _browser.Page("/bookmarks")).QuerySelector("main a.primary[href='/questions']"));
     }
 
     [Fact]

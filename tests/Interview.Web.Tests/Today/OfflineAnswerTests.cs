@@ -144,6 +144,7 @@ public sealed class OfflineAnswerTests(AppWithClock app) : PlanTest(app)
         foreach (var (index, step) in steps.Index().Where(entry => entry.Item != "hint"))
         {
             var answer = CreateAnswer(user, question, step == "right");
+            answer["secondsAgo"] = 0; // after the plan was made
             answer["hints"] = steps.Take(index).Count(earlier => earlier == "hint");
             answer["isRevealed"] = step == "reveal";
             answer["certainty"] = step == "reveal" ? null : Certainty.High;

@@ -14,9 +14,7 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
     {
         var student = await Start(10);
         var morning = await List();
-        Assert.Equal(
-            ["now: Try 15 new topics", "later: Read what you missed", "later: Read a design: a URL shortener"],
-            [morning[0], morning[1], morning[^1]]);
+        Assert.Equal(["now: Try 15 new topics", "later: Read what you missed"], [morning[0], morning[1]]);
 
         var session = await Open();
         Assert.Equal(session, await Open());
@@ -35,9 +33,9 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
         Assert.Equal(6, guides); // the five misses, and "The shape of an answer"
         await student.Practice(page);
         page = await Next(await Next($"{page}/result"));
-        await Say(page);
         Assert.Equal(morning.Select(Title), (await List()).Select(Title));
-        Assert.Equal("/", await Next(await Next(page)));
+        await Say(page);
+        Assert.Equal("/", await Next(page));
         var evening = await Home();
         Assert.Equal("Done for today", Text(evening.QuerySelector("h1")));
         Assert.Contains("and read 6 guides", Text(evening.QuerySelector(".end")), StringComparison.Ordinal);
@@ -297,6 +295,15 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
         Assert.Equal(await Open("Code"), exercise.GetAttribute("href"));
         Assert.Equal(
             "ReadDesign", (await Browser.Page("/mock")).QuerySelector(".mock-next button")!.GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task Other_pages_defer_to_a_plan_whose_core_is_not_covered()
+    {
+        await Start(10);
+
+        Assert.Equal("After your core topics", Text((await Browser.Page("/mock")).QuerySelector(".mock-next .aside")));
+        Assert.Equal("/", (await Browser.Page("/progress")).QuerySelector("main .primary")!.GetAttribute("href"));
     }
 
     private QuestionBank Bank => App.Services.GetRequiredService<QuestionBank>();

@@ -127,7 +127,7 @@ internal sealed class AccountSignIn : SignInManager<Account>
         Logger.SignedIn(user.Id, signIn);
         _check.Invalidate(user.Id);
         _check.Invalidate(before);
-        Appearance.WriteCookie(Context, await _settings.Of(user.Id));
+        Appearance.WriteCookie(Context, await _settings.Get(user.Id));
         if (user.Email is { } email)
         {
             _browser.Remember(Context, email);

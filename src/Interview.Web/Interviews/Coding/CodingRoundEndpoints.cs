@@ -53,7 +53,7 @@ internal static class CodingRoundEndpoints
         }
 
         var user = await context.EnsureVisitor(visitors);
-        var level = (await settings.Of(user)).Level ?? InterviewLevel.Senior;
+        var level = (await settings.Get(user)).Level ?? InterviewLevel.Senior;
         var length = FormText.ParseInt(minutes) is { } sent && Lengths.Contains(sent) ? sent : DefaultMinutes;
         var exercise = named ?? PickExercise(bank, await attempts.Standings(user), level, length);
         var partner = RoomEndpoints.ParsePartner(role, AppointmentParser.Parse(when, time.GetUtcNow()));

@@ -15,8 +15,6 @@ internal interface ITodayList
 
 /// <summary>A design or an exercise that the coach suggests.</summary>
 /// <param name="Slug">Its name in URLs.</param>
+/// <param name="Label">When to do it.</param>
 /// <param name="ItemKey">Its key on today's list, or null if it isn't on the list.</param>
-internal sealed record Suggestion(string Slug, string? ItemKey = null)
-{
-    public string Label => ItemKey is null ? "Suggested next" : "On today's list";
-}
+internal sealed record Suggestion(string Slug, string Label = "Suggested next", string? ItemKey = null);

@@ -147,7 +147,7 @@ internal sealed class InterviewPlanEndpoints(
     /// <summary>Each date is a tick, and the nearest is a setting, too.</summary>
     private async Task SetDates(Guid user, ImmutableArray<DateOnly> dates, InterviewLevel? level = null)
     {
-        var before = await settings.Of(user);
+        var before = await settings.Get(user);
         var nearest = dates.Min(date => (DateOnly?)date);
         await settings.Save(user, before with { InterviewOn = nearest, Level = level ?? before.Level });
         await plans.Retick(

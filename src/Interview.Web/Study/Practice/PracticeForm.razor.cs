@@ -55,7 +55,7 @@ public sealed partial class PracticeForm(SavedSettings savedSettings)
     protected override async Task OnInitializedAsync()
     {
         _questions = await Picker.ListQuestions(User);
-        _settings = await savedSettings.Of(User);
+        _settings = await savedSettings.Get(User);
         var length = FormText.ParseInt(Length) ?? Math.Min(PracticeEndpoints.DefaultLength, _settings.DailyQuestions);
         _wishes = Picker.ParseOptions(_questions, Wish, length, Modules, Kinds);
     }

@@ -42,7 +42,7 @@ internal static class QuizEndpoints
 
         // A form that does not ask leaves it to the learner's settings.
         var asks = asked is null
-            ? (await settings.Of(user)).AsksCertainty
+            ? (await settings.Get(user)).AsksCertainty
             : string.Equals(certainty, "on", StringComparison.Ordinal);
         var session = await sessions.Start(user, quiz, exam ? QuizMode.Exam : QuizMode.Practice, asks);
         return TypedResults.LocalRedirect($"/quiz/{slug}/{session}");

@@ -128,6 +128,7 @@ internal sealed class DayReader(
             .Select(answer => new DayAnswer(dayOf(answer.At), answer.Question, answer.WasKnown)
             {
                 IsInExam = answer.IsInExam,
+                IsBeforePlan = answer.At < ticks.MadeAt,
                 Certainty = answer.Certainty,
                 Took = answer.Took,
             })

@@ -44,6 +44,7 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
     public string GetTitle(DailyPlan day, DayList list) =>
         (list[Activity.TimedDesign] ?? list[Activity.GuidedDesign] ?? list[Activity.Exam]) is { } large
             ? GetTitle(day, large)
+            : list[Activity.CatchUp] is { } catchUp && catchUp.Minutes * 2 > list.Minutes ? GetTitle(day, catchUp)
             : list[Activity.NewTopics] is { } topics ? FormatModules(topics)
             : list[Activity.DayPage] is not null ? "A short evening"
             : (list[Activity.CatchUp] ?? list[Activity.StillOpen]) is not null ? "What's still open"
@@ -58,7 +59,7 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
             <= DueReviews.LastWeeks => "Only what you've missed before. The rest can wait until the final days.",
             _ => "A quick check, before you forget.",
         },
-        Activity.CatchUp => $"{FormatTopics(day, item)}. Read each guide, then retry its question.",
+        Activity.CatchUp => $"{FormatTopics(day, item)}. Read the guides, then retry the questions.",
         Activity.StillOpen => GetReason(day, item.Gap!),
         Activity.NewTopics =>
             $"{FormatTopics(day, item)}. One question per topic.{DescribeDesignRelevance(day, item)}",

@@ -43,6 +43,9 @@ internal sealed class PlanLog(FollowedPlan? plan)
         select (Verb: words[0], Date: date.Value, Words: words[2..]))
         .ToLookup(tick => tick.Verb, tick => (tick.Date, tick.Words), StringComparer.Ordinal);
 
+    /// <summary>When the learner made the plan. Null if they only started an item of the default list.</summary>
+    public DateTimeOffset? MadeAt => plan?.Minutes is null ? null : plan.StartedAt;
+
     /// <summary>The ticks with a verb.</summary>
     public IEnumerable<(DateOnly Date, string[] Words)> this[string verb] => _ticks[verb];
 

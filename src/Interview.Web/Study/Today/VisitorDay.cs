@@ -28,9 +28,17 @@ internal sealed class VisitorDay(VisitorProgress progress, DayReader days, DaySu
         if (day is { Plan: not null, Coached.IsEnded: false }
             && day.List.Left.FirstOrDefault(item => activities.Contains(item.Activity)) is { } listed)
         {
-            return new Suggestion(listed.Subjects[0], listed.Key);
+            var label = listed.Activity == Activity.ReadDesign ? "On today's list, to read" : "On today's list";
+            return new Suggestion(listed.Subjects[0], label, listed.Key);
         }
 
-        return findNext(day?.Coached ?? days.NewcomerDay) is { } slug ? new Suggestion(slug) : null;
+        if (findNext(day?.Coached ?? days.NewcomerDay) is not { } slug)
+        {
+            return null;
+        }
+
+        return day?.Plan is not null && day.Coached.UncoveredCore.Any()
+            ? new Suggestion(slug, "After your core topics")
+            : new Suggestion(slug);
     }
 }

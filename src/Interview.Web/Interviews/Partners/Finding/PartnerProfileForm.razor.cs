@@ -68,7 +68,7 @@ public sealed partial class PartnerProfileForm
 
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync() =>
-        _shown = Profile ?? new PartnerProfile("", (await Settings.Of(User)).Level ?? InterviewLevel.Senior);
+        _shown = Profile ?? new PartnerProfile("", (await Settings.Get(User)).Level ?? InterviewLevel.Senior);
 
     private async Task Save()
     {
