@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Interview.Mocks.Runs;
 using Interview.Questions;
 using Interview.Questions.Checking;
 
@@ -16,7 +17,8 @@ internal static class LintCommand
             var output = arguments.InvocationConfiguration.Output;
             var advice = Wording.Advice(options.Folders(arguments)[^1]);
             var isStrict = arguments.GetValue(strict);
-            var faults = AnswerProof.Lint(bank).AddRange(isStrict ? advice : []);
+            var faults = AnswerProof.Lint(bank).AddRange(CurveballChecks.FindFaults(bank))
+                .AddRange(isStrict ? advice : []);
             if (options.WantsJson(arguments))
             {
                 BankOptions.WriteJson(output, faults);

@@ -31,7 +31,7 @@ public sealed class CurveballTests
     [Fact]
     public void Every_fix_that_the_interviewer_runs_holds() => Assert.Empty(
         from mock in PlayedRound.Bank.Mocks
-        from fix in PlayedRound.Bank.Scripts.Of(mock).Curveballs.SelectMany(curveball => curveball.Fixes)
+        from fix in PlayedRound.Bank.Scripts.Of(mock).Curveballs.SelectMany(curveball => curveball.LegacyFixes)
         where fix.Run is not null && !PlayedRound.Runs.Find(fix.Run)!.IsKept
         select $"{mock.Slug}: {fix.Run}");
 
@@ -53,7 +53,7 @@ public sealed class CurveballTests
     public void Every_fix_that_the_interviewer_runs_has_a_description() => Assert.Empty(
         from mock in PlayedRound.Bank.Mocks
         from curveball in PlayedRound.Bank.Scripts.Of(mock).Curveballs.Index()
-        from fix in curveball.Item.Fixes
+        from fix in curveball.Item.LegacyFixes
         where fix.Run is not null && PlayedRound.Runs.DescribeFix(mock, curveball.Index, fix.Run).Length == 0
         select $"{mock.Slug}: {fix.Run}");
 
@@ -61,7 +61,7 @@ public sealed class CurveballTests
     public void A_retold_run_keeps_its_nodes_apart() => Assert.Empty(
         from mock in PlayedRound.Bank.Mocks
         from curveball in PlayedRound.Bank.Scripts.Of(mock).Curveballs.Index()
-        from address in curveball.Item.Fixes.Select(fix => fix.Run).Append(mock.Stages[^1].Prompts[curveball.Index].Run)
+        from address in curveball.Item.LegacyFixes.Select(fix => fix.Run).Append(mock.Stages[^1].Prompts[curveball.Index].Run)
         where address is not null
         let run = PlayedRound.Runs.Find(address, curveball.Item.Words)!
         where run.Stage.Situation.Stage.SelectMany(row => row.Nodes).CountBy(node => node.Name)

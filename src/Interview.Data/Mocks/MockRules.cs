@@ -44,6 +44,7 @@ internal static class MockRules
 
     private static bool HasValidText(NewMockEvent next) => next.Kind switch
     {
+        MockEventKind.Started => next.Text is "" or MockSession.GradingVersion,
         MockEventKind.Said => next.Text.Length <= MaxMessageLength && !string.IsNullOrWhiteSpace(next.Text),
         MockEventKind.Remarked => next.Text.Length is > 0 and <= MaxMessageLength + MaxNameLength,
         MockEventKind.Stage => int.TryParse(next.Text, NumberStyles.None, CultureInfo.InvariantCulture, out _),

@@ -88,7 +88,7 @@ internal static class Curveballs
     /// <remarks>A wrong answer can match a fix's phrases, so the reply never says that the answer works.</remarks>
     private static NewMockEvent[]? TryFix(Round round, int number, List<Utterance> messages, MockRuns runs)
     {
-        var named = round.Script.Curveballs[number].Fixes.Index()
+        var named = round.Script.Curveballs[number].LegacyFixes.Index()
             .Where(fix => messages.Exists(fix.Item.Heard.AreAffirmedIn))
             .ToList();
         if (named.Find(fix => fix.Item.Run is { } run && runs.Find(run)?.IsKept == true) is (var place, { } match))

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Mocks.Listening;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Whiteboards;
 using Interview.Questions;
@@ -25,6 +26,11 @@ internal sealed class Round
     public MockScript Script { get; }
 
     public MockSession Session { get; }
+
+    public Listener Listener { get; } = new();
+
+    /// <summary>Whether it was started in data format 3 or earlier, and so keeps that release's grading.</summary>
+    public bool IsLegacy => Session.Events.Any(mockEvent => mockEvent is { Kind: MockEventKind.Started, Text: "" });
 
     public ImmutableArray<TranscriptLine> Lines { get; }
 

@@ -10,7 +10,10 @@ internal static class RoundAgenda
 {
     /// <summary>The events that start the round at its first stage.</summary>
     public static NewMockEvent[] StartEvents =>
-        [new(MockRole.Interviewer, MockEventKind.Started), new(MockRole.Interviewer, MockEventKind.Stage, "0")];
+    [
+        new(MockRole.Interviewer, MockEventKind.Started, MockSession.GradingVersion),
+        new(MockRole.Interviewer, MockEventKind.Stage, "0"),
+    ];
 
     /// <summary>
     /// Handles the candidate's request to move on. A wrong estimate or an open point can delay that once.

@@ -40,14 +40,16 @@ internal sealed record RuleFindings(
                 || line.RepliesTo?.Cue!.Move is CueKind.Curveball or CueKind.Run or CueKind.Price));
         var spoken = from line in own
                      where (line.Stated.Length >= MinWords || line.RepliesTo is not null)
-                         && point.Heard.AreIn(line.Stated)
+                         && IsHeard(line.Stated)
                      select new MatchedQuote(line, ExtractQuote(point.Heard, line.Stated), IsHelped(line, asked));
         var written = from paper in point.Stage == round.LastStage ? [] : round.Written
                       from sentence in paper.Sentences
-                      where sentence.Length >= MinWords && point.Heard.AreIn(sentence)
+                      where sentence.Length >= MinWords && IsHeard(sentence)
                       select new MatchedQuote(Line: null, sentence.Text, asked is not null);
         return spoken.Concat(written).Concat(FindInEstimates(round, point, asked)).Concat(FindInQuestions(round, point))
             .MinBy(heard => heard.IsHelped);
+
+        bool IsHeard(Utterance text) => round.IsLegacy ? point.Heard.AreIn(text) : round.Listener.Hears(point, text);
     }
 
     /// <summary>The answer to a curveball so far.</summary>
@@ -55,7 +57,7 @@ internal sealed record RuleFindings(
     {
         var curveball = round.Script.Curveballs[number];
         var held = round.GetLines(CueKind.Holds).FirstOrDefault(line => line.Cue!.Number == number);
-        var fixes = new Phrases(curveball.Fixes.SelectMany(fix => fix.Heard.Written));
+        var fixes = new Phrases(curveball.LegacyFixes.SelectMany(fix => fix.Heard.Written));
         var own = round.Lines.Where(line => line.IsCandidates && line.Number < held?.Number).ToList();
         return new CurveballAnswer(
             number,

@@ -3,7 +3,7 @@ namespace Interview.Mocks.Rounds;
 /// <summary>What can happen in a mock interview.</summary>
 public enum MockEventKind
 {
-    /// <summary>The clock starts.</summary>
+    /// <summary>The clock starts. The text is the grading version, which was empty up to data format 3.</summary>
     Started,
 
     /// <summary>The clock stops for a while.</summary>

@@ -27,6 +27,9 @@ public sealed record MockSession(
     string? ShareKey,
     ImmutableArray<MockEvent> Events)
 {
+    /// <summary>Names the rules that new rounds are graded by, so that a later release can keep them.</summary>
+    public const string GradingVersion = "2";
+
     /// <summary>The text of the mock or exercise when the clock started; null until then.</summary>
     public string? Snapshot { get; init; }
 

@@ -68,7 +68,7 @@ internal sealed class MockRuns(QuestionBank bank, SituationRunCache runs)
     public (int Curveball, string Run)? FindFixRun(MockInterview mock, Cue cue) =>
         cue is { Move: CueKind.Holds, Subjects: [_, var fix] }
         && int.TryParse(fix, CultureInfo.InvariantCulture, out var index)
-        && bank.Scripts.Of(mock).Curveballs.ElementAtOrDefault(cue.Number)?.Fixes
+        && bank.Scripts.Of(mock).Curveballs.ElementAtOrDefault(cue.Number)?.LegacyFixes
             .ElementAtOrDefault(index)?.Run is { } run
             ? (cue.Number, run)
             : null;

@@ -13,10 +13,11 @@ internal static class MockChecks
             && link.Address.StartsWith(ScenarioLink.Folder, StringComparison.Ordinal)
         let run = link.Address[ScenarioLink.Folder.Length..]
         where ScenarioLink.Problems(run).IsEmpty
-        from problem in ProblemsOf(run, link.Proof!)
+        from problem in CheckFacts(run, link.Proof!)
         select new Fault(read.File.Path, link.Line, problem, "Give the figure of the run, in the text as well.");
 
-    private static IEnumerable<string> ProblemsOf(string link, string proof)
+    /// <summary>Lists the claimed figures that a run contradicts.</summary>
+    public static IEnumerable<string> CheckFacts(string link, string proof)
     {
         var (scenario, settings) = ScenarioLink.Read(link);
         var run = scenario.Run(settings, seed: 1);

@@ -11,23 +11,52 @@ internal sealed record Curveball
     /// <summary>What names the cause.</summary>
     public Phrases Cause { get; init; } = Phrases.None;
 
-    /// <summary>What repairs it.</summary>
-    public ImmutableArray<CurveballFix> Fixes { get; init; } = [];
+    /// <summary>The right and wrong fixes that the candidate chooses from, the mock's own first.</summary>
+    public ImmutableArray<FixOption> Options { get; init; } = [];
+
+    /// <summary>The fixes of a script written for data format 3, which were matched by phrase.</summary>
+    public ImmutableArray<LegacyFix> LegacyFixes { get; init; } = [];
 
     /// <summary>What names the price of a fix.</summary>
     public Phrases Price { get; init; } = Phrases.None;
 
-    /// <summary>The fix that the interviewer offers; null where the file has none.</summary>
+    /// <summary>How a strong candidate states the cause, if the file says.</summary>
+    public string? ModelCause { get; init; }
+
+    /// <summary>How a strong candidate states the price, if the file says.</summary>
+    public string? ModelPrice { get; init; }
+
+    public Prediction? Prediction { get; init; }
+
+    public ImmutableArray<RunClaim> Claims { get; init; } = [];
+
+    /// <summary>The fix that the interviewer describes if there are no options.</summary>
     public string? Way { get; init; }
 
     /// <summary>Tells its run in the words of the mock's system.</summary>
     public Retelling Words { get; init; } = Retelling.None;
 }
 
-/// <summary>A way to repair what a curveball breaks.</summary>
-/// <param name="Heard">What names it.</param>
-/// <param name="Run">The scenario with it, such as <c>hot-key?k=10</c>; null where that can't run it.</param>
-internal sealed record CurveballFix(Phrases Heard, string? Run);
+/// <summary>A question about what a curveball's run will show.</summary>
+/// <param name="Ask">The question.</param>
+/// <param name="Options">The possible answers, the right one first.</param>
+internal sealed record Prediction(string Ask, ImmutableArray<string> Options);
+
+/// <summary>A fix that a candidate can choose.</summary>
+/// <param name="Text">The fix.</param>
+/// <param name="Holds">Whether it works. If it has a run, lint proves this.</param>
+/// <param name="Why">The explanation.</param>
+/// <param name="Run">The scenario with the fix, such as <c>hot-key?k=10</c>, or null if it can't be simulated.</param>
+internal sealed record FixOption(string Text, bool Holds, string Why, string? Run);
+
+internal sealed record LegacyFix(Phrases Heard, string? Run);
+
+/// <summary>What a script says about a run, for lint to prove.</summary>
+/// <param name="Line">The line in the script.</param>
+/// <param name="Run">The scenario and its settings.</param>
+/// <param name="Facts">Figures of the run, such as <c>oversold=0</c>, if any.</param>
+/// <param name="Holds">The outcome, if the script states one.</param>
+internal sealed record RunClaim(int Line, string Run, string? Facts, bool? Holds = null);
 
 /// <summary>A part of a good answer to a curveball.</summary>
 internal enum CurveballPart

@@ -26,7 +26,13 @@ internal sealed record RubricPoint(int Stage, int Number, string Text)
     /// <summary>What to ask while it's open; null where the interviewer doesn't.</summary>
     public string? Ask { get; init; }
 
-    /// <summary>What the verdict says after "because" if it stays open; null where the file has nothing.</summary>
+    /// <summary>How a strong candidate makes the point, if the file says.</summary>
+    public string? Model { get; init; }
+
+    /// <summary>What follows "I didn't hear" in the verdict, if the file says.</summary>
+    public string? Unheard { get; init; }
+
+    /// <summary>What the verdict of a round from data format 3 says if the point wasn't heard.</summary>
     public string? Open { get; init; }
 
     /// <summary>The topic to read then; null where the file has none.</summary>

@@ -40,8 +40,7 @@ internal sealed class ScriptReader
             Points = Points(numbers),
             Flags = [.. Entries("flags", ["flag", "heard", "unless", "ask", "open", "read"]).Select(Flag)],
             Dives = Prompts(_mock.Stages[^2], "dive", ["ask", "easier", "harder"], Dive),
-            Curveballs = Prompts(
-                _mock.Stages[^1], "curveball", ["needs", "cause", "fixes", "price", "way", "words"], CurveballOf),
+            Curveballs = Prompts(_mock.Stages[^1], "curveball", CurveballReader.Keys, ReadCurveball),
             Replies = common.Replies,
             StatedNumbers = _stated,
         };
@@ -130,7 +129,7 @@ internal sealed class ScriptReader
                 Intents = [.. _meets.Where(one => one.Point == point.Text).Select(one => one.Intent)],
             })
             .ToArray();
-        string[] keys = ["point", "dive", "heard", "numbers", "curveballs", "ask", "open", "read"];
+        string[] keys = ["point", "model", "dive", "heard", "numbers", "curveballs", "ask", "unheard", "open", "read"];
         foreach (var entry in Entries("points", keys))
         {
             if (Required(entry, "point", points.Select(point => point.Text), "point of the rubric") is { } place)
@@ -158,8 +157,10 @@ internal sealed class ScriptReader
                 (CurveballPart?)Named(entry, "curveballs", Enum.GetNames<CurveballPart>(), "part of an answer"),
             Dive = entry.Has("dive") ? entry.Whole("dive", 1, _mock.Stages[^2].Prompts.Length) - 1 : null,
             Ask = entry.OptionalText("ask"),
-            Open = entry.Text("open"),
-            Read = Topic(entry),
+            Model = entry.OptionalText("model"),
+            Unheard = entry.OptionalText("unheard"),
+            Open = entry.OptionalText("open"),
+            Read = entry.Has("read") ? Topic(entry) : null,
         };
     }
 
@@ -174,37 +175,12 @@ internal sealed class ScriptReader
     private static DeepDive Dive(MockPrompt prompt, Fields? dive) => new(
         dive?.Text("ask") ?? prompt.Question.Trim('"'), dive?.OptionalText("easier"), dive?.OptionalText("harder"));
 
-    private Curveball CurveballOf(MockPrompt prompt, Fields? entry) => entry is null ? new Curveball() : new Curveball
-    {
-        Needs = Heard(entry, "needs"),
-        Cause = Heard(entry, "cause"),
-        Fixes = [.. entry.Maps("fixes").Select(fix => Fix(prompt, new Fields(fix, _faults, ["heard", "settings"])))],
-        Price = Heard(entry, "price"),
-        Way = entry.Has("way") ? Fact(entry, "way") : null,
-        Words = new Retelling(
-            (entry.Map("words")?.Entries ?? [])
-                .Select(word => (word.Key, (word.Value as YamlText)?.Value ?? word.Key))),
-    };
-
-    private CurveballFix Fix(MockPrompt prompt, Fields fix)
-    {
-        if (fix.OptionalText("settings") is not { } settings)
+    private Curveball ReadCurveball(MockPrompt prompt, Fields? entry) => entry is null
+        ? new Curveball()
+        : new CurveballReader(prompt, entry, _faults).Read() with
         {
-            return new CurveballFix(Heard(fix, "heard"), Run: null);
-        }
-
-        var broken = prompt.Run!.Split('?', '&');
-        var changed = settings.Split('&');
-        var all = changed.Concat(broken.Skip(1)).DistinctBy(pair => pair.Split('=')[0], StringComparer.Ordinal);
-        var run = $"{broken[0]}?{string.Join('&', all)}";
-        var problems = ScenarioLink.Problems(run);
-        foreach (var problem in problems)
-        {
-            _faults.Add(fix.LineOf("settings"), problem, "Write what changes in the run, such as style=for-update.");
-        }
-
-        return new CurveballFix(Heard(fix, "heard"), problems.IsEmpty ? run : null);
-    }
+            Way = entry.Has("way") ? Fact(entry, "way") : null,
+        };
 
     /// <summary>One for each prompt of a stage, from the entry that names its title, or from none.</summary>
     private ImmutableArray<T> Prompts<T>(MockStage stage, string key, string[] keys, Func<MockPrompt, Fields?, T> read)

@@ -1,0 +1,39 @@
+using Interview.Playback.Narrators;
+using Interview.Questions;
+using Interview.Questions.Mocks;
+using Interview.Questions.Scripts;
+
+namespace Interview.Mocks.Runs;
+
+/// <summary>Proves each curveball's prediction and the outcome of each fix, as its widget shows it.</summary>
+internal static class CurveballChecks
+{
+    public static IEnumerable<Fault> FindFaults(QuestionBank bank) =>
+        from mock in bank.Mocks
+        from claim in bank.Scripts.Of(mock).Curveballs.SelectMany(curveball => curveball.Claims)
+        from problem in CheckFacts(claim).Append(CheckOutcome(bank, claim))
+        where problem is not null
+        select new Fault(MockSource.ScriptPath(mock.Slug), claim.Line, problem, "Correct the script or its settings.");
+
+    private static IEnumerable<string> CheckFacts(RunClaim claim) =>
+        string.IsNullOrEmpty(claim.Facts) ? [] : MockChecks.CheckFacts(claim.Run, claim.Facts);
+
+    private static string? CheckOutcome(QuestionBank bank, RunClaim claim)
+    {
+        if (claim.Holds is not { } holds || RunUrlParser.Parse(claim.Run) is not (var scenario, var settings))
+        {
+            return null;
+        }
+
+        var story = bank.Stories.FirstOrDefault(story => story.Slug == scenario.Id);
+        var narrator = Narrator.Create(story, settings, scenario.Run(settings, seed: 1), selection: "");
+        return narrator.Summarize().Outcome switch
+        {
+            Outcome.Holds when !holds => $"The script says that this fix fails, but {claim.Run} holds.",
+            Outcome.Breaks when holds => $"The script says that this fix holds, but {claim.Run} fails.",
+            Outcome.Unavailable when claim.Facts is null =>
+                $"{claim.Run} is safe but degraded, so the outcome needs a fact that supports it.",
+            _ => null,
+        };
+    }
+}

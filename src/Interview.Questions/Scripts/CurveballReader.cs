@@ -1,0 +1,121 @@
+using System.Collections.Immutable;
+using Interview.Questions.Checking;
+using Interview.Questions.Mocks;
+using Interview.Questions.Reading;
+
+namespace Interview.Questions.Scripts;
+
+/// <summary>Reads one entry of a script's <c>curveballs</c>.</summary>
+internal sealed class CurveballReader(MockPrompt prompt, Fields entry, FaultList faults)
+{
+    public static readonly string[] Keys = ["needs", "cause", "model", "prediction", "fixes", "price", "way", "words"];
+
+    private const int MinWrongOptions = 2;
+
+    private readonly List<RunClaim> _claims = [];
+
+    public Curveball Read()
+    {
+        var model = ReadMap("model", "cause", "price");
+        var fixes = entry.Maps("fixes")
+            .Select(fix => new Fields(fix, faults, ["fix", "outcome", "settings", "fact", "why", "heard"]))
+            .ToLookup(fix => fix.Has("fix") || fix.Has("outcome"));
+        var options = ReadOptions(fixes[true]);
+        var prediction = ReadPrediction();
+        return new Curveball
+        {
+            Needs = ReadPhrases(entry, "needs"),
+            Cause = ReadPhrases(entry, "cause"),
+            Price = ReadPhrases(entry, "price"),
+            ModelCause = model?.OptionalText("cause"),
+            ModelPrice = model?.OptionalText("price"),
+            Prediction = prediction,
+            Options = options,
+            LegacyFixes = [.. fixes[false].Select(fix => new LegacyFix(ReadPhrases(fix, "heard"), ReadRun(fix)))],
+            Claims = [.. _claims],
+            Words = new Retelling(
+                (entry.Map("words")?.Entries ?? [])
+                    .Select(word => (word.Key, (word.Value as YamlText)?.Value ?? word.Key))),
+        };
+    }
+
+    private Prediction? ReadPrediction()
+    {
+        if (ReadMap("prediction", "ask", "right", "fact", "wrong") is not { } prediction)
+        {
+            return null;
+        }
+
+        ImmutableArray<string> options = [prediction.Text("right"), .. CommonIntents.Values(prediction, "wrong")];
+        CheckOptions("prediction", options, wrongCount: options.Length - 1);
+        _claims.Add(new RunClaim(prediction.LineOf("fact"), prompt.Run!, prediction.Text("fact")));
+        return new Prediction(prediction.Text("ask"), options);
+    }
+
+    private ImmutableArray<FixOption> ReadOptions(IEnumerable<Fields> fixes)
+    {
+        var options = fixes.Select(ReadOption).ToImmutableArray();
+        if (!options.IsEmpty)
+        {
+            CheckOptions("fixes", [.. options.Select(option => option.Text)], options.Count(option => !option.Holds));
+        }
+
+        return options;
+    }
+
+    private FixOption ReadOption(Fields fix)
+    {
+        var outcome = fix.Text("outcome");
+        if (outcome is not ("holds" or "fails" or ""))
+        {
+            faults.Add(fix.LineOf("outcome"), $"The outcome is \"{outcome}\".", "Write holds or fails.");
+        }
+
+        var option = new FixOption(fix.Text("fix"), outcome == "holds", fix.Text("why"), ReadRun(fix));
+        if (option.Run is not null)
+        {
+            _claims.Add(new RunClaim(fix.LineOf("outcome"), option.Run, fix.OptionalText("fact"), option.Holds));
+        }
+
+        return option;
+    }
+
+    private void CheckOptions(string key, ImmutableArray<string> options, int wrongCount)
+    {
+        if (wrongCount < MinWrongOptions || wrongCount == options.Length)
+        {
+            faults.Add(entry.LineOf(key), "There are too few options.", "Give at least one right and two wrong ones.");
+        }
+
+        if (options.Distinct(StringComparer.Ordinal).Count() < options.Length)
+        {
+            faults.Add(entry.LineOf(key), "Two options have the same text.", "Reword or remove one.");
+        }
+    }
+
+    /// <summary>Applies a fix's settings to the curveball's run.</summary>
+    private string? ReadRun(Fields fix)
+    {
+        if (fix.OptionalText("settings") is not { } settings)
+        {
+            return null;
+        }
+
+        var broken = prompt.Run!.Split('?', '&');
+        var merged = settings.Split('&').Concat(broken.Skip(1))
+            .DistinctBy(pair => pair.Split('=')[0], StringComparer.Ordinal);
+        var run = $"{broken[0]}?{string.Join('&', merged)}";
+        var problems = ScenarioLink.Problems(run);
+        foreach (var problem in problems)
+        {
+            faults.Add(fix.LineOf("settings"), problem, "Write what changes in the run, such as style=for-update.");
+        }
+
+        return problems.IsEmpty ? run : null;
+    }
+
+    private Fields? ReadMap(string key, params string[] keys) =>
+        entry.Map(key) is { } map ? new Fields(map, faults, keys) : null;
+
+    private static Phrases ReadPhrases(Fields fields, string key) => new(CommonIntents.Values(fields, key));
+}
