@@ -137,71 +137,101 @@ numbers:
     near: [sample/line … batch, batch … sample/line]
 
 points:
+  - point: Asks who picks the labels, or how many values they have.
+    model: Who picks the labels, and how high can their cardinality get?
+    unheard: a question about labels and their values
+  - point: Asks how soon an alert must fire.
+    model: How soon after something breaks does an alert have to fire?
+    unheard: a question about how fast alerts must be
+  - point: Asks how long data is kept.
+    model: What's the retention? How long do we keep metrics and logs?
+    unheard: a question about retention
+  - point: Asks whether data may be lost.
+    model: Is it acceptable to lose some samples or log lines under load?
+    unheard: a question about losing data
   - point: Gets about 5 million samples a second.
+    model: >-
+      50,000 hosts with 1,000 series each make 50 million series. Sampled every 10 seconds, that's 5 million samples a
+      second.
+    unheard: an estimate of the samples per second
     numbers: [samples]
     ask: How many samples arrive in a second?
-    open: you never worked out how many samples arrive
     read: technique/sizing
   - point: Sees that logs take more space than metrics.
+    model: "Logs dominate storage: 43 TB a day, or about 4 TB compressed, against less than 1 TB of metrics."
+    unheard: how logs and metrics compare in size
     heard: [43 tb, logs … dominate/dwarf/bigger/larger, logs … more … than … metrics, logs … terabytes/tb]
     ask: Which takes more space, metrics or logs?
-    open: you didn't compare the size of logs and metrics
     read: operations/cost
   - point: Batches and buffers on the host.
+    model: An agent on each host sends batches, and buffers them on local disk until the gateway acknowledges them.
+    unheard: how data leaves each host
     heard: [agent/host/collector … batches/buffers, buffer … disk/locally, send … in batches]
     ask: The platform is away for a minute. What does a host do with its data?
-    open: a host has nowhere to keep its data while you are down
     read: messaging/back-pressure
   - point: Keeps recent samples in memory, and older ones in compressed blocks.
+    model: Ingesters keep recent samples in memory, and flush a compressed block to object storage every two hours.
+    unheard: where recent and older samples are stored
     heard: [recent/latest/last … in memory, compressed blocks/chunks, flush/upload … blocks/s3/object, delta encoding,
       hot … cold]
     ask: Where is a sample after a minute, and where after a week?
-    open: you didn't say how samples are stored
     read: storage/choosing-a-store
   - point: Keeps old data at a lower resolution.
+    model: "We downsample old data: raw samples stay for 30 days, and hourly rollups for 13 months."
+    unheard: what resolution old data has
     heard: [downsample … old/older/hourly/after, old/older … downsample/downsampled/rollup/aggregate,
       hourly values/rollups/averages/aggregates, roll up … hour/minute, lower/coarser resolution]
     ask: Someone graphs a whole year. How many points do you read?
-    open: a graph of a year has nothing but raw samples to read
     read: partitioning/tenant-and-time-keys
   - point: Sees that label values multiply the series.
+    model: >-
+      Every combination of label values is its own series, so a user ID explodes the cardinality: 200 series can become
+      200 million.
+    unheard: what a new label does to the number of series
     dive: 1
     heard: [each/every combination/value/user … series, series … multiply/explode, multiplies … series,
       cardinality … explode/explosion/blows/memory, million series … user]
     ask: What does that label do to your memory?
-    open: you didn't see that a label multiplies the series
     read: observability/signals
   - point: Limits the series of each team.
+    model: >-
+      Each team gets a quota of active series, and we reject new series above that limit to protect the other teams.
+    unheard: how other teams are protected from one team's series
     dive: 1
     heard: [limit/cap/quota … series/cardinality, series/cardinality limit/cap/quota, reject/refuse … new series]
     ask: How do the other teams stay safe?
-    open: one team's label can take down the platform
     read: resilience/bulkhead
   - point: Weighs indexing logs against scanning them.
+    model: >-
+      A full-text index searches fast, but is expensive at 43 TB a day. I'd index only service and time, and scan the
+      matching logs.
+    unheard: the trade-off between indexing logs and scanning them
     dive: 2
     heard: [index only … labels/service/time/metadata, only index … labels/service/time/metadata,
       index/indexing … expensive/costs/cheaper, narrow/filter … scan, scan … chunks]
     ask: What do you index, and what does that cost?
-    open: you didn't weigh indexing logs against scanning them
     read: storage/search-index
   - point: Notices when the monitoring itself is down.
+    model: >-
+      I'd add a dead man's switch: an alert that always fires, and an external service that pages us when that heartbeat
+      stops.
+    unheard: how you'd notice that the monitoring is down
     dive: 3
     heard: [dead man, dead man's switch, watchdog … outside/external/stops/pages,
       outside/external/independent … monitor/watchdog/check, always firing, test/synthetic signal/metric/alert]
     ask: Your evaluator is dead. Who finds out?
-    open: your monitoring can fail without a sound
     read: detection/heartbeat-timeout
   - point: Names the cause before the fix.
+    unheard: why things broke
     curveballs: cause
-    open: you didn't say why it breaks before you fixed it
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
+    unheard: a fix for what broke
     curveballs: fix
-    open: you had no fix for what broke
     read: technique/six-families
   - point: Says what it costs.
+    unheard: what your fixes cost
     curveballs: price
-    open: you didn't say what your fixes cost
     read: technique/trade-off-language
 
 flags:
@@ -242,13 +272,44 @@ curveballs:
   - curveball: An incident begins, and services log five times as much.
     needs: [queue, kafka, kinesis, buffer]
     cause: [faster than, more … than … can/capacity, backlog/queue … grows/builds/fills, pile up, fall behind]
+    model:
+      cause: >-
+        Batches arrive faster than the writer handles them, so the backlog grows, and the newest lines wait behind all
+        of it.
+      price: >-
+        We lose log lines during the incident, so agents have to drop the least useful ones, and count what they drop.
+    prediction:
+      ask: >-
+        For five minutes, a partition gets 500 batches a second, and its writer handles 200. How long does the last of
+        those batches wait?
+      right: 450 seconds
+      fact: oldest-age=450
+      wrong: [180 seconds, 300 seconds]
     fixes:
-      - heard: [bound/cap/limit the queue, bounded queue]
-        settings: bounded=on&bound=500
-      - heard: [drop/shed … debug, shed load, sample … logs/errors/lines]
+      - fix: Cap the queue at 3,000 batches, and drop debug lines first
+        outcome: holds
+        settings: bounded=on&bound=3000
+        fact: oldest-age=15
+        why: No batch waits more than 15 seconds. What doesn't fit is refused.
+      - fix: Shed whatever exceeds the writer's capacity at the gateway
+        outcome: holds
         settings: shedding=on
+        fact: oldest-age=0; refused=90000
+        why: What gets in is fresh, but 90,000 batches are refused, so shed by log level.
+      - fix: Size the queue for 100,000 batches, and absorb the burst
+        outcome: fails
+        settings: bounded=on&bound=100000
+        fact: oldest-age=450
+        why: Everything fits, but the writer is no faster, so the lines are still 450 seconds late.
+      - fix: Move the writer to a machine with 50% more throughput
+        outcome: fails
+        settings: capacity=300
+        fact: oldest-age=200
+        why: The backlog still grows by 200 batches a second, and lines are 200 seconds late.
+      - fix: Add consumers to the group that reads this partition
+        outcome: fails
+        why: A partition goes to one consumer of a group, so the new ones sit idle.
     price: [lose/lost/miss/missing … lines/logs, incomplete, gap, dropped … needed]
-    way: Bound the queue, and have agents drop debug lines first. Count what they drop.
     words:
       No order waits longer than 10 seconds: No batch waits longer than it may
       message: batch
@@ -262,11 +323,37 @@ curveballs:
   - curveball: We partition by metric name, and every service reports the same request metric.
     needs: [shard, partition, hash]
     cause: [same/one shard/partition, hot key/shard/partition, skew, skewed, one metric … most/bigger/popular]
+    model:
+      cause: All series of a metric share one partition key, so the most common metric makes one shard hot.
+      price: A query for one metric now has to fan out to many shards, and merge their results.
+    prediction:
+      ask: >-
+        1,000 metric names are hashed over 100 shards. The biggest has 13% of the samples. What share does the busiest
+        shard get?
+      right: About 14%
+      fact: hottest-share=14%
+      wrong: [About 1%, About 3%, About 50%]
     fixes:
-      - heard: [hash … series/labels, partition/shard by series/labels, labels … key]
-      - heard: [salt, split … metric/key]
+      - fix: Partition by a hash of the metric name and its labels
+        outcome: holds
+        why: The big metric consists of many small series, and they spread over all shards.
+      - fix: Salt every large metric, in proportion to its traffic
+        outcome: holds
+        why: No part is too big for a shard, as long as you keep track of which metrics are large.
+      - fix: Rehash the metric names over ten times as many shards
+        outcome: fails
+        settings: remedy=more-shards
+        fact: hottest-share=13.4%
+        why: One name still maps to one shard, which gets 13.4% of the samples.
+      - fix: Split only the biggest metric across ten shards
+        outcome: fails
+        settings: remedy=salt&k=10
+        fact: hottest-share=7.1%
+        why: That helps, but the second biggest metric's shard still gets 7.1%, and it can take 3%.
+      - fix: Place the names on a consistent-hash ring with virtual nodes
+        outcome: fails
+        why: A ring evens out how many names a shard owns. It doesn't split a name.
     price: [query/queries/read … all/many/every shards/shard, fan out, scatter gather, merge … results]
-    way: Hash the whole series, labels included, so that a big metric spreads over all shards.
     words:
       A client asks for: An agent sends a sample of
       clients: agents
@@ -278,14 +365,43 @@ curveballs:
     needs: [agent, push, collector, gateway, retry]
     cause: [retries … multiply/triple/amplify/add, three times … load/calls/traffic, retry storm, metastable,
       retries … keep … overloaded/down, more load … retries]
+    model:
+      cause: >-
+        Retries triple the load, so batches keep timing out and get retried, even after the original slowdown is over.
+      price: Failed batches wait on the hosts' disks, so graphs have a gap until the agents catch up.
+    prediction:
+      ask: >-
+        Agents send 60 batches a second, with up to three attempts each. Above 100 a second, every call times out. How
+        many a second succeed after the slowdown ends?
+      right: "0"
+      fact: goodput-at-end=0
+      wrong: ["33", "60", "100"]
     fixes:
-      - heard: [retry budget, budget for retries, cap/limit retries … percent/share/fraction]
+      - fix: Limit each agent's retries to 10% of its requests
+        outcome: holds
         settings: budget=10-percent
-      - heard: [shed load, load shedding, reject … early/cheaply]
+        fact: goodput-at-end=60
+        why: The load stays below capacity, so the gateway recovers, and all 60 get through.
+      - fix: Have the gateway reject what's over its capacity right away
+        outcome: holds
         settings: shedding=on
-      - heard: [circuit breaker, pause … runs/agents/sending]
+        fact: recovers=yes
+        why: The gateway spends its time on batches that can still succeed, so the retries die down.
+      - fix: Put a circuit breaker in each agent, and resume slowly
+        outcome: holds
+        why: The load drops while the breakers are open, so the gateway can recover.
+      - fix: Limit each agent to a single retry for each batch
+        outcome: fails
+        settings: attempts=2
+        fact: offered=120
+        why: Two attempts still make 120 batches a second, and the gateway handles 100.
+      - fix: Have agents wait a fixed second before each retry
+        outcome: fails
+        why: The same retries arrive a second later, so the load is still 180 a second.
+      - fix: Queue the excess requests in the gateway's memory
+        outcome: fails
+        why: Batches time out in that queue, and the gateway works on them after the agents have given up.
     price: [some … fail/wait/rejected, gap, finish/arrive … later, take longer, delay, slower]
-    way: Give retries a budget. Agents keep what failed on disk, and send it slowly, after the fresh data.
     words:
       clients: agents
       server: gateway
@@ -295,12 +411,36 @@ curveballs:
     needs: [queue, kafka, kinesis, stream]
     cause: [crash/crashes … before/between, delivered/replayed/sent … again/twice, not/isn't idempotent, at least once,
       count/counted twice]
+    model:
+      cause: >-
+        Adding the increment and recording it are separate steps, so after a crash between them, the redelivered batch
+        is added again.
+      price: Queries have to compute rates from the totals, and treat a drop as a counter reset.
+    prediction:
+      ask: >-
+        The batch reports 5 errors. The sum is stored durably, and the queue delivers at least once. How many errors end
+        up in the sum?
+      right: "10"
+      fact: after-crash=duplicate
+      wrong: ["0", "5"]
     fixes:
-      - heard: [running total, cumulative, absolute value, send the total]
-      - heard: [batch/message id … same/one transaction, same/one transaction … id/offset]
+      - fix: Send running totals, stored by series and timestamp
+        outcome: holds
+        why: A repeated sample overwrites itself, and the next one covers for a lost one.
+      - fix: Store the batch's ID and the sum in one transaction
+        outcome: holds
         settings: consumer=insert-first
+        why: Both are saved or neither is, so the batch counts once. That's a lot of IDs to keep.
+      - fix: Commit the batch's ID first, and then add to the sum
+        outcome: fails
+        settings: consumer=mark-then-effect
+        fact: after-crash=lost
+        why: After a crash between the two, the redelivery is skipped, and the errors never count.
+      - fix: Update the sum with the store's atomic increment
+        outcome: fails
+        settings: consumer=check-effect-mark
+        why: "Atomic isn't idempotent. The run is the same: the redelivery increments again."
     price: [reset, restart, store/keep/remember … ids, compute … rate/difference, extra write/table]
-    way: Send running totals. A repeated sample then changes nothing.
     words:
       One message, one refund: One batch counts once
       message: batch

@@ -98,67 +98,95 @@ numbers:
     near: [page, queries]
 
 points:
+  - point: Asks what the second region is for.
+    model: "Why do we want a second region: latency, disaster recovery, or data residency?"
+    unheard: a question about the second region's purpose
+  - point: Asks how much downtime the move may take.
+    model: How much downtime can the migration take? May writes pause briefly?
+    unheard: a question about downtime
+  - point: Asks what may be lost when a region dies.
+    model: What's our RPO? How much data may we lose when a region dies?
+    unheard: a question about what may be lost with a region
   - point: Estimates how long the first copy takes.
+    model: Copying 20 TB over half of the 1 Gbit/s link takes about 89 hours, or almost four days.
+    unheard: how long the first copy takes
     numbers: [first copy]
     heard: [copy/transfer/snapshot … 2/4/two/four days, "44/45/89 hours", tb … gbit/gbps … hours/days]
     ask: How long does it take to get the data across?
-    open: you didn't estimate the first copy
     read: technique/sizing
   - point: Sees what queries across the ocean cost.
+    model: >-
+      With the app in Frankfurt and the database in Virginia, ten queries at 90 ms a round trip add 900 ms to every
+      page.
+    unheard: what queries across the ocean cost
     numbers: [a page across the ocean]
     heard: ["900 ms", "900ms", "10/ten queries/trips … 90/ocean", every/each query … crosses/ocean/90]
     ask: The app runs in Frankfurt, and its data is in Virginia. How long does a page take?
-    open: you didn't see what queries across the ocean cost
     read: replication/multi-region
   - point: Gives each customer one home region.
+    model: Each customer has one home region that takes all their writes, and a directory tells the routers which one.
+    unheard: which region serves a customer
     heard: [home region, each/every customer/tenant … one region, pin … customer/tenant … region,
       directory … customer/tenant … region]
     ask: A request arrives. Which region may write its data?
-    open: it's unclear which region takes a write
     read: replication/multi-region
   - point: Moves customers in waves.
+    model: >-
+      We migrate gradually, in waves: our own account as a canary, then 1% of the European customers, 10%, and the rest.
+    unheard: the order in which customers move
     heard: [in waves/batches, customer/tenant by customer/tenant, one customer/tenant at a time,
       internal/own account/customers first, small group/percentage … first/then]
     ask: Who moves first, and who's next?
-    open: you move everyone at once
     read: operations/safe-deploys
   - point: Keeps a way back after the first write.
+    model: >-
+      After the cutover, we reverse the replication, so Virginia stays current, and we can roll back without losing
+      writes.
+    unheard: how you'd move a customer back
     heard: [reverse replication, replicate/replication … back, flow … other way, reverse … direction/stream]
     ask: A customer has worked in Frankfurt for an hour, and you find a bug. How do they get back?
-    open: you have no way back after the first write
     read: operations/safe-deploys
   - point: Copies a snapshot, and then follows the log.
+    model: >-
+      Load a snapshot of each shard, and then stream the changes from that snapshot's log position until Frankfurt has
+      caught up.
+    unheard: how data is copied while it changes
     dive: 1
     heard: [snapshot/backfill/dump … log/wal/cdc/position/lsn, logical replication … initial/snapshot,
       bulk copy … stream/changes]
     ask: The copy takes days. What about the rows that change meanwhile?
-    open: your copy misses what changes meanwhile
     read: streams/cdc
   - point: Stops the old writer before the new one starts.
+    model: >-
+      Freeze the customer's writes in Virginia, wait for replication to catch up, and only then switch the directory and
+      activate Frankfurt.
+    unheard: how writes pass from one region to the other
     dive: 2
     heard: [freeze/pause/block/stop … writes … catch/caught/lag/applied, old … refuses/rejects … writes,
       fence … old/virginia/source, read only … then switch/flip]
     ask: A router still has the old entry, and sends a write to Virginia. What happens to it?
-    open: both regions can write during your switch
     read: detection/failover-fencing
   - point: Makes sure that the old region can't write before failing over.
+    model: >-
+      A region can only write while it holds a lease. We fail over after Frankfurt's has expired, so it's fenced, and
+      there's no split brain.
+    unheard: what stops the old region from writing after a failover
     dive: 3
     heard: [lease … expire/expires/run, witness, third region/location/vote, fence … before … promote/promoting,
       fence … frankfurt … first/then]
     ask: Frankfurt is fine, and only the link is cut. Who's writing now?
-    open: your failover can leave two writers
     read: failures/split-brain
   - point: Names the cause before the fix.
+    unheard: why things broke
     curveballs: cause
-    open: you didn't say why things broke
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
+    unheard: a fix for what broke
     curveballs: fix
-    open: you had no fix for what broke
     read: technique/six-families
   - point: Says what it costs.
+    unheard: what your fixes cost
     curveballs: price
-    open: you didn't say what your fixes cost
     read: technique/trade-off-language
 
 flags:
@@ -198,27 +226,70 @@ dives:
 curveballs:
   - curveball: To get a quick win, Frankfurt serves reads from its copy. A saved task disappears.
     cause: [replica/copy/frankfurt … behind/lag/yet, replication lag, not/hasn't … replicated/copied]
+    model:
+      cause: The write went to Virginia, and the read came from Frankfurt's copy, which lags behind.
+      price: Clients carry a position, and reads right after a write cross the ocean.
+    prediction:
+      ask: >-
+        The copy is 2 seconds behind. A user saves a task, and then reloads once a second, 30 times. Which reloads miss
+        the task?
+      right: Only the first two
+      fact: stale-reads=2; last-stale=1
+      wrong: [Every other one, All but the first two]
     fixes:
-      - heard: [read/request … position/lsn, position/lsn of the write, session/consistency token]
+      - fix: Use the copy only once it has reached the user's last write
+        outcome: holds
         settings: strategy=position-token
-      - heard: [read/reads … from the primary/leader, after … write … read … virginia/primary/leader]
+        fact: stale-reads=0; leader-reads=2
+        why: Reads carry the write's log position. Two go to Virginia, and none is stale.
+      - fix: Keep a customer's reads in Virginia until their home moves
+        outcome: holds
         settings: strategy=leader-always
+        fact: stale-reads=0
+        why: No read is stale, but you give up the quick win.
+      - fix: Keep each user's session on the same replica in Frankfurt
+        outcome: fails
+        settings: strategy=sticky-replica
+        why: The write went to Virginia, and that replica gets it 2 seconds later, like any other.
+      - fix: Read from a majority of Frankfurt's replicas, and take the newest
+        outcome: fails
+        why: The write didn't wait for any of them, so they can all be behind.
     price: [cross … ocean, round trip, "90 ms", reads … slower, more load … primary/leader/virginia,
       carry … token/position]
-    way: Send the write's position with each read, and go to Virginia if the copy is behind it.
     words:
       profile: task
   - curveball: Skip the pause. Let both regions take writes during the move.
     cause: [last write/writer wins, both … same row/task/record, concurrent writes … conflict/overwrite,
       later timestamp, neither … knows/sees]
+    model:
+      cause: Both regions accept a change before seeing the other's, and last write wins silently discards one of them.
+      price: Forwarded writes take a round trip longer, and fail while the link is down.
+    prediction:
+      ask: >-
+        Each region changes one task about once a second, at random. Changes take 100 ms to cross, and the later
+        timestamp wins. What share of writes is in conflict?
+      right: About 18%
+      fact: conflict-share=0.1813
+      wrong: [About 50%, About 90%]
     fixes:
-      - heard: [forward … writes … home/owner/virginia, one/single writer … customer/tenant,
-          only … home region … writes]
+      - fix: Forward each customer's writes to the region that owns them
+        outcome: holds
         settings: policy=home-region
-      - heard: [keep both values/versions, merge … crdt/values/changes]
+        fact: conflict-share=0
+        why: One region orders all of a customer's writes, so they can't conflict.
+      - fix: Keep both concurrent versions, and merge them in the app
+        outcome: holds
         settings: policy=merge
+        why: No write is lost, but every kind of data needs a merge rule.
+      - fix: Synchronize the regions' clocks, and keep the later write
+        outcome: fails
+        settings: policy=lww
+        why: The clocks in this run are already perfect. One of two concurrent changes is still discarded.
+      - fix: Check the row's version in the local database on every write
+        outcome: fails
+        settings: policy=lww
+        why: Each region checks its own copy, so both checks pass, and the run is the same.
     price: [round trip, "90 ms", writes … slower/longer, fail … link/home … down, app/application … merge/resolve]
-    way: Keep one home for each customer, and forward the other region's writes.
     words:
       West: Virginia
       East: Frankfurt
@@ -231,25 +302,80 @@ curveballs:
   - curveball: Frankfurt goes dark at peak, a week after the move.
     cause: [replica/standby/copy/virginia … behind/lag, asynchronous/async replication, not/hadn't … replicated/copied,
       confirmed/acknowledged … before … replica/copied]
+    model:
+      cause: Replication is asynchronous, so Frankfurt had confirmed writes that hadn't reached Virginia yet.
+      price: Each of those writes takes 90 ms longer, and stalls when the link does.
+    prediction:
+      ask: >-
+        Frankfurt confirms 2,000 writes a second. A round trip takes 90 ms, and Virginia is 0.8 seconds behind. How many
+        confirmed writes are missing there?
+      right: 1,600
+      fact: lost=1600
+      wrong: ["0", "180", "10,000"]
     fixes:
-      - heard: [replicate synchronously, semi sync, wait … other region/replica … confirm/ack/has]
+      - fix: Confirm critical writes only after Virginia has them
+        outcome: holds
         settings: mode=semi-sync&promoted=acknowledging
-      - heard: [majority/quorum … three/across regions, majority/quorum … third region/location]
+        why: Virginia has every write that was confirmed this way.
+      - fix: Commit each write on a majority of three regions
+        outcome: holds
         settings: mode=majority-log
+        why: Any one region can fail without a loss, but every write waits for a second region.
+      - fix: Accept the loss, and tell the affected customers
+        outcome: holds
+        why: 0.8 seconds is within the 5 that we agreed on. Alert before the lag gets near that.
+      - fix: Commit each write on a majority of Frankfurt's zones
+        outcome: fails
+        settings: mode=async
+        why: All of those zones went dark together. Virginia is just as far behind, so the run is the same.
+      - fix: Promote Virginia automatically within a second
+        outcome: fails
+        settings: mode=async
+        why: That shortens the outage. The run is the same, because the writes never left Frankfurt.
+      - fix: Replay Frankfurt's log over Virginia's data once it's back
+        outcome: fails
+        why: Customers have kept working, so the old changes would overwrite newer ones.
     price: [round trip, writes/changes … slower/longer, higher/more latency, stall/block … link/replica/down]
-    way: For data that can't be lost, wait until the other region has it.
     words:
       Saved writes survive a crash: Saved writes survive the loss of a region
   - curveball: After a failover, all European customers arrive at a cold cache.
     cause: [all/every … miss/misses … same/once/database/login, thundering herd, cache stampede,
       each/every request … fetches/loads/asks]
+    model:
+      cause: >-
+        The cache is empty, so every request for the same board misses and queries the database until the first one
+        returns.
+      price: Requests wait for that one query, and it doesn't help when many different keys miss.
+    prediction:
+      ask: >-
+        One board is read 2,000 times a second, and takes 100 ms to load. Each miss queries the shard. How many queries
+        does that board cause?
+      right: "200"
+      fact: recomputes=200
+      wrong: ["1", "20", "2,000"]
     fixes:
-      - heard: [coalesce/collapse … requests/misses/them, single flight, singleflight, one request … others/rest wait]
+      - fix: Coalesce concurrent misses for a board into one query
+        outcome: holds
         settings: policy=single-flight
-      - heard: [warm … cache … before/first, let … in … groups/gradually/slowly]
+        fact: recomputes=1
+        why: The shard loads the board once, and the other requests share the result.
+      - fix: Preload the busiest boards, and admit customers in groups
+        outcome: holds
+        why: The misses are spread over time, which makes the failover take longer.
+      - fix: Serve stale entries while refreshing them in the background
+        outcome: fails
+        settings: policy=none
+        why: A cold cache has no stale entries to serve, so the run is the same.
+      - fix: Stagger the TTLs of the boards with random jitter
+        outcome: fails
+        settings: jitter=20
+        why: These entries didn't expire together. They were never there, so every request still misses.
+      - fix: Split the shard's queries between it and a read replica
+        outcome: fails
+        settings: store=100
+        why: Together they handle 100 queries, and this one board causes 200.
     price: [others/rest … wait, recovery/failover … longer, that one … hangs/fails/dies,
       requests … slower]
-    way: Let one request load it while the others wait, and let customers in by groups.
     words:
       The value of the key expires: The board isn't in the cache
       value expired: board missing

@@ -129,72 +129,104 @@ numbers:
     near: [edit … per/each server/node/shard, each/one/per server/node/shard … edit]
 
 points:
+  - point: Asks how big a sheet can be.
+    model: How big can a sheet get, in cells and in formulas?
+    unheard: a question about the size of a sheet
+  - point: Asks what formulas can refer to.
+    model: "What can formulas refer to: only this file, or other files and scripts, too?"
+    unheard: a question about what formulas can refer to
+  - point: Asks whether rows can be inserted and deleted.
+    model: Can people insert and delete rows and columns while others are editing?
+    unheard: a question about inserting and deleting rows
+  - point: Asks what happens when two people change one cell.
+    model: What should happen when two people edit the same cell at once?
+    unheard: a question about two edits to one cell
   - point: Gets about 50,000 edits a second.
+    model: A million open sheets with an edit every 20 seconds make 50,000 edits a second.
+    unheard: an estimate of the edits per second
     numbers: [edits]
     ask: How many edits arrive in a second?
-    open: you never worked out how many edits arrive
     read: technique/sizing
   - point: Sees that one sheet fits on one server.
+    model: Even the largest sheet, 5 million cells at 100 bytes, is 500 MB, so it fits in one server's memory.
+    unheard: how much memory one sheet takes
     heard: [fits … memory/server/process/machine, 500 mb, 2 mb, sheet … small enough]
     ask: How much memory does the largest sheet take?
-    open: you didn't check whether a sheet fits on one server
     read: technique/sizing
   - point: Puts a sheet's edits in one order.
+    model: >-
+      One server owns each sheet, and gives every edit the next revision number, so everyone applies them in the same
+      order.
+    unheard: what orders a sheet's edits
     heard: [one/single server/owner/writer/process … sheet, sheet … one/single server/owner/writer,
       server … orders/numbers/sequences, next revision, route … sheet id]
     ask: Two edits reach two servers. Who decides which came first?
-    open: nothing puts a sheet's edits in order
     read: concurrency/single-writer
   - point: Logs an edit before confirming it.
+    model: The server appends each edit to a durable, replicated log before it acknowledges and broadcasts it.
+    unheard: when an edit counts as saved
     heard: [log/append/persist/store … before … confirm/ack/acknowledge/broadcast,
       log/append/persist … then … confirm/ack/acknowledge/broadcast, write ahead log,
       after/once … logged/persisted/durable]
     ask: It says "saved", and the server crashes. Where is the edit?
-    open: a saved edit can get lost
     read: observability/durable-log-replay
   - point: Stores inputs, and treats results as derived.
+    model: >-
+      We store the values and formulas that people typed. Computed results are only a cache, which we can recalculate.
+    unheard: what's stored and what's derived
     heard: [results/values … cache/derived/recomputed, store/save/log … inputs/formula, inputs … truth]
     ask: What do you store for a cell with a formula?
-    open: you didn't separate inputs from results
     read: streams/event-sourcing
   - point: Keeps edits and references on the right cell when rows move.
+    model: >-
+      Rows and columns have stable IDs. Edits and formulas refer to those instead of positions, so inserting a row
+      shifts nothing.
+    unheard: how edits and references follow a row that moves
     dive: 1
     heard: [stable/permanent/unique ids/id, row/rows … id/ids/uuid,
       transform/shift/rebase … address/edit/index/position/references, fractional index]
     ask: Which cell does Ben's value land in?
-    open: an inserted row sends edits to the wrong cell
     read: ordering/collaborative-editing
   - point: Recomputes only what depends on a change.
+    model: >-
+      We keep a dependency graph, mark everything downstream of the changed cell as dirty, and recompute only those
+      formulas.
+    unheard: which formulas run after a change
     dive: 2
     heard: [dependency graph/tree, only … depend/dependents/affected, mark … dirty, track … dependents/dependencies]
     ask: How do you know which formulas read A1?
-    open: every edit recomputes the whole sheet
     read: load/ttl-invalidation
   - point: Computes inputs first, and detects cycles.
+    model: >-
+      We evaluate formulas in topological order, each after its inputs, and show a circular reference error if there's a
+      cycle.
+    unheard: the order of calculation, and what happens with cycles
     dive: 2
     heard: [topological … cycle/circular, cycle/circular … topological, detect/check … cycle/circular,
       cycle/circular … error]
     ask: A1 reads B1, and someone makes B1 read A1. What happens?
-    open: a cycle of formulas can run forever
     read: concurrency/write-skew
   - point: Keeps a long calculation from blocking edits.
+    model: >-
+      Edits are confirmed right away. Recalculation runs in the background on a snapshot, and results show as out of
+      date until it's done.
+    unheard: what happens to edits during a long calculation
     dive: 3
     heard: [calculate/recalculate/compute/calculation/recalculation … background/asynchronously/async,
       separate thread/worker, batch/coalesce … edits, edits don't wait, mark … stale/pending]
     ask: Someone types during those five seconds. When is that saved?
-    open: one long calculation freezes the sheet
     read: messaging/inline-vs-async
   - point: Names the cause before the fix.
+    unheard: why things broke
     curveballs: cause
-    open: you didn't say why it breaks before you fixed it
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
+    unheard: a fix for what broke
     curveballs: fix
-    open: you had no fix for what broke
     read: technique/six-families
   - point: Says what it costs.
+    unheard: what your fixes cost
     curveballs: price
-    open: you didn't say what your fixes cost
     read: technique/trade-off-language
 
 flags:
@@ -235,14 +267,38 @@ curveballs:
   - curveball: One person inserts a row while another deletes one. Both edits name rows by number.
     cause: [rows/index/indexes/positions/numbers … shift/shifted/moved/changed, different/wrong row,
       insert … shifts/moves]
+    model:
+      cause: The insert shifts the rows below it, so the delete's row number means a different row in each browser.
+      price: We need a transformation rule for every pair of operations, and a server that orders them.
+    prediction:
+      ask: >-
+        The rows are a to f. Ana inserts a row after a, while Ben deletes row 5, which is e. Each then applies the
+        other's edit as sent. Which row does Ana lose?
+      right: Row d
+      fact: text=aXbcef
+      wrong: [Row e, Row f]
     fixes:
-      - heard: [stable/permanent/unique row id/ids, id/ids for each/every row, rows … stable/permanent ids, rows by id]
-        settings: mode=crdt
-      - heard: [operational transformation/transform, transform/shift/adjust the index/position/address/edit]
+      - fix: Shift each position past the edits that its sender hadn't seen
+        outcome: holds
         settings: mode=ot
+        why: That's operational transformation. The delete moves down a row, and both browsers remove e.
+      - fix: Address rows by permanent IDs in every edit
+        outcome: holds
+        settings: mode=crdt
+        why: The delete names row e itself, wherever it is now.
+      - fix: Have the server order the edits, and apply them as they were sent
+        outcome: fails
+        why: Everyone agrees, but if the insert comes first, they all delete d, which no one wanted.
+      - fix: Save the whole sheet, and keep the latest save
+        outcome: fails
+        settings: mode=last-save
+        why: The copies agree, but one person's edit is gone.
+      - fix: Lock the row that each edit names while applying it
+        outcome: fails
+        settings: mode=untransformed
+        why: The edits name different rows, so neither waits, and the run is the same.
     price: [tombstone, keep … deleted, id … every/each row, lookup, mapping, rule … pair, complex, complicated,
       more memory]
-    way: Name rows by permanent IDs, or shift each position past the edits that its sender had not seen.
     words:
       Both authors have the same text: Both people have the same rows, shown here as letters
       authors: people
@@ -260,14 +316,40 @@ curveballs:
     needs: [timestamp, clock, lww, last write/writer/edit wins]
     cause: [clock … fast/ahead/skew/wrong/off, clocks … differ/disagree/drift, older/earlier/lower timestamp,
       can't trust … clock]
+    model:
+      cause: >-
+        The timestamps come from different clocks, so the earlier edit from the fast laptop looks newer than the
+        correction.
+      price: Arrival now decides, so an old edit from a browser that reconnects can replace a newer one.
+    prediction:
+      ask: >-
+        That laptop edits a cell. A colleague with an accurate clock corrects it 20 seconds later. What does the cell
+        show ten minutes later?
+      right: The laptop's value
+      fact: survivor=A
+      wrong: [The colleague's value, A conflict]
     fixes:
-      - heard: [server … numbers/assigns/orders … edit/edits/revision/version, revision/sequence number … server,
-          order of arrival, higher revision wins]
+      - fix: Order the edits by a revision that the server assigns
+        outcome: holds
         settings: stamp=one-owner
-      - heard: [hybrid clock, hybrid logical clock, lamport]
+        why: The correction gets the higher revision, and no clock matters.
+      - fix: Stamp the edits with a hybrid logical clock
+        outcome: holds
+        settings: stamp=hybrid&heard=on
+        why: The colleague has seen the first edit, so the correction gets a higher stamp.
+      - fix: Stamp the edits in UTC, with nanosecond precision
+        outcome: fails
+        settings: stamp=wall-clock
+        why: The clock is still five minutes fast, so the run is the same.
+      - fix: Stamp the edits with each laptop's monotonic clock
+        outcome: fails
+        why: Monotonic clocks start at arbitrary points, so you can't compare them across machines.
+      - fix: Order the edits by timestamp, and then by the client's ID
+        outcome: fails
+        settings: tie=lower-id
+        why: "A tiebreaker never applies: the stamps are 280 seconds apart."
     price: [through … server/owner, round trip, offline/reconnect/late … overwrite/replace/wins, single point,
       bottleneck]
-    way: Let the sheet's server number the edits. The higher revision wins.
     words:
       replica: browser
       owner of the key: sheet's server
@@ -279,14 +361,35 @@ curveballs:
     needs: [worker, pool, background, async, asynchronously, calculator, queue]
     cause: [out of order, old/older/stale … overwrite/overwrites/last/later, overtake/overtakes/overtaken,
       last … arrive … wins, reordered, wrong order]
+    model:
+      cause: The cell keeps whichever result arrives last, so a slow calculation on old inputs overwrites a newer one.
+      price: Every result has to carry a revision, and some finished work is thrown away.
+    prediction:
+      ask: >-
+        Each result is for a different state of the sheet, and overwrites the cell when it arrives. How many of the 6
+        orders leave a wrong total?
+      right: "4"
+      fact: wrong=4
+      wrong: ["2", "3", "5"]
     fixes:
-      - heard: [higher/newer/highest version/revision/sequence,
-          ignore/drop/reject/discard … older/lower/stale version/revision/sequence, compare … versions/revisions,
-          sequence number … ignore/drop/reject]
+      - fix: Keep the result whose inputs have the highest revision
+        outcome: holds
         settings: store=sequence-guard
+        why: A result from older inputs is ignored, whenever it arrives.
+      - fix: Keep the result whose worker has the latest finish time
+        outcome: fails
+        settings: store=last-arrival
+        why: The slow, old calculation finishes last, so the run is the same.
+      - fix: Send the finished results through a single FIFO queue
+        outcome: fails
+        settings: store=last-arrival
+        why: The queue keeps the order in which they finished, so the run is the same.
+      - fix: Write each result to the cell under an exclusive lock
+        outcome: fails
+        settings: store=last-arrival
+        why: The old result can still get the lock last, so the run is the same.
     price: [store/keep/track … version/revision, versions/numbers … one place, work … wasted/thrown,
       caller/site/they … support/number/send, extra column/field/check, slower]
-    way: Tag each result with the revision of its inputs, and keep only a higher one.
     words:
       Your last change counts: The newest result counts
       Tablet: Worker A
@@ -303,14 +406,36 @@ curveballs:
     needs: [lease, lock, owner, leader, single writer, one/single server/process, sheet server]
     cause: [lease/lock … expired/expires/ended/over, still thinks/believes,
       doesn't/not know … lost/expired/lease/replaced, two/both workers/servers/owners … same, zombie, split brain]
+    model:
+      cause: >-
+        The old server's lease expired while it was frozen, and it wakes up and writes as if it still owned the sheet.
+      price: The log has to check every append, and the old server's browsers must reconnect and resend their edits.
+    prediction:
+      ask: >-
+        The lease ends at second 10. The new server saves a revision at 12, and the old one writes the same revision at
+        17. Storage takes plain writes. What does it keep?
+      right: The old server's edit
+      fact: stored=A
+      wrong: [The new server's edit, "Both edits, in order"]
     fixes:
-      - heard: [fencing token, fence … old/stale/write, check … lease number,
-          token/epoch … reject/refuse/higher/lower/older,
-          reject/refuse … old/older/stale lease/epoch/owner/worker/server]
-        settings: fencing=on
+      - fix: Have the log refuse appends with an older lease number
+        outcome: holds
+        settings: fencing=on&announce=on
+        why: The number is a fencing token. The new server records it first, so the old one's append is refused.
+      - fix: Have the server verify its lease number before each append
+        outcome: fails
+        settings: fencing=off
+        why: It can freeze right after that check, and then the run is the same.
+      - fix: Renew the lease at every third of its time to live
+        outcome: fails
+        settings: renewal=on
+        why: A frozen server can't renew, so the lease still runs out.
+      - fix: Keep the lease in a consensus store, such as etcd
+        outcome: fails
+        settings: fencing=off
+        why: The lease was handed over correctly. The log never looks at it, so the run is the same.
     price: [storage/database/store/log … check/support/compare, check … every/each write, conditional write,
       work/call … wasted/thrown/lost, reconnect, resend]
-    way: Give each lease a higher number, and have the log refuse writes with an older one.
     words:
       Only the lock holder can write: Only the lease holder can write
       lock service: lease service

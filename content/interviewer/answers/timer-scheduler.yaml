@@ -135,73 +135,100 @@ numbers:
     near: [3 million]
 
 points:
+  - point: Asks how late a timer may be.
+    model: How precise do timers have to be? How late may one fire?
+    unheard: a question about how late a timer may be
+  - point: Asks whether many timers are due at once.
+    model: Are due times spread evenly, or are there spikes, like at the top of the hour?
+    unheard: a question about timers that are due together
+  - point: Asks whether firing twice is better than not firing.
+    model: Which is worse, firing a timer twice or not at all?
+    unheard: a question about firing twice or never
+  - point: Asks whether timers can be canceled or moved.
+    model: Can a timer be canceled or rescheduled?
+    unheard: a question about canceling or moving timers
   - point: Gets about 2,300 new timers a second.
+    model: 200 million timers a day is about 2,300 new timers a second.
+    unheard: an estimate of the new timers per second
     numbers: [new timers]
     ask: How many timers are set in a second?
-    open: you never worked out how many timers are set
     read: technique/sizing
   - point: Sizes for the spike of 50,000 a second.
+    model: 3 million timers due at 9:00 have to fire within a minute, so we size for a spike of 50,000 a second.
+    unheard: an estimate of the spike
     heard: ["50000", "50,000", 50k, fifty thousand, 3 million … minute/60, size for the spike/peak]
     ask: How many fire in a second at 9:00?
-    open: you sized for the average, and not for 9:00
     read: operations/capacity
   - point: Stores a timer before confirming it.
+    model: We persist the timer in a replicated database, and confirm it to the caller only after that commit.
+    unheard: when a timer is confirmed
     heard: [store/save/write/commit/insert … before … confirm/answer/return/ack,
       store/save/write/commit/insert … then … confirm/answer/return/ack/201, after/once … stored/saved/committed]
     ask: You confirm a timer, and crash. Where is it?
-    open: a crash can make you forget a timer
     read: replication/sync-async
   - point: Separates finding due timers from calling back.
+    model: >-
+      Pollers only find due timers and put them on a queue. Separate workers make the callbacks, so a slow endpoint
+      can't delay polling.
+    unheard: how finding timers and calling back are divided
     heard: [poller/scheduler/dispatcher … queue/enqueue/enqueues, due … queue … workers/senders,
       separate … workers/senders]
     ask: One endpoint takes 30 seconds to answer. What happens to the other timers?
-    open: one slow endpoint delays every timer
     read: messaging/inline-vs-async
   - point: Gives each firing an ID that survives a retry.
+    model: >-
+      Each firing has an idempotency key, made of the timer's ID, version, and due time. It's the same on every retry,
+      so receivers can deduplicate.
+    unheard: how a receiver recognizes a repeated firing
     heard: [timer id … due/scheduled time, firing/execution/run id, idempotency key … callback/receiver/firing,
       callback/receiver/firing … idempotency key, same id … retry/attempt]
     ask: How does a receiver tell a repeat from tomorrow's firing?
-    open: a receiver can't recognize a repeat
     read: messaging/idempotency-key
   - point: Finds due timers without reading all of them.
+    model: Each shard has an index on the due time, so the poller queries only the timers that are due now.
+    unheard: how due timers are found
     dive: 1
     heard: [index/indexed/sorted/ordered on/by … time/due, sorted set, time buckets, bucket … minute/second,
       timing wheel, min heap]
     ask: How many rows do you read to find what is due?
-    open: you didn't say how you find due timers
     read: messaging/schedulers
   - point: Lets another poller take over a claim.
+    model: >-
+      A poller claims timers with a 10-second lease. If it crashes, the lease expires, and another poller picks them up.
+    unheard: what happens to a dead poller's claims
     dive: 1
     heard: [lease/claim/lock … expires/runs/timeout/seconds, claim … lease, standby/another … takes over,
       visibility timeout]
     ask: A poller takes a batch, and dies. Who fires it?
-    open: a dead poller takes its timers with it
     read: concurrency/lock-ttl-lease
   - point: Spreads a spike over shards or over time.
+    model: I'd shard by a hash of the timer's ID instead of by time, and jitter the reminders across the minute.
+    unheard: how a spike is spread out
     dive: 2
     heard: [shard/partition/hash … timer id, shard/partition by id/hash, hash of the id, spread … minute/window/shards,
       add jitter]
     ask: Which shard has the timers for 9:00?
-    open: the spike lands on one shard, all at once
     read: partitioning/hot-partition
   - point: Has a rule for timers that were missed.
+    model: >-
+      Each timer has a policy for missed firings: fire late, skip, or collapse into one. We catch up at a limited rate.
+    unheard: what happens to missed timers
     dive: 3
     heard: [skip … missed/stale/old/late, only the latest/last, misfire/catch-up policy, policy per timer,
       each timer … skip/late, coalesce … missed, too late … drop/skip]
     ask: A reminder for a meeting is an hour late. Do you send it?
-    open: you have no rule for missed timers
     read: messaging/schedulers
   - point: Names the cause before the fix.
+    unheard: why things broke
     curveballs: cause
-    open: you didn't say why it breaks before you fixed it
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
+    unheard: a fix for what broke
     curveballs: fix
-    open: you had no fix for what broke
     read: technique/six-families
   - point: Says what it costs.
+    unheard: what your fixes cost
     curveballs: price
-    open: you didn't say what your fixes cost
     read: technique/trade-off-language
 
 flags:
@@ -243,15 +270,42 @@ curveballs:
     needs: [queue, kafka, sqs, broker]
     cause: [crash/crashed/dies/died … between/before/after, two separate writes/systems/steps, dual write,
       not/isn't/aren't atomic, never published/sent/queued/told]
+    model:
+      cause: Marking and queuing are two separate writes, and once the row says fired, no poller looks at it again.
+      price: A crash can now repeat a firing, so receivers have to deduplicate.
+    prediction:
+      ask: >-
+        A standby polls the same shard for unfinished timers, and the dead poller's lease ends after 10 seconds. How
+        many callbacks go out?
+      right: "0"
+      fact: deliveries=0
+      wrong: ["1", "2"]
     fixes:
-      - heard: [outbox, event/message … same/one/single transaction]
+      - fix: Queue the firing first, and mark the timer afterward
+        outcome: holds
+        why: After a crash, the timer is still unfinished, so the standby queues it again.
+      - fix: Mark the timer and insert an outbox row in one commit
+        outcome: holds
         settings: order=outbox
-      - heard: [change data capture, cdc, debezium, tail/follow … binlog/wal]
+        why: The firing is saved with the mark, and a relay queues it.
+      - fix: Queue the firings from the database's change stream
+        outcome: holds
         settings: order=cdc
-      - heard: [queue/enqueue/publish … first/before … mark, mark … after/afterward]
+        why: The mark itself becomes the message, so there's no second write to miss.
+      - fix: Shorten the lease, and let the standby take over sooner
+        outcome: fails
+        settings: order=db-then-broker
+        why: The standby skips a timer that's marked as fired, so the run is the same.
+      - fix: Use a replicated queue with exactly-once delivery
+        outcome: fails
+        settings: order=db-then-broker
+        why: The firing never reached the queue, so the run is the same.
+      - fix: Reset the timer in a finally block unless it was queued
+        outcome: fails
+        settings: order=db-then-broker
+        why: A crashed process runs no finally block, so the run is the same.
     price: [extra/another/more table/process/component/write, duplicates, twice, at least once, delay,
       run/operate … relay]
-    way: Queue the firing first, and mark it afterward. Or write an outbox entry in the same transaction.
     words:
       One user, one welcome email: A due timer fires
       User service: Poller
@@ -275,14 +329,41 @@ curveballs:
     needs: [queue, kafka, sqs, broker]
     cause: [crash/crashed/dies/died … before/between/after, doesn't/can't/not know … went/happened/succeeded/ran,
       delivered/sent/called … again/twice, at least once, never … saved/recorded/acknowledged]
+    model:
+      cause: >-
+        The queue never got an acknowledgment, so it redelivers, and the next sender can't know that the call went
+        through.
+      price: Every receiver has to remember the IDs for longer than we retry.
+    prediction:
+      ask: >-
+        The endpoint renews a subscription on every call. The queue hides a message from other senders for a limited
+        time. How many renewals are there in the end?
+      right: "2"
+      fact: after-crash=duplicate
+      wrong: ["0", "1"]
     fixes:
-      - heard: [idempotency key, same key/id … retry/again/attempt,
-          receiver/provider/endpoint … dedupe/deduplicate/ignore … id/key]
+      - fix: Have receivers deduplicate by timer, version, and due time
+        outcome: holds
         settings: downstream-key=on
-      - heard: [look up … happened/status, check/ask … whether/if … already]
+        why: That ID is the same in every attempt, so it works as an idempotency key.
+      - fix: Have receivers renew only if that period is still unpaid
+        outcome: holds
+        why: If the check and the renewal are atomic, the second call changes nothing.
+      - fix: Have receivers deduplicate by timer and time of sending
+        outcome: fails
+        settings: downstream-key=off
+        why: The second attempt has another send time, so the run is the same as with no key.
+      - fix: Record the firing as delivered before calling the endpoint
+        outcome: fails
+        settings: consumer=mark-then-effect
+        fact: after-crash=lost
+        why: Now a crash between the two loses the firing, which is worse than a repeat.
+      - fix: Log each finished call, and check that log before sending one
+        outcome: fails
+        settings: consumer=check-effect-mark
+        why: The sender dies before it logs the call, so the next one calls again.
     price: [receiver/provider/system/they … support/honor/remember/store, store/keep/remember … keys/ids,
       keys/ids … expire, extra lookup/table/write]
-    way: Send the firing's ID as an idempotency key, and have the receiver remember it.
     words:
       One message, one refund: One firing, one renewal
       message: firing
@@ -295,14 +376,34 @@ curveballs:
   - curveball: A meeting is set, and moved twice. The three requests arrive in any order.
     cause: [out of order, old/older/stale … overwrite/overwrites/last/later, overtake/overtakes/overtaken,
       last … arrive … wins, reordered, wrong order]
+    model:
+      cause: The last request to arrive wins, so a delayed older one overwrites the newest time.
+      price: Callers have to keep a version for each timer, and send it with cancels, too.
+    prediction:
+      ask: >-
+        Each request overwrites the timer's due time. In how many of the 6 arrival orders does the reminder end up at
+        the right time?
+      right: "2"
+      fact: right=2
+      wrong: ["3", "4", "6"]
     fixes:
-      - heard: [higher/newer/highest version/revision/sequence,
-          ignore/drop/reject/discard … older/lower/stale version/revision/sequence, compare … versions/revisions,
-          sequence number … ignore/drop/reject]
+      - fix: Have the caller number its changes, and keep the highest
+        outcome: holds
         settings: store=sequence-guard
+        why: Only the caller knows the real order, and an older request can no longer win.
+      - fix: Have the shard number the requests, and keep the highest
+        outcome: fails
+        settings: store=last-arrival
+        why: The shard numbers them as they arrive, so the run is the same.
+      - fix: Compare the requests' due times, and keep the latest
+        outcome: fails
+        why: A meeting can be moved to an earlier time, and that change would be ignored.
+      - fix: Apply each change in a serializable transaction
+        outcome: fails
+        settings: store=last-arrival
+        why: Serializable promises some order, not the caller's, so the run is the same.
     price: [store/keep/track … version/revision, versions/numbers … one place, work … wasted/thrown,
       caller/site/they … support/number/send, extra column/field/check, slower]
-    way: Have the caller number its changes, and keep only a higher version.
     words:
       Tablet: Server A
       Phone: Server B
@@ -315,13 +416,41 @@ curveballs:
     needs: [replica, replication, replicate, follower, standby, leader, primary, majority, quorum]
     cause: [asynchronous, async, replica … behind/lag/yet, confirmed/acknowledged before … replicated/copied,
       replication lag]
+    model:
+      cause: >-
+        The leader confirmed timers before replicating them, so the promoted replica has never heard of the last two
+        seconds.
+      price: Every write waits for a round trip to another zone.
+    prediction:
+      ask: >-
+        The shard confirms 72 timers a second, as soon as they're on the leader's disk. The replica takes over 10
+        seconds later. How many confirmed timers are lost?
+      right: "144"
+      fact: lost=144
+      wrong: ["0", "720", "864"]
     fixes:
-      - heard: [majority … confirm/ack/stored/write, wait/commit … majority/quorum, raft, paxos]
+      - fix: Confirm a timer once two of three Raft nodes have it
+        outcome: holds
         settings: mode=majority-log
-      - heard: [synchronous replica/replication, semi sync, wait for … replica]
+        why: Only a node with every confirmed timer can become the leader.
+      - fix: Replicate synchronously to the standby that takes over
+        outcome: holds
         settings: mode=semi-sync&promoted=acknowledging
+        why: The standby has every confirmed timer. Writes stall while it's unreachable.
+      - fix: Keep the replica within 250 ms, and alert on its lag
+        outcome: fails
+        settings: lag=0.25
+        fact: lost=18
+        why: 18 confirmed timers are still lost, and every one of them had to fire.
+      - fix: Have callers retry failed requests with the same timer ID
+        outcome: fails
+        settings: mode=async
+        why: These requests succeeded, so no one retries, and the run is the same.
+      - fix: Have the new leader sweep for overdue timers, and fire them
+        outcome: fails
+        settings: mode=async
+        why: It can't find rows that it never got, so the run is the same.
     price: [slower, latency, round trip, write … waits, three nodes/replicas]
-    way: Confirm a timer only when a majority of the replicas has it.
     words:
       Saved writes survive a crash: Confirmed timers survive a crash
       acknowledged writes: confirmed timers
