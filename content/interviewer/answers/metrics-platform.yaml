@@ -328,8 +328,8 @@ curveballs:
       price: A query for one metric now has to fan out to many shards, and merge their results.
     prediction:
       ask: >-
-        1,000 metric names are hashed over 100 shards. The biggest has 13% of the samples. What share does the busiest
-        shard get?
+        1,000 metric names are hashed over 100 shards. The biggest has 13% of the samples, and the next 7%. What share
+        does the busiest shard get?
       right: About 14%
       fact: hottest-share=14%
       wrong: [About 1%, About 3%, About 50%]
