@@ -135,81 +135,109 @@ numbers:
     near: [step … token, token … step]
 
 points:
+  - point: Asks how long a run takes.
+    model: How long does a run take, and how many steps does it have?
+    unheard: a question about how long a run takes
+  - point: Asks what the tools can change.
+    model: What can the tools do? Do they have side effects, like sending email or moving money?
+    unheard: a question about what the tools can change
+  - point: Asks whether people approve actions.
+    model: Does a person have to approve some actions, and how long can that take?
+    unheard: a question about approvals
+  - point: Asks what a run may cost.
+    model: Is there a budget for each run, and what do tokens cost us?
+    unheard: a question about what a run may cost
   - point: Estimates how many runs work at once.
+    model: At peak, 0.7 runs start each second and last an hour, so by Little's law about 2,500 run concurrently.
+    unheard: how many runs work at once
     heard: ["2500", "2,500", "830", "833", runs … at once, concurrent runs, runs … same time, times 3600]
     ask: How many runs are working at the same time?
-    open: you didn't work out how many runs work at once
     read: operations/capacity
   - point: Sees that tokens cost more than everything else.
+    model: A run uses 10 million tokens, or $10. That's $200,000 a day, far more than servers and storage.
+    unheard: what the tokens cost
     heard: [tokens/model … dominate/dominates/bottleneck/expensive, 10 million tokens, dollars … run/day,
       most … cost … tokens/model, quota … limit/capacity/bottleneck]
     ask: What does one run cost, and what is the money spent on?
-    open: you didn't work out what the tokens cost
     read: operations/cost
   - point: Saves every step outside the worker.
+    model: Workers are stateless. We persist every step to a database, so another worker can resume the run.
+    unheard: where a run's steps are saved
     heard: [save/store/persist/record/log/checkpoint … each/every step,
       each/every step … saved/stored/persisted/database/log, history/state … database/postgres, event history]
     ask: Where is a run's history while it works?
-    open: a run's history dies with its worker
     read: transactions/durable-execution
   - point: Gives each run its own sandbox.
+    model: Each run executes code in its own isolated sandbox, such as a microVM.
+    unheard: where an agent's code runs
     heard: [own sandbox/container/vm/microvm, sandbox/container/vm/microvm per run,
       each/every run … sandbox/container/vm, code … in a sandbox]
     ask: The agent runs some code. Where, and next to whom?
-    open: one run's code can reach another's data
     read: ai/agents
   - point: Holds no worker while a run waits for a person.
+    model: >-
+      While a run waits for approval, we save its state and release the worker and sandbox. The answer puts it back in
+      the queue.
+    unheard: what a run holds while it waits for a person
     heard: [release/free/frees … worker/sandbox, give up … worker, suspend/park … run, waiting … no worker,
       state/saved/marked … waiting]
     ask: An approval takes three days. What does the run hold meanwhile?
-    open: a waiting run ties up a worker for days
     read: api/long-running-requests
   - point: Saves a decision before acting on it.
+    model: We save the model's decision before we call the tool, so after a crash we know what was attempted.
+    unheard: when a decision gets saved
     dive: 1
     heard: [save/record/log/write/persist … before … act/acting/execute/executing/call/calling/running,
       record/save/log the intent, write ahead, decision … first]
     ask: You ask the model again after the crash. Does it decide the same?
-    open: a crash can make a run forget what it did
     read: ai/agents
   - point: Handles a tool call whose outcome is unknown.
+    model: >-
+      If a tool call has no result, we retry with the same idempotency key. Without one, we look up what happened or ask
+      a person.
+    unheard: what happens to a tool call whose outcome is unknown
     dive: 1
     heard: [idempotency key … step/tool/call, step/tool/call … idempotency key, same key, look up … happened,
       check whether … already, unknown … ask/person/human]
     ask: The refund went out, and no result is saved. What now?
-    open: a tool call can happen twice
     read: messaging/idempotency-key
   - point: Enforces permissions outside the model.
+    model: >-
+      A prompt can't stop injection. A tool gateway enforces permissions and an allowlist of hosts, and keeps
+      credentials away from the model.
+    unheard: where permissions are enforced
     dive: 2
     heard: [credentials/secrets/keys … outside/proxy/gateway, gateway/proxy … checks/enforces/credentials,
       scoped token/credentials, least privilege, allowlist, block/restrict … egress/network, outside the model]
     ask: Say the model obeys the page. What stops it?
-    open: only the model stands between a stranger and the secrets
     read: ai/agents
   - point: Keeps the history within the context window.
+    model: When the history nears the context window, we summarize older steps, and keep large results in files.
+    unheard: how the history fits in the context window
     dive: 3
     heard: [summarize/compact … history/context/steps/older, history/context … summary/summarized/compacted,
       notes … file, results … in files]
     ask: The history doesn't fit anymore. What do you send?
-    open: a long run outgrows its context window
     read: ai/agents
   - point: Stops a run that never ends.
+    model: The platform caps steps, time, and money for each run, and pauses one that loops without progress.
+    unheard: what stops a run that never ends
     dive: 3
     heard: [cap/limit/max/maximum … steps/spend/tokens/money, step/token/time limit/budget/cap,
       budget … stop/pause/enforce/exceeded, detect … loop]
     ask: It tries the same thing again and again. What ends that?
-    open: nothing stops a run that loops
     read: operations/cost
   - point: Names the cause before the fix.
+    unheard: why things broke
     curveballs: cause
-    open: you didn't say why it breaks before you fixed it
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
+    unheard: a fix for what broke
     curveballs: fix
-    open: you had no fix for what broke
     read: technique/six-families
   - point: Says what it costs.
+    unheard: what your fixes cost
     curveballs: price
-    open: you didn't say what your fixes cost
     read: technique/trade-off-language
 
 flags:
@@ -251,14 +279,38 @@ curveballs:
   - curveball: The agent refunds an order, and the worker dies before it saves the result.
     cause: [crash/crashed/dies/died … before/between/after, doesn't/can't/not know … went/happened/succeeded/ran,
       delivered/sent/called … again/twice, at least once, never … saved/recorded/acknowledged]
-    fixes:
-      - heard: [idempotency key, same key/id … retry/again/attempt,
-          receiver/provider/endpoint … dedupe/deduplicate/ignore … id/key]
-        settings: downstream-key=on
-      - heard: [look up … happened/status, check/ask … whether/if … already]
     price: [receiver/provider/system/they … support/honor/remember/store, store/keep/remember … keys/ids,
       keys/ids … expire, extra lookup/table/write]
-    way: Send the run and step as an idempotency key. If the other system doesn't honor keys, stop and ask.
+    model:
+      cause: The refund happened in another system, but we have no result saved, so the next worker repeats the call.
+      price: It only works if the customer's system honors the key. Otherwise, we have to stop and ask.
+    prediction:
+      ask: >-
+        The decision was saved earlier. The call ran inside a database transaction that never committed. After the run
+        resumes, how many refunds are there?
+      right: Two
+      fact: after-crash=duplicate
+      wrong: [One, None]
+    fixes:
+      - fix: Send the run ID and step number as each call's idempotency key
+        outcome: holds
+        settings: downstream-key=on
+        why: The customer's system recognizes the second call, and refunds once.
+      - fix: Pause the run until a person has checked the refund
+        outcome: holds
+        why: Nothing is repeated while the outcome is unknown. It's slow, but works for any tool.
+      - fix: Send the worker's lease number as an idempotency key
+        outcome: fails
+        settings: downstream-key=off
+        why: The next worker has a new number, so it's the same as sending no key.
+      - fix: Mark the step as done before calling the tool
+        outcome: fails
+        settings: consumer=mark-then-effect
+        why: A crash between the mark and the call now loses the refund.
+      - fix: Commit the call and its result in a serializable transaction
+        outcome: fails
+        settings: consumer=external-effect
+        why: "It's the same run as before: our rollback can't undo a refund in another system."
     words:
       One message, one refund: One decision, one refund
       One message was delivered twice, and its effect was applied 2 times: >-
@@ -269,49 +321,114 @@ curveballs:
       effect: refund
       a payment provider: the customer's system
       the provider: the customer's system
+
   - curveball: A worker hangs for a minute. Another takes over the run, and then the first one wakes up.
     needs: [lease, lock, heartbeat, claim, timeout, take over, another/new worker, temporal]
     cause: [lease/lock … expired/expires/ended/over, still thinks/believes,
       doesn't/not know … lost/expired/lease/replaced, two/both workers/servers/owners … same, zombie, split brain]
-    fixes:
-      - heard: [fencing token, fence … old/stale/write, check … lease number,
-          token/epoch … reject/refuse/higher/lower/older,
-          reject/refuse … old/older/stale lease/epoch/owner/worker/server]
-        settings: fencing=on
     price: [storage/database/store/log … check/support/compare, check … every/each write, conditional write,
       work/call … wasted/thrown/lost, reconnect, resend]
-    way: Give each lease a higher number, and have the database refuse writes with an older one.
+    model:
+      cause: >-
+        The lease expired during the pause, but the old worker doesn't know, and the database accepts its late write.
+      price: The database and the tool gateway both have to check the number, and the old worker's model call is wasted.
+    prediction:
+      ask: >-
+        The lease ends at second 30. The new worker saves a step at 32, and the old one saves that step at 65, both with
+        plain updates. What's stored?
+      right: The old worker's decision
+      fact: stored=A
+      wrong: [The new worker's decision, "Both decisions, in order"]
+    fixes:
+      - fix: Have the database reject writes with an older lease number
+        outcome: holds
+        settings: fencing=on&announce=on
+        why: The number is a fencing token, so the late decision is refused.
+      - fix: Renew the lease from a heartbeat thread in the worker process
+        outcome: fails
+        settings: renewal=on
+        why: The heartbeat freezes with the process, so the lease still expires.
+      - fix: Have the worker verify its lease number before each write
+        outcome: fails
+        settings: fencing=off
+        why: It can hang between the check and the write. Storage checks nothing, so the run is the same.
+      - fix: Cut the lease to 10 seconds, and reassign runs sooner
+        outcome: fails
+        settings: ttl=10
+        why: The takeover comes sooner, and the old worker still overwrites it.
     words:
       Only the lock holder can write: Only the lease holder can write
       lock service: lease service
       locks: leases
       client: worker
       value: decision
+
   - curveball: The provider slows down, and every run retries.
     cause: [retries … multiply/triple/amplify/add, three times … load/calls/traffic, retry storm, metastable,
       retries … keep … overloaded/down, more load … retries]
-    fixes:
-      - heard: [retry budget, budget for retries, cap/limit retries … percent/share/fraction]
-        settings: budget=10-percent
-      - heard: [circuit breaker, pause … runs/agents/sending]
     price: [some … fail/wait/rejected, gap, finish/arrive … later, take longer, delay, slower]
-    way: Retry only in the model gateway, with a budget. Pause the runs whose calls failed.
+    model:
+      cause: Timeouts trigger retries, which triple the load, so the provider stays overloaded after the slowdown ends.
+      price: Some calls don't get a retry, so their runs pause and finish later.
+    prediction:
+      ask: >-
+        We make 80 calls a second, with three attempts each. Above 100 a second, all calls time out. How many a second
+        succeed after the slowdown?
+      right: "0"
+      fact: goodput-at-end=0
+      wrong: ["80", "100"]
+    fixes:
+      - fix: Cap retries at 10% of all model calls, in the gateway
+        outcome: holds
+        settings: budget=10-percent
+        fact: goodput-at-end=80
+        why: The load stays below the provider's capacity, so all 80 calls succeed again.
+      - fix: Trip a circuit breaker, and resume runs gradually
+        outcome: holds
+        why: The provider gets to drain its queue, and paused runs lose nothing.
+      - fix: Limit every model call to a single retry
+        outcome: fails
+        settings: attempts=2
+        why: That's still 160 calls a second against a capacity of 100.
+      - fix: Let the model gateway retry before the worker does
+        outcome: fails
+        settings: layers=2
+        why: "Retries in two layers multiply: up to nine attempts for each call."
     words:
       clients: runs
       server: provider
+
   - curveball: A run has two subagents, and money for one more call. Both check the budget.
     needs: [budget, spend, subagent, cost/token limit/cap]
     cause: [both … read/see/saw/check/checked, check then act, race condition, between … check/read … update/write,
       not/isn't atomic]
-    fixes:
-      - heard: [conditional/guarded/atomic update, condition/check in the update,
-          update … where … sold/budget/left/limit, reserve … atomically]
-        settings: style=guarded-update
-      - heard: [select for update, lock the row]
-        settings: style=for-update
     price: [loser/second … error/409/refused/waits, contention, same/hot row, one after another, wait … lock,
       money left, reserve … too much]
-    way: Reserve the money in one conditional update, and give back what the call didn't use.
+    model:
+      cause: Checking and spending are separate steps, so both subagents see enough money before either subtracts it.
+      price: We reserve the worst case, so a run can stop with a little money left.
+    prediction:
+      ask: Each subagent reads the budget, then subtracts if it saw enough. How many of the 6 interleavings overspend?
+      right: "4"
+      fact: oversold=4
+      wrong: ["1", "2"]
+    fixes:
+      - fix: Reserve the money with a conditional update
+        outcome: holds
+        settings: style=guarded-update
+        why: The check and the subtraction are one step, so the second subagent changes no row.
+      - fix: Read the budget with SELECT FOR UPDATE, then subtract the cost
+        outcome: holds
+        settings: style=for-update
+        why: The second subagent waits for the row lock, and then sees that the money is gone.
+      - fix: Read the budget, then subtract with an atomic decrement
+        outcome: fails
+        settings: style=check-then-decrement
+        why: "That's the same race as before: both pass the check, and both decrement."
+      - fix: Check and subtract in one Read Committed transaction
+        outcome: fails
+        settings: style=check-then-decrement
+        why: A plain read locks nothing, so it's the same race as before.
     words:
       One order, one ticket: A run stays within its budget
       Buyer A: Subagent A

@@ -101,67 +101,90 @@ numbers:
     near: [in flight, concurrent, at once]
 
 points:
+  - point: Asks what the gateway has to do.
+    model: "What does the gateway have to do: routing, TLS, authentication, rate limiting?"
+    unheard: a question about what the gateway has to do
+  - point: Asks how soon a revoked token must stop working.
+    model: When we revoke a token, how soon does it have to stop working?
+    unheard: a question about revoked tokens
+  - point: Asks who changes routes, and how often.
+    model: Who changes the routes, and how often?
+    unheard: a question about who changes routes
   - point: Gets about 46,000 requests a second, and more at peak.
+    model: 4 billion requests a day is about 46,000 a second, and about 140,000 at peak.
+    unheard: an estimate of requests per second
     numbers: [requests]
     heard: ["46,000/46000/46k", "140,000/140000/140k"]
     ask: How many requests is that in a second?
-    open: you never worked out the traffic
     read: technique/sizing
   - point: Estimates the requests in flight.
+    model: By Little's law, 140,000 requests a second at 100 ms each means 14,000 in flight.
+    unheard: how many requests are in flight
     numbers: [requests in flight]
     heard: ["14,000/14000/14k … flight/concurrent/open", little's law … requests, rate times latency]
     ask: How many requests are open at the same moment?
-    open: you didn't estimate the requests in flight
     read: technique/sizing
   - point: Runs interchangeable nodes in several zones.
+    model: >-
+      Gateway nodes are stateless, behind a load balancer, in three zones, with enough spare capacity to lose one zone.
+    unheard: how the gateway survives losing a node or a zone
     heard: [stateless … zones/balancer, nodes/instances/gateways … three/several/multiple zones,
       any node … any request]
     ask: A zone goes down. What happens to the gateway?
-    open: your gateway is a single point of failure
     read: load/stateless-services
   - point: Keeps the control plane off the request path.
+    model: >-
+      The control plane pushes routes to the nodes, which serve from memory and keep the last good config if it's down.
+    unheard: how nodes get their routes
     heard: [routes/config … in memory, last good/known … config/snapshot/routes, control plane … push/pushes,
       push … routes/config … nodes]
     ask: The store with the routes is down. Do requests still get through?
-    open: your requests depend on the control plane
     read: api/gateway
   - point: Leaves access to objects to the services.
+    model: >-
+      The gateway authenticates the caller and passes the identity on. Each service authorizes access to its own
+      objects.
+    unheard: who decides on access to an object
     heard: [service … authorize/authorizes/authorization, service … checks/decides … permission/access/owner,
       pass/forward … identity]
     ask: I'm signed in, and I ask for someone else's order. Who stops me?
-    open: you didn't say who checks access to an object
     read: api/gateway
   - point: Verifies tokens locally, and handles revocation.
+    model: >-
+      Nodes verify the token's signature locally with a cached public key, and we push them a list of revoked tokens.
+    unheard: how tokens are verified and revoked
     dive: 1
     heard: [signature/locally … revoked/revocation/denylist/blocklist, push … revoked/revocations, list of revoked,
       denylist/blocklist … memory]
     ask: A token is stolen, and we revoke it. How long does it still work?
-    open: a revoked token keeps working, or every request asks the login service
     read: api/login
   - point: Caps what one service can take up.
+    model: "Each service gets a bulkhead: at most 100 requests in flight per node, say, and a 503 beyond that."
+    unheard: how much of the gateway one slow service can take up
     dive: 2
     heard: [bulkhead … service/route, limit/cap … concurrent/concurrency/flight/connections … service/route,
       pool per service/route, per service/route … cap/pool/concurrency, own/separate pool]
     ask: Its requests pile up in the gateway. What's left for the others?
-    open: one slow service can fill your gateway
     read: resilience/bulkhead
   - point: Rolls out routes in stages.
+    model: >-
+      A route change goes to one canary node, then a zone, then everywhere, and rolls back automatically if errors rise.
+    unheard: how a route change rolls out
     dive: 3
     heard: [canary … config/route/node/errors, one node/zone … then, roll … stages/gradually, staged rollout]
     ask: The route is valid, but wrong. How many nodes get it before you know?
-    open: a wrong route reaches every node at once
     read: operations/safe-deploys
   - point: Names the cause before the fix.
+    unheard: why things broke
     curveballs: cause
-    open: you didn't say why things broke
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
+    unheard: a fix for what broke
     curveballs: fix
-    open: you had no fix for what broke
     read: technique/six-families
   - point: Says what it costs.
+    unheard: what your fixes cost
     curveballs: price
-    open: you didn't say what your fixes cost
     read: technique/trade-off-language
 
 flags:
@@ -202,15 +225,44 @@ curveballs:
   - curveball: An instance crashes right after its health check.
     cause: [until … next/health check, still … thinks/considers … healthy, three checks,
       takes … seconds … notice/detect/remove, check interval]
-    fixes:
-      - heard: [retry … another/different/other instance/server/host, try another instance/server]
-        settings: retry=on
-      - heard: [passive health/checks, outlier detection, count failed requests, eject … errors/failures]
-        settings: passive=on
-      - heard: [check more often, shorter interval]
-        settings: interval=5&threshold=2
     price: [only … idempotent/safe, retries … load, eject/remove … healthy, false positives, flapping, slightly slower]
-    way: Try another instance when the connection is refused, and count failed requests like failed checks.
+    model:
+      cause: >-
+        The instance stays in rotation until three checks have failed, so it gets its share of requests for 30 seconds.
+      price: Retries add latency, and a POST is only safe to retry if it was never sent.
+    prediction:
+      ask: >-
+        Five instances share 1,000 requests a second. Three failed checks, 10 seconds apart, remove one. How many
+        requests fail?
+      right: 6,000
+      fact: failed=6000
+      wrong: ["2,000", "30,000"]
+    fixes:
+      - fix: Retry refused connections on another instance
+        outcome: holds
+        settings: retry=on
+        why: Nothing was sent, so the retry is safe, and callers see no errors.
+      - fix: Eject an instance after three failed requests
+        outcome: holds
+        settings: passive=on
+        fact: visible=3
+        why: Real traffic finds the crash in milliseconds, and only 3 requests fail.
+      - fix: Check every 5 seconds, and eject after two misses
+        outcome: holds
+        settings: interval=5&threshold=2
+        fact: visible=2000
+        why: 2,000 requests still fail, but that fits the hour's error budget.
+      - fix: Route to the less busy of two random instances
+        outcome: fails
+        settings: policy=two-choices
+        why: A dead instance fails fast and looks idle, so it attracts twice the traffic.
+      - fix: Keep a spare sixth instance in the rotation
+        outcome: fails
+        settings: servers=6
+        why: The dead one still gets a sixth of the traffic, and 5,000 requests fail.
+      - fix: Drain connections before an instance is removed
+        outcome: fails
+        why: Draining helps with a planned shutdown. A crash gives no notice.
     words:
       Load balancer: Gateway
       the load balancer: the gateway
@@ -223,33 +275,93 @@ curveballs:
       servers: instances
       Now clients retry: Now the gateway retries
       The client retries: The gateway retries
+
   - curveball: A service is slow for ten seconds. The apps retry, and so does the gateway.
     cause: [retries … multiply/amplify/triple/overload, retry storm, retries … keep … down/overloaded, metastable,
       more load … retries]
-    fixes:
-      - heard: [retry budget, "limit/cap retries … percent/10%/share"]
-        settings: budget=10-percent
-      - heard: [shed … load/excess, load shedding, turn away … traffic/requests]
-        settings: shedding=on
-      - heard: [turn/switch off retries, disable retries]
-        settings: attempts=1
     price: [some … fail/error/rejected, fewer retries, users/customers/clients … see/get … error,
       would have worked/succeeded]
-    way: Limit retries to 10% of the requests.
+    model:
+      cause: >-
+        Retries multiply across layers. Three attempts in each of two layers is nine times the load, which keeps the
+        service overloaded.
+      price: Some requests fail that another try would have saved.
+    prediction:
+      ask: >-
+        Users make 40 requests a second. The apps and the gateway each make three attempts. While all fail, how many a
+        second reach the service?
+      right: "360"
+      fact: offered=360
+      wrong: ["120", "240"]
+    fixes:
+      - fix: Give each layer a retry budget of 10%
+        outcome: holds
+        settings: budget=10-percent
+        fact: goodput-at-end=40
+        why: The load stays well below the capacity of 100, so the service recovers.
+      - fix: Reject whatever exceeds the service's capacity
+        outcome: holds
+        settings: shedding=on
+        fact: goodput-at-end=40
+        why: The requests that get in finish in time, so the retries die down.
+      - fix: Turn off retries in the apps and the gateway
+        outcome: holds
+        settings: attempts=1
+        fact: goodput-at-end=40
+        why: The load stays at 40, and the service recovers. Every brief failure now reaches the user.
+      - fix: Allow each layer just one retry per request
+        outcome: fails
+        settings: attempts=2
+        why: Two attempts in two layers still make 160 requests a second, against a capacity of 100.
+      - fix: Keep the three attempts in the apps only
+        outcome: fails
+        settings: layers=1
+        why: That helps, but 120 requests a second are still more than the service's 100.
+      - fix: Hedge slow requests to a second instance
+        outcome: fails
+        why: All instances are overloaded, and hedging adds to their load.
     words:
       server: service
+
   - curveball: The cached public key expires on a busy node.
     cause: [all/every … miss/misses … same/once/database/login, thundering herd, cache stampede,
       each/every request … fetches/loads/asks]
-    fixes:
-      - heard: [stale while, keep/serve/use … old/stale … refresh/fetch/fetches]
-        settings: policy=stale-while-refresh
-      - heard: [coalesce/collapse … requests/misses/them, single flight, singleflight, one request … others/rest wait]
-        settings: policy=single-flight
-      - heard: [refresh … before … expires, warm … cache … before/first]
     price: [others/rest … wait, old/stale/withdrawn … longer/works/accepted, that one … hangs/fails/dies,
       requests … slower]
-    way: Keep using the old key while one request fetches it.
+    model:
+      cause: Every request misses until the first fetch returns, and each one calls the login service.
+      price: A withdrawn key keeps working until the refresh succeeds, so we have to limit how stale it can get.
+    prediction:
+      ask: >-
+        The node gets 5,000 requests a second. A request that misses fetches the key, which takes 100 ms. How many
+        fetches go out?
+      right: "500"
+      fact: recomputes=500
+      wrong: ["1", "50"]
+    fixes:
+      - fix: Keep using the old key while one request fetches it
+        outcome: holds
+        settings: policy=stale-while-refresh
+        why: The login service sees one fetch, and no request waits.
+      - fix: Have all misses wait for a single fetch
+        outcome: holds
+        settings: policy=single-flight
+        why: The login service sees one fetch, and requests wait up to 100 ms.
+      - fix: Refresh the key in the background before it expires
+        outcome: holds
+        why: Requests don't miss, as long as a refresh succeeds in time.
+      - fix: Jitter the key's TTL differently on each node
+        outcome: fails
+        settings: jitter=20
+        why: Nodes expire at different times, but each still sends its own 500 fetches.
+      - fix: Cache the key for an hour instead of 30 seconds
+        outcome: fails
+        settings: ttl=3600
+        why: The stampede is rarer, and just as big.
+      - fix: Evict the key on a timer, shortly before it would expire
+        outcome: fails
+        settings: ttl=25
+        why: That only moves the miss. The same 500 requests find no key.
     words:
       The cache protects the database: The cache protects the login service
       The value of the key expires: The cached public key expires
@@ -269,15 +381,39 @@ curveballs:
       computed: fetched
       recomputation: fetch
       recomputations: fetches
+
   - curveball: A service is down for a minute, and the gateway keeps calling it.
     cause: [keep/keeps calling/hammering/sending, nothing stops, every call/request … still … fails/goes/reaches,
       can't … recover/start]
-    fixes:
-      - heard: [circuit breaker, stop calling … failures, open … breaker/circuit]
-        settings: breaker=consecutive
     price: [refuse/reject … would have worked, stays/still open, after … back/recovered, tune … threshold,
       wait/late … longer/points, trip … early/easily]
-    way: "Use a circuit breaker: stop after a few failures, and try a single call now and then."
+    model:
+      cause: The gateway doesn't remember failures, so every request goes to a service that's trying to start.
+      price: Callers still get 503 for a few seconds after the service is back.
+    prediction:
+      ask: >-
+        It gets 1,000 requests a second, and fails each instantly. We allow 100 in flight, and don't retry. How many
+        calls reach it?
+      right: 60,000
+      fact: failed-calls=60000
+      wrong: ["100", "6,000"]
+    fixes:
+      - fix: Stop calling after five failures, and probe every 5 seconds
+        outcome: holds
+        settings: breaker=consecutive
+        fact: failed-calls=16
+        why: That's a circuit breaker. Only 16 calls reach the service while it's down.
+      - fix: Fail fast, with a 100 ms timeout on every call
+        outcome: fails
+        settings: breaker=none
+        why: The calls already fail instantly. Each is still sent, so the run is the same.
+      - fix: Retry each failed call with exponential backoff and jitter
+        outcome: fails
+        why: Every new request still makes its first attempt, and the retries come on top.
+      - fix: Tighten the service's bulkhead to 50 calls in flight
+        outcome: fails
+        settings: breaker=none
+        why: Calls that fail instantly never fill a bulkhead, so the run is the same.
     words:
       caller: gateway
       dependency: service

@@ -106,66 +106,90 @@ numbers:
     near: [get through, succeed]
 
 points:
+  - point: Asks who's affected, and since when.
+    model: Who's affected, and when did it start? Is it all zones and all cards?
+    unheard: a question about who's affected, and since when
+  - point: Asks what else changed.
+    model: "What else changed around then: a feature flag, a config, a dependency?"
+    unheard: a question about what else changed
+  - point: Asks where a slow request spends its time.
+    model: Can I see a trace of a slow checkout? Where does it spend its time?
+    unheard: a question about where a slow request spends its time
   - point: Turns the flag off before explaining everything.
+    model: The flag went on in the same minute as the errors. I'd turn it off now, and find the root cause afterward.
+    unheard: what you'd do first to stop the damage
     heard: [turn/switch/flip … flag/loyalty/points … off, turn/switch off … flag/loyalty/points,
       disable/revert … flag/loyalty, flag back]
     ask: Customers are failing right now. What do you do first?
-    open: you didn't stop the damage first
     read: operations/incident
   - point: Sees that connections are held during a remote call.
+    model: >-
+      Checkout calls the loyalty service inside its transaction, so it holds a database connection for 4 seconds, and
+      the pool runs out.
+    unheard: what the connections are waiting for
     heard: [hold/holds/holding/held … connection … call/loyalty/waiting, call/loyalty … inside/within … transaction,
       transaction … open … while/during]
     ask: The database is idle. So why is there no free connection?
-    open: you didn't find what holds the connections
     read: failures/cascading-failure
   - point: Checks the explanation against the share of failures.
+    model: 200 connections held for 4 seconds allow 50 checkouts a second out of 200. That matches the 75% that fail.
+    unheard: whether the explanation fits the share of failures
     heard: ["800 connections", "50 … second … 200/75%/quarter", little's law … connections, "200 … 4 seconds … 50/800"]
     ask: Why do 75% fail, and not all of them?
-    open: you didn't check your explanation against the numbers
     read: operations/capacity
   - point: Confirms the recovery by completed orders.
+    model: I'd confirm the recovery by completed orders, because errors also drop when customers give up.
+    unheard: how you'd confirm the recovery
     heard: [watch/check/confirm/verify … orders/success, completed/successful orders/checkouts,
       success rate … back/recovers]
     ask: How do you know that it's over?
-    open: you didn't confirm the recovery
     read: observability/signals
   - point: Takes the call out of the transaction.
+    model: >-
+      I'd move the loyalty call out of the transaction: save an outbox entry with the order, and let a worker send it
+      later.
+    unheard: where the loyalty call belongs
     heard: [outbox … points/loyalty/order/worker, loyalty/points/call … asynchronously/async/background,
       call … out/outside … transaction, loyalty/points … after … commit]
     ask: We want the points back tomorrow. What has to change first?
-    open: the slow call is still inside the transaction
     read: messaging/inline-vs-async
   - point: Sees that a bigger pool only moves the queue.
+    model: >-
+      A bigger pool only moves the queue. The loyalty service still finishes 50 calls a second, so each just waits
+      longer.
+    unheard: what a bigger pool would do
     dive: 1
     heard: [more … calls/load/pressure … loyalty, moves/move … queue/bottleneck/problem, loyalty … slower/bottleneck,
       only … symptom]
     ask: With 800 connections, what happens at the loyalty service?
-    open: you didn't see where the queue goes with a bigger pool
     read: resilience/bulkhead
   - point: Sees that a small rollout says little about load.
+    model: >-
+      At 5%, the service saw only 10 calls a second. Going to everyone was 20 times the load, and needed a load test.
+    unheard: what the 5% rollout could show
     dive: 2
     heard: ["20/twenty times", "20x", load test … loyalty/full/peak, smaller steps, "5% … too little/low/small"]
     ask: How much more did the loyalty service get at 18:02?
-    open: you didn't see why the small rollout proved little
     read: operations/safe-deploys
   - point: Makes flag changes visible, or undoes them automatically.
+    model: I'd show flag changes next to deploys on the dashboard, and roll a flag back automatically when orders drop.
+    unheard: how you'd catch a bad flag sooner
     dive: 3
     heard: [flag changes … dashboard/timeline/deploys/visible, automatic/automatically … rollback/revert/undo,
       treat flags … deploys, annotate … flag]
     ask: Why did we roll back the release, and not the flag?
-    open: the next flag change would be just as hard to find
     read: operations/safe-deploys
   - point: Names the cause before the fix.
+    unheard: why things broke
     curveballs: cause
-    open: you didn't say why things broke
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
+    unheard: a fix for what broke
     curveballs: fix
-    open: you had no fix for what broke
     read: technique/six-families
   - point: Says what it costs.
+    unheard: what your fixes cost
     curveballs: price
-    open: you didn't say what your fixes cost
     read: technique/trade-off-language
 
 flags:
@@ -206,28 +230,81 @@ curveballs:
   - curveball: The flag is off, and checkout stays down. The app tries each one three times.
     cause: [retries … multiply/amplify/triple/overload, retry storm, retries … keep … down/overloaded, metastable,
       more load … retries]
-    fixes:
-      - heard: [retry budget, "limit/cap retries … percent/10%/share"]
-        settings: budget=10-percent
-      - heard: [shed … load/excess, load shedding, turn away … traffic/requests]
-        settings: shedding=on
-      - heard: [turn/switch off retries, disable retries]
-        settings: attempts=1
     price: [some … fail/error/rejected, fewer retries, users/customers/clients … see/get … error,
       would have worked/succeeded]
-    way: Limit retries to 10% of the requests. Until the apps do that, turn away what you can't handle.
+    model:
+      cause: The retries triple the load, so requests time out and cause more retries, even though the trigger is gone.
+      price: Some customers get an error right away, instead of another try.
+    prediction:
+      ask: >-
+        A server can handle 100 calls a second, and beyond that, all time out. Customers keep starting 80. If we wait,
+        what does its load do?
+      right: It stays at 240
+      fact: offered=240
+      wrong: [It drains to 80, It grows without limit]
+    fixes:
+      - fix: Allow one retry for every ten checkouts
+        outcome: holds
+        settings: budget=10-percent
+        fact: goodput-at-end=80
+        why: The load falls below capacity, and all 80 calls succeed again.
+      - fix: Shed the calls that a server has no room for
+        outcome: holds
+        settings: shedding=on
+        fact: goodput-at-end=80
+        why: The calls that get in finish in time, so the retries die down.
+      - fix: Switch off the app's retries for now
+        outcome: holds
+        settings: attempts=1
+        fact: goodput-at-end=80
+        why: The load drops to 80, which the server can handle.
+      - fix: Allow one retry for each checkout
+        outcome: fails
+        settings: attempts=2
+        why: That's still 160 calls a second against a capacity of 100.
+      - fix: Restart the servers, one at a time
+        outcome: fails
+        why: Each one comes back to the same 240 calls a second.
+      - fix: Queue the excess calls in order on each server
+        outcome: fails
+        why: Calls time out in the queue, and the server works on ones that the app has given up on.
     words:
       clients: apps
+
   - curveball: A customer's checkout timed out, and was sent again. She was charged twice.
     cause: [crash/dies/died/stopped … before … record/commit/ack/mark, provider … doesn't/can't know,
       delivered/sent again, redelivered, at least once]
-    fixes:
-      - heard: [idempotency key … provider/stripe/charge/capture, provider/stripe/charge/capture … idempotency key,
-          same key … provider/attempt/retry]
-        settings: downstream-key=on
-      - heard: [ask/query provider … before/whether]
     price: [provider … support/remember/keep … key, key … expire/expires, store/keep/save … key, depend … provider]
-    way: Send the provider the same idempotency key with each attempt.
+    model:
+      cause: The server died after charging the card and before recording it, so the retry looked like a new charge.
+      price: The key has to be created before the first attempt, and kept for every retry.
+    prediction:
+      ask: >-
+        A server inserts a unique checkout ID, charges the card, and dies before it commits. What does the retry's
+        insert do?
+      right: It goes through
+      fact: after-crash=duplicate
+      wrong: [It hits the unique key, It blocks forever]
+    fixes:
+      - fix: Pass the checkout's ID to the provider as an idempotency key
+        outcome: holds
+        settings: downstream-key=on
+        why: The provider recognizes the second attempt, and charges once.
+      - fix: Hold the retry until the provider confirms the first outcome
+        outcome: holds
+        why: We charge again only if the first attempt has definitely failed. The customer has to wait for that.
+      - fix: Give the provider a fresh idempotency key with every attempt
+        outcome: fails
+        settings: downstream-key=off
+        why: The provider can't match the attempts, so it's the same as sending no key.
+      - fix: Look for the charge in our payments table before trying again
+        outcome: fails
+        settings: consumer=check-effect-mark
+        why: The server died before it recorded the charge, so the retry finds nothing.
+      - fix: Commit the checkout as paid, and then call the provider
+        outcome: fails
+        settings: consumer=mark-then-effect
+        why: A crash in between leaves a paid order that was never charged.
     words:
       thread: worker
       shared variables and locks: database
@@ -253,17 +330,41 @@ curveballs:
       One message was delivered: One request was delivered
       counts effect and crashes: charges the card, and crashes before it commits
       does not count effect a second time: sends the same key, and the card isn't charged again
+
   - curveball: We moved the call to after the commit. Now a crash loses the points.
     cause: [crash/dies … between/before … publish/send/event/message, two writes/systems … not atomic, dual write,
       event/message … never sent/published, event/message … lost/memory]
-    fixes:
-      - heard: [outbox table/entry/row/pattern, use/with/add … outbox, event/message … same transaction]
-        settings: order=outbox
-      - heard: [change data capture, cdc … log/table/database, tail … log/wal]
-        settings: order=cdc
     price: [arrive/come/sent/delivered … twice/later, extra/another table/process, run … relay,
       handle/ignore duplicates, short/small delay]
-    way: Save the event in the order's transaction, and let a relay send it.
+    model:
+      cause: >-
+        The commit and the event are two separate writes, and after a crash between them, nothing remembers that points
+        are due.
+      price: The points come a little later, and the event may come twice, so the receiver has to deduplicate.
+    prediction:
+      ask: >-
+        The server commits, and dies before it publishes to a queue with at-least-once delivery. What's there after it
+        restarts?
+      right: The order, but no event
+      fact: outcome=row, no event
+      wrong: ["The event, but no order", "No order, and no event"]
+    fixes:
+      - fix: Write the event to an outbox table with the order
+        outcome: holds
+        settings: order=outbox
+        why: Both commit together, and a relay sends the event after the crash.
+      - fix: Derive the event from the database's change log
+        outcome: holds
+        settings: order=cdc
+        why: Every committed order is in that log, so the event survives the crash.
+      - fix: Publish the event first, and commit once it's acknowledged
+        outcome: fails
+        settings: order=broker-then-db
+        why: A crash in between now gives points for an order that doesn't exist.
+      - fix: Publish from an after-commit hook, with retries
+        outcome: fails
+        settings: order=db-then-broker
+        why: The hook and its retries die with the process, so the run is the same.
     words:
       "One user, one welcome email": Every order earns its points
       User service: Checkout
@@ -278,15 +379,40 @@ curveballs:
       "0 emails": 0 handled
       "1 email": 1 handled
       emails 1: handled 1
+
   - curveball: Next week, the loyalty service is down for a minute. The worker keeps calling.
     cause: [keep/keeps calling/hammering/sending, nothing stops, every call/request … still … fails/goes/reaches,
       can't … recover/start]
-    fixes:
-      - heard: [circuit breaker, stop calling … failures, open … breaker/circuit]
-        settings: breaker=consecutive
     price: [refuse/reject … would have worked, stays/still open, after … back/recovered, tune … threshold,
       wait/late … longer/points, trip … early/easily]
-    way: "Use a circuit breaker: stop after a few failures, and try a single call now and then."
+    model:
+      cause: >-
+        The worker retries immediately, and doesn't remember failures, so it hammers a service that's trying to start.
+      price: Points wait in the outbox, even for a few seconds after the service is back.
+    prediction:
+      ask: >-
+        The worker makes one call at a time, normally 50 a second. Now each fails in 1 ms, and it retries at once. How
+        many calls go out?
+      right: 60,000
+      fact: failed-calls=60000
+      wrong: ["3,000", "180,000"]
+    fixes:
+      - fix: Put a circuit breaker around the loyalty call
+        outcome: holds
+        settings: breaker=consecutive
+        fact: failed-calls=16
+        why: It opens after five failures, and then only probes. 16 calls reach the service while it's down.
+      - fix: Have the whole worker back off exponentially
+        outcome: holds
+        why: Calls thin out quickly, and the points wait safely in the outbox.
+      - fix: Put a strict deadline on the loyalty call
+        outcome: fails
+        settings: breaker=none
+        why: The calls already fail in a millisecond, so the run is the same.
+      - fix: Move each failed entry to the back of the outbox
+        outcome: fails
+        settings: breaker=none
+        why: The worker calls with the next entry right away, so the run is the same.
     words:
       caller: worker
       dependency: loyalty service

@@ -100,66 +100,87 @@ numbers:
     near: [rules, flags, memory]
 
 points:
+  - point: Asks how soon a change must take effect.
+    model: When someone flips a flag, how soon does it have to take effect?
+    unheard: a question about how soon a change takes effect
+  - point: Asks how users are targeted.
+    model: "How do we target users: by attributes, by list, or by percentage?"
+    unheard: a question about how users are targeted
+  - point: Asks what must work while the service is down.
+    model: What has to keep working while the flag service is down?
+    unheard: a question about an outage of the flag service
   - point: Gets about 10 million checks a second.
+    model: 500,000 requests a second with 20 checks each is 10 million flag checks a second.
+    unheard: an estimate of checks per second
     numbers: [checks]
     heard: ["10 million … checks/evaluations/second", "10m … checks/evaluations/second"]
     ask: How many checks is that in a second?
-    open: you never worked out the number of checks
     read: technique/sizing
   - point: Sees that all rules fit in memory.
+    model: 5,000 flags at 2 KB each is 10 MB, so all the rules fit in every server's memory.
+    unheard: how much memory the rules take
     numbers: [all rules]
     heard: ["10 mb", "10mb", rules/flags … fit … memory]
     ask: How big are all the rules together?
-    open: you didn't see how small the rules are
     read: technique/sizing
   - point: Evaluates flags inside the server.
+    model: An SDK in each server evaluates flags locally, from rules in memory, with no network call.
+    unheard: where flags are evaluated
     heard: [evaluate/evaluates/evaluation … locally/memory/process, local evaluation, library/sdk … memory/copy,
       no network call]
     ask: The code checks a flag. What goes over the network?
-    open: every check needs the network
     read: load/cache-aside
   - point: Distributes changes with versions.
+    model: >-
+      Every change gets a version and is streamed to the servers. After a reconnect, a server asks for everything since
+      its version.
+    unheard: how changes reach the servers in order
     heard: [version … stream/push/poll/since, stream/push/poll … version, change log … order,
       sequence number … changes]
     ask: A server was cut off for a minute. How does it know what it missed?
-    open: a server can miss a change and never notice
     read: ordering/sequence-numbers
   - point: Keeps the rules off phones.
+    model: Phones and browsers never get the rules. Our backend evaluates them, and returns only that user's results.
+    unheard: what phones get to see
     heard: [phone/mobile/browser … only … results/values, evaluate … backend/server … phone/mobile/browser,
       phone/mobile/browser … ask/call … backend]
     ask: What does a phone download?
-    open: you didn't say how phones get flags without the rules
     read: fundamentals/security-properties
   - point: Buckets users by a hash that differs for each flag.
+    model: >-
+      I hash the user ID with a per-flag salt into a bucket. Users keep the feature as the percentage grows, and each
+      flag picks different users.
+    unheard: how users are picked for a percentage
     dive: 1
     heard: [hash … salt, hash … flag key/name/id, hash … user … flag, salt/seed per flag]
     ask: Ten features are each at 1%. Do the same users get all ten?
-    open: your rollout isn't stable, or always hits the same users
     read: partitioning/hash
   - point: Keeps the last known rules in an outage.
+    model: If the flag service is down, servers keep using the last known rules, and new ones start from a snapshot.
+    unheard: what servers do during an outage
     dive: 2
     heard: [last known/good, keep … cached/old/last rules/values/flags, start/boot … snapshot/disk, serve stale]
     ask: A server can't reach the service. What does a check return?
-    open: an outage of the flag service changes your product
     read: resilience/graceful-degradation
   - point: Turns features on in stages, and watches errors.
+    model: We roll out in stages, to employees, 1%, 10%, and everyone, and roll back automatically if errors rise.
+    unheard: how a feature is rolled out
     dive: 3
     heard: [stages/gradually/canary/ramp … errors/metrics/rollback, automatic/automatically … rollback/revert,
       error rate … roll back]
     ask: What tells you that a change is bad before everyone has it?
-    open: a wrong flag reaches everyone at once
     read: operations/safe-deploys
   - point: Names the cause before the fix.
+    unheard: why things broke
     curveballs: cause
-    open: you didn't say why things broke
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
+    unheard: a fix for what broke
     curveballs: fix
-    open: you had no fix for what broke
     read: technique/six-families
   - point: Says what it costs.
+    unheard: what your fixes cost
     curveballs: price
-    open: you didn't say what your fixes cost
     read: technique/trade-off-language
 
 flags:
@@ -201,14 +222,34 @@ curveballs:
   - curveball: All relays restart, and 20,000 servers reconnect at once.
     cause: [all … reconnect/retry … same time/moment/second, thundering herd, reconnect storm, in lockstep,
       all at once … overload/relays]
-    fixes:
-      - heard: [jitter … reconnect/retry/backoff, reconnect/retry/backoff … jitter, random time/delay/wait]
-        settings: reconnect=jitter&wait=20
-      - heard: [drain … relay/connections]
-        settings: reconnect=drain
-      - heard: [one relay at a time, rolling restart]
     price: [stale/old … longer/meanwhile, change/off … late/delayed, takes longer, slower … restart/deploy/reconnect]
-    way: Let each server wait for a random time before it reconnects. Checks go on from memory.
+    model:
+      cause: All servers retry in lockstep, and the relays spend their whole capacity on turning them away.
+      price: Servers run on old rules for up to 20 seconds, so turning a feature off takes that much longer.
+    prediction:
+      ask: >-
+        The relays can accept 1,000 connections a second, and a rejection costs a fifth as much. Servers retry every
+        second. When are all back?
+      right: Never
+      fact: offline=never back
+      wrong: [In 20 seconds, In 100 seconds]
+    fixes:
+      - fix: Have each server wait a random 0 to 20 seconds
+        outcome: holds
+        settings: reconnect=jitter&wait=20
+        why: About 1,000 arrive each second, which the relays can take.
+      - fix: Drain the relays gradually, one at a time
+        outcome: holds
+        settings: reconnect=drain
+        why: Servers move a few at a time, before their relay restarts.
+      - fix: Double each server's wait after every failure
+        outcome: fails
+        settings: reconnect=backoff
+        why: Without jitter, all 20,000 still come back at the same moments.
+      - fix: Provision the relays for three times the connection rate
+        outcome: fails
+        settings: capacity=3000
+        why: Rejecting 20,000 attempts a second still takes all of their capacity.
     words:
       You can restart a server anytime: You can restart the relays anytime
       The chat server restarts: The relays restart
@@ -224,30 +265,74 @@ curveballs:
       while the server is still up: while the relay is still up
       phone: server
       phones: servers
+
   - curveball: A user reloads the page, and the new feature comes and goes.
     cause: [one server … behind/older/yet, servers … different versions/rules, different servers … version/update,
       not … reached … all servers]
-    fixes:
-      - heard: [carry/send/remember … highest/last version, version … session/cookie, minimum version]
-        settings: routing=max-position
-      - heard: [sticky session/sessions/routing, pin … user … server]
-        settings: routing=sticky
     price: [wait … catch up, extra hop, uneven load, server dies/fails … back, carry … version/cookie, slower]
-    way: Carry the highest version seen in the session, and use only a server that has it.
+    model:
+      cause: Requests alternate between servers that have different versions of the rules.
+      price: A request that reaches a server that's behind has to wait, or take another hop.
+    prediction:
+      ask: >-
+        Say the rules change every second. She reloads once a second, alternating between a current server and one 4
+        seconds behind. How many of 10 loads go back to older rules?
+      right: "5"
+      fact: drops=5
+      wrong: ["2", "4"]
+    fixes:
+      - fix: Carry a minimum version of the rules in each user's session
+        outcome: holds
+        settings: routing=max-position
+        why: A server that's behind passes the request on, so the user never goes back.
+      - fix: Route each user to one server, with sticky sessions
+        outcome: holds
+        settings: routing=sticky
+        why: One server's rules only move forward. If it fails, the user can still go back once.
+      - fix: Bucket users by a stable hash of the flag and user ID
+        outcome: fails
+        settings: routing=alternate
+        why: The bucket is stable already. The servers have different rules, so the run is the same.
+      - fix: Evaluate the flag once per request, and pass it on
+        outcome: fails
+        settings: routing=alternate
+        why: Each page agrees with itself, but reloads alternate just as before.
     words:
       The count never goes down: The rules never go back
       count: version
       replica: server
       client: user
+
   - curveball: We set a flag to 10%, to 50%, and then off. Some servers still have it on.
     cause: [out of order, overtake/overtook, older/old … arrives/arrived … later/last/after, last arrival wins,
       reordered]
-    fixes:
-      - heard: [ignore/drop/reject/discard … older/lower/stale … version/sequence, compare versions,
-          only … higher/newer version, version/sequence … ignore/drop … older/lower]
-        settings: store=sequence-guard
     price: [skip … state/version/update, one place/counter/source, store/keep/carry … version, late … dropped]
-    way: Give each update a version, and ignore anything older than what you have.
+    model:
+      cause: Updates can arrive out of order, and the last arrival wins, so a late 50% overwrites the off.
+      price: All versions have to come from one counter, and even an undo needs a new one.
+    prediction:
+      ask: >-
+        The three updates can arrive in any order, and a server applies each as it comes. How many of the 6 orders end
+        with the flag off?
+      right: "2"
+      fact: right=2
+      wrong: ["3", "5"]
+    fixes:
+      - fix: Number the changes, and skip any below the current one
+        outcome: holds
+        settings: store=sequence-guard
+        why: The off has the highest version, so it wins in all 6 orders.
+      - fix: Give each change a unique ID, and skip any seen before
+        outcome: fails
+        settings: store=last-arrival
+        why: A late change isn't a duplicate, so it's applied, and the run is the same.
+      - fix: Keep the change with the latest time on its author's laptop
+        outcome: fails
+        settings: store=wall-clock&skew=5
+        why: If the first author's clock is 5 seconds fast, the 10% beats the off.
+      - fix: Have relays resend each change until it's acknowledged
+        outcome: fails
+        why: Nothing was lost, and resending makes late arrivals more likely.
     words:
       "You set the quantity to 1 on your tablet, then to 2 and 3 on your phone": >-
         Change 1 (a tenth of users) goes through one relay, and 2 (half) and 3 (off) through another
@@ -256,16 +341,38 @@ curveballs:
       cart: server
       your phone still says 3: the flag database says 3
       quantity: rule
+
   - curveball: We turn a feature off. The flag database fails over, and it's on again.
     cause: [replica/standby/copy/virginia … behind/lag, asynchronous/async replication, not/hadn't … replicated/copied,
       confirmed/acknowledged … before … replica/copied]
-    fixes:
-      - heard: [majority/quorum … confirm/ack/acknowledge/commit, wait … majority/quorum, confirm/commit … majority]
-        settings: mode=majority-log
-      - heard: [replicate synchronously, semi sync, wait … other region/replica … confirm/ack/has]
-        settings: mode=semi-sync&promoted=acknowledging
     price: [round trip, writes/changes … slower/longer, higher/more latency, stall/block … link/replica/down]
-    way: Confirm a change only when a majority has it.
+    model:
+      cause: The leader confirmed the change before the replica had it, and then that replica took over.
+      price: Each change takes an extra round trip, and no flag can change without a majority.
+    prediction:
+      ask: >-
+        A script turns off 10 flags a second for a minute. Then the leader dies, with its replica 2 seconds behind. How
+        many flags are on again?
+      right: "20"
+      fact: lost=20
+      wrong: ["120", "600"]
+    fixes:
+      - fix: Confirm changes through a majority-replicated log
+        outcome: holds
+        settings: mode=majority-log
+        why: Any new leader has every confirmed change.
+      - fix: Keep a synchronous standby, and promote only that
+        outcome: holds
+        settings: mode=semi-sync&promoted=acknowledging
+        why: The standby has each change before it's confirmed.
+      - fix: Read each change back from the leader before confirming
+        outcome: fails
+        settings: mode=async
+        why: That only proves that the leader has it, so the run is the same.
+      - fix: Promote the most current asynchronous replica
+        outcome: fails
+        settings: mode=async
+        why: Even the most current one can be 2 seconds behind, so the run is the same.
     words:
       write: change
       writes: changes

@@ -97,67 +97,94 @@ numbers:
     near: [open, active, in flight, at once]
 
 points:
+  - point: Asks whether a restaurant can say no.
+    model: Can a restaurant reject an order, and how long does it have to answer?
+    unheard: a question about whether a restaurant can say no
+  - point: Asks when the customer pays.
+    model: "When do we charge the customer: at checkout, at pickup, or on delivery?"
+    unheard: a question about when the customer pays
+  - point: Asks until when an order can be canceled.
+    model: Can customers cancel an order, and until when?
+    unheard: a question about cancellations
   - point: Gets about 35 orders a second, and more at dinner.
+    model: 3 million orders a day is about 35 a second, and about 175 at the dinner peak.
+    unheard: an estimate of orders per second
     numbers: [orders]
     heard: ["35/34 … second", "175 … second/peak/dinner"]
     ask: How many orders come in a second, and how many at dinner?
-    open: you never worked out the traffic
     read: technique/sizing
   - point: Estimates how many orders are open at once.
+    model: At 175 orders a second and 40 minutes each, about 420,000 orders are open at once.
+    unheard: how many orders are open at once
     numbers: [open orders]
     heard: ["420,000/420000/420k", little's law … orders, open/active orders … 40 minutes]
     ask: How many orders are in progress at the same time?
-    open: you didn't estimate how many orders are open
     read: technique/sizing
   - point: Gives the order explicit states and one owner.
+    model: >-
+      The order is a state machine: placed, accepted, picked up, delivered, or canceled. Only the order service changes
+      its state.
+    unheard: which states an order has, and who changes them
     heard: [state machine, placed/created … accepted … delivered, order service owns, states … transitions]
     ask: Three apps show this order. Who says what its state is?
-    open: your order has no clear states
     read: transactions/saga
   - point: Stores a deadline for each wait.
+    model: >-
+      Every wait has a deadline stored with the order. A sweeper finds overdue ones, and cancels them or asks the next
+      courier.
+    unheard: what happens when a restaurant or courier doesn't answer
     heard: [store/persist/save … deadline/timer, sweeper … overdue/expired/orders, durable timer,
       deadline/timeout … database/row/column, delayed message/job]
     ask: The restaurant never answers, and your server has restarted since. Who notices?
-    open: an order can wait forever
     read: transactions/durable-execution
   - point: Keeps positions out of the order database.
+    model: >-
+      Courier locations go to an in-memory store like Redis, and from there to the map. They never touch the order
+      database.
+    unheard: where couriers' positions go
     heard: [position/location/gps … cache/redis/memory, position/location/gps … separate store/service,
       latest position/location]
     ask: Where do the couriers' positions go?
-    open: positions share a database with your orders
     read: storage/choosing-a-store
   - point: Settles competing changes with a conditional update.
+    model: >-
+      Accept and cancel are both conditional updates, where the state is still placed. One wins, and the other gets a
+      409.
+    unheard: how competing changes to an order are settled
     dive: 1
     heard: [conditional update/write, update … where … state/status/version, compare and set/swap, lock … order/row,
       optimistic locking]
     ask: Both requests read "placed". What stops the second one?
-    open: a canceled order can still be accepted
     read: concurrency/atomic-conditional-update
   - point: Holds the money first, and captures it later.
+    model: >-
+      We authorize the card at checkout, and capture at pickup. If the restaurant rejects the order, we release the
+      hold.
+    unheard: when the money moves
     dive: 2
     heard: [hold/authorize/authorization/reserve … capture, capture … pickup/later/delivery,
       hold … charge … pickup/later]
     ask: The restaurant rejects the order. What has happened to the customer's money?
-    open: you didn't separate the hold from the charge
     read: transactions/saga
   - point: Times the courier by when the food is ready.
+    model: I dispatch by counting back from the estimated ready time, so the courier arrives just as the food is done.
+    unheard: when the courier is sent
     dive: 3
     heard: [ready/prep/cooking time … travel/minus/subtract, arrive … when … ready, count/work back/backward … ready,
       delay … dispatch/offer]
     ask: The food takes 15 minutes, and the courier is 6 minutes away. When do you ask them?
-    open: your couriers arrive too early or too late
     read: messaging/schedulers
   - point: Names the cause before the fix.
+    unheard: why things broke
     curveballs: cause
-    open: you didn't say why things broke
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
+    unheard: a fix for what broke
     curveballs: fix
-    open: you had no fix for what broke
     read: technique/six-families
   - point: Says what it costs.
+    unheard: what your fixes cost
     curveballs: price
-    open: you didn't say what your fixes cost
     read: technique/trade-off-language
 
 flags:
@@ -198,14 +225,42 @@ curveballs:
   - curveball: We save the order, and crash before we tell the restaurant.
     cause: [crash/dies … between/before … publish/send/event/message, two writes/systems … not atomic, dual write,
       event/message … never sent/published, event/message … lost/memory]
-    fixes:
-      - heard: [outbox table/entry/row/pattern, use/with/add … outbox, event/message … same transaction]
-        settings: order=outbox
-      - heard: [change data capture, cdc … log/table/database, tail … log/wal]
-        settings: order=cdc
     price: [arrive/come/sent/delivered … twice/later, extra/another table/process, run … relay,
       handle/ignore duplicates, short/small delay]
-    way: Save the event in the order's transaction, and let a relay send it.
+    model:
+      cause: Saving the order and publishing its event are two separate writes, and the crash falls between them.
+      price: We have to run a relay, and an event may come twice, so the tablet deduplicates by order ID.
+    prediction:
+      ask: >-
+        The order is committed, and the next step was to publish to a queue with at-least-once delivery. How often is
+        the event delivered?
+      right: Not at all
+      fact: deliveries=0
+      wrong: [Exactly once, Once or more]
+    fixes:
+      - fix: Save the event in the order's transaction, for a relay
+        outcome: holds
+        settings: order=outbox
+        why: "That's an outbox: both commit together, and the relay sends the event after the crash."
+      - fix: Publish new orders through change data capture
+        outcome: holds
+        settings: order=cdc
+        why: Every committed order is in the database's log, so its event goes out.
+      - fix: Have the tablet poll for its open orders
+        outcome: holds
+        why: The tablet finds the saved order without any event.
+      - fix: Publish inside the order's transaction, before the commit
+        outcome: fails
+        settings: order=broker-then-db
+        why: >-
+          The queue isn't part of that transaction. After a crash, the restaurant hears of an order that doesn't exist.
+      - fix: Publish with Kafka's exactly-once producer
+        outcome: fails
+        settings: order=db-then-broker
+        why: The crash comes before the producer is called, so the run is the same.
+      - fix: Replay failed events from a dead-letter queue
+        outcome: fails
+        why: The event never reached any queue, so there's nothing to replay.
     words:
       "One user, one welcome email": Every order reaches its restaurant
       User service: Order service
@@ -220,15 +275,38 @@ curveballs:
       "0 emails": 0 handled
       "1 email": 1 handled
       emails 1: handled 1
+
   - curveball: The app says 'delivered', and then 'picked up' again.
     cause: [out of order, overtake/overtook, older/old … arrives/arrived … later/last/after, last arrival wins,
       reordered]
-    fixes:
-      - heard: [ignore/drop/reject/discard … older/lower/stale … version/sequence, compare versions,
-          only … higher/newer version, version/sequence … ignore/drop … older/lower]
-        settings: store=sequence-guard
     price: [skip … state/version/update, one place/counter/source, store/keep/carry … version, late … dropped]
-    way: Give each update a version, and ignore anything older than what you have.
+    model:
+      cause: Updates overtake each other, and the phone shows whichever arrived last.
+      price: Each update has to carry the whole state, and the phone may skip a step.
+    prediction:
+      ask: >-
+        Three updates can reach the phone in any sequence, and it shows each as it comes. How many of the 6 sequences
+        end on a wrong state?
+      right: "4"
+      fact: wrong=4
+      wrong: ["2", "5"]
+    fixes:
+      - fix: Send a version with every update, and ignore lower ones
+        outcome: holds
+        settings: store=sequence-guard
+        why: The last state has the highest version, so it wins in every sequence.
+      - fix: Let the app move only forward through the states
+        outcome: holds
+        settings: store=sequence-guard
+        why: An order never returns to an earlier state, so the state works as a version.
+      - fix: Go by the time on the device that reported the state
+        outcome: fails
+        settings: store=wall-clock&skew=600
+        why: If the tablet's clock is 10 minutes fast, its early update beats the courier's later ones.
+      - fix: Send the whole state in an idempotent update
+        outcome: fails
+        settings: store=last-arrival
+        why: That makes duplicates harmless. A late update still wins, so the run is the same.
     words:
       Your last change counts: The app shows the newest state
       "You set the quantity to 1 on your tablet, then to 2 and 3 on your phone": >-
@@ -243,16 +321,38 @@ curveballs:
       arrival orders: sequences
       whatever the order: whatever the sequence
       You make the same three changes: The workers send the same three updates
+
   - curveball: A worker charges the card, and dies before it records that.
     cause: [crash/dies/died/stopped … before … record/commit/ack/mark, provider … doesn't/can't know,
       delivered/sent again, redelivered, at least once]
-    fixes:
-      - heard: [idempotency key … provider/stripe/charge/capture, provider/stripe/charge/capture … idempotency key,
-          same key … provider/attempt/retry]
-        settings: downstream-key=on
-      - heard: [ask/query provider … before/whether]
     price: [provider … support/remember/keep … key, key … expire/expires, store/keep/save … key, depend … provider]
-    way: Send the provider the same idempotency key with each attempt.
+    model:
+      cause: >-
+        Our transaction rolled back but the provider's charge didn't, so the redelivered message charges the card again.
+      price: It only works for as long as the provider remembers the key.
+    prediction:
+      ask: >-
+        The worker had inserted the message's unique ID in a transaction that was still open. What does the next worker
+        do with the message?
+      right: Charges the card
+      fact: after-crash=duplicate
+      wrong: [Skips it as a duplicate, Reverses the charge]
+    fixes:
+      - fix: Have the provider deduplicate by order ID and step
+        outcome: holds
+        settings: downstream-key=on
+        why: That's an idempotency key. The provider recognizes the second attempt, and charges once.
+      - fix: Settle the first attempt with the provider before retrying
+        outcome: holds
+        why: We charge again only if the provider says that the first attempt has definitely failed.
+      - fix: Commit the message's ID first, and skip IDs that we know
+        outcome: fails
+        settings: consumer=mark-then-effect
+        why: A crash between that commit and the call means that the card is never charged.
+      - fix: Hold a distributed lock on the order while charging
+        outcome: fails
+        settings: consumer=external-effect
+        why: The attempts don't overlap. The next worker gets the lock, and charges just as before.
     words:
       thread: worker
       shared variables and locks: database
@@ -278,18 +378,47 @@ curveballs:
       One message was delivered: One request was delivered
       counts effect and crashes: charges the card, and crashes before it commits
       does not count effect a second time: sends the same key, and the card isn't charged again
+
   - curveball: At halftime, 300 orders a second come in. The workers can pass on 200.
     cause: [more … than … workers/consumers, arrive/come … faster than, queue/backlog … grows/builds/piles,
       can't keep up]
-    fixes:
-      - heard: [scale/add/start workers/consumers … before/ahead/peak/lag, prescale]
-      - heard: [pause/throttle/refuse/reject … checkout/new orders, stop taking orders, shed load]
-        settings: shedding=on
-      - heard: [bound/limit/cap the queue, bounded queue]
-        settings: bounded=on&bound=500
     price: [idle workers/capacity, pay … capacity/workers, lose/lost … orders/revenue/sales,
       customers … turned away/refused]
-    way: Start enough workers before the game, and pause full kitchens at checkout.
+    model:
+      cause: Orders arrive faster than the workers pass them on, so the queue grows by 100 a second.
+      price: We pay for idle workers, and have to see the peak coming. It doesn't make kitchens any faster.
+    prediction:
+      ask: >-
+        The rush lasts five minutes, and the queue is first in, first out. How long does the last of those orders wait?
+      right: 150 seconds
+      fact: oldest-age=150
+      wrong: [100 seconds, 300 seconds]
+    fixes:
+      - fix: Start 50% more workers ahead of the game
+        outcome: holds
+        settings: capacity=300
+        why: They handle 300 orders a second, so no backlog forms.
+      - fix: Turn away the excess orders at checkout
+        outcome: holds
+        settings: shedding=on
+        fact: refused=30000
+        why: Accepted orders don't wait. We lose 30,000 orders, but before we hold any money.
+      - fix: Pause checkout while 500 orders are queued
+        outcome: holds
+        settings: bounded=on&bound=500
+        fact: oldest-age=2.5
+        why: No accepted order waits more than a few seconds, and the other customers find out right away.
+      - fix: Apply backpressure at 50,000 queued orders
+        outcome: fails
+        settings: bounded=on&bound=50000
+        why: The queue peaks at 30,000, so the bound never applies, and orders still wait 150 seconds.
+      - fix: Keep 20% more workers running as headroom
+        outcome: fails
+        settings: capacity=240
+        why: 240 a second is still less than 300, and orders wait up to 75 seconds.
+      - fix: Serve the newest orders in the queue first
+        outcome: fails
+        why: A third of the orders, with money already held, wait until the rush is over.
     words:
       No order waits longer than 10 seconds: No order waits longer than 30 seconds
       a message: an order

@@ -129,73 +129,102 @@ numbers:
     near: [search … counts/rows/lookups, counts/rows/lookups … search]
 
 points:
+  - point: Asks whether guests book a room or a room type.
+    model: Does a guest book a specific room, or a room type?
+    unheard: a question about rooms and room types
+  - point: Asks whether overbooking is allowed.
+    model: Do we allow overbooking, and by how much?
+    unheard: a question about overbooking
+  - point: Asks who else sells the rooms.
+    model: Do other channels, like travel sites, sell the same rooms?
+    unheard: a question about who else sells the rooms
+  - point: Asks about changes and cancellations.
+    model: Can guests change their dates or cancel?
+    unheard: a question about changes and cancellations
   - point: Gets about five bookings a second.
+    model: 400,000 bookings a day is about five a second, and under 50 at peak.
+    unheard: an estimate of bookings per second
     numbers: [bookings]
     ask: How many bookings is that in a second?
-    open: you never worked out how many bookings come in
     read: technique/sizing
   - point: Sees that one database can hold the inventory.
+    model: >-
+      5,000 hotels, 10 room types, and 500 nights make 25 million rows, or 2.5 GB. That fits in a single relational
+      database.
+    unheard: how big the inventory is
     heard: [25 million, 2.5 gb, one/single database/postgres/mysql … enough/handle/hold/fits,
       fits … memory/database/machine, no need … shard/sharding]
     ask: How big is the inventory?
-    open: you didn't see how small the inventory is
     read: technique/sizing
   - point: Serves searches from a copy, and decides bookings in the database.
+    model: >-
+      Searches read availability from a cache that may be stale. A booking always checks the database, which is the
+      source of truth.
+    unheard: where searches and bookings get their counts
     heard: [search/searches … cache/copy/replica/memory/stale, cache/copy/replica … search/searches,
       check again … book/booking]
     ask: Which of your requests reach the main database?
-    open: searches compete with bookings for the database
     read: consistency/per-operation
   - point: Makes a repeated request find its booking.
+    model: >-
+      Each reservation request has an idempotency key with a unique constraint, so a retry or double click returns the
+      same booking.
+    unheard: what happens when a booking request is repeated
     heard: [idempotency key … booking/request/retry/unique, booking/request/retry … idempotency key,
       request id … unique/same, retry … same booking, unique … key/reference … retry]
     ask: The answer gets lost, and the guest presses Book again. How many rooms do they have?
-    open: a retry can book a second room
     read: messaging/idempotency-key
   - point: Tells the travel sites off the request path.
+    model: The booking writes an outbox entry, and a queue for each travel site delivers the new counts asynchronously.
+    unheard: how the travel sites hear about a booking
     heard: [outbox … sites/channels/relay/counts, queue per/each site/channel, queue for each site/channel,
       push/send/publish … sites/channels/partners, sites/channels … asynchronously/async/queue]
     ask: A room is sold. How do the travel sites find out, and who waits for that?
-    open: you didn't say how the travel sites hear of a sale
     read: transactions/outbox
   - point: Counts rooms by type and night.
+    model: The inventory table has one row per hotel, room type, and date, with the total and the number reserved.
+    unheard: how the inventory is counted
     dive: 1
     heard: [type … night/date/day, count/counter/row per/each night/date/day, night/date … room type]
     ask: What does one row of your inventory stand for?
-    open: you don't count rooms by type and night
     read: partitioning/shard-key
   - point: Takes all nights of a stay, or none.
+    model: One transaction updates every night of the stay, and rolls back if any night is full.
+    unheard: how a stay of several nights is booked
     dive: 1
     heard: [nights/rows/dates … one/single/same transaction, one/single/same transaction … nights/rows/dates,
       all or nothing, full … roll back]
     ask: Friday and Sunday are free, and Saturday is full. What have you changed?
-    open: a guest can end up with part of a stay
     read: concurrency/atomic-conditional-update
   - point: Makes overbooking an explicit limit.
+    model: >-
+      For overbooking, each night has a sell limit above the room count, say 206 for 200 rooms, and we enforce it
+      exactly.
+    unheard: how overbooking is controlled
     dive: 2
     heard: [sell/overbooking/booking limit, limit … no shows, no shows … limit/percent/history, overbook by,
       overbooking factor/allowance/percentage, rooms plus … percent]
     ask: Where in your data does it say how many you may sell?
-    open: overbooking is left to chance
     read: concurrency/atomic-conditional-update
   - point: Limits what the travel sites can oversell.
+    model: All sites share one pool while there's plenty. We sell the last few rooms only directly, or through one site.
+    unheard: how the last rooms are shared among travel sites
     dive: 3
     heard: [last … rooms … directly/direct/ourselves/own, hold/keep back, safety buffer/margin/stock, allotment,
       quota per site/channel, close/stop … sites/channels, buffer … sites/channels]
     ask: Two sites sell that room within a minute. How do you make that rare?
-    open: every travel site can sell the last room
     read: concurrency/coordination-cost
   - point: Names the cause before the fix.
+    unheard: why things broke
     curveballs: cause
-    open: you didn't say why it breaks before you fixed it
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
+    unheard: a fix for what broke
     curveballs: fix
-    open: you had no fix for what broke
     read: technique/six-families
   - point: Says what it costs.
+    unheard: what your fixes cost
     curveballs: price
-    open: you didn't say what your fixes cost
     read: technique/trade-off-language
 
 flags:
@@ -236,15 +265,42 @@ curveballs:
   - curveball: Two guests want Saturday's last double room. Both see that it's free.
     cause: [both … read/see/saw/check/checked, check then act, race condition, between … check/read … update/write,
       not/isn't atomic]
-    fixes:
-      - heard: [conditional/guarded/atomic update, condition/check in the update,
-          update … where … sold/budget/left/limit, reserve … atomically]
-        settings: style=guarded-update
-      - heard: [select for update, lock the row]
-        settings: style=for-update
     price: [loser/second … error/409/refused/waits, contention, same/hot row, one after another, wait … lock,
       money left, reserve … too much]
-    way: Put the check in the update, and answer 409 if it changes no row.
+    model:
+      cause: Both guests check availability before either one updates it, so both bookings go through.
+      price: The loser gets a 409 after filling in the form, so we should offer another room type.
+    prediction:
+      ask: >-
+        Each request reads the count again, then takes a room if it saw one. How many of the 6 interleavings sell the
+        room exactly once?
+      right: "2"
+      fact: sold-1=2
+      wrong: ["4", "5"]
+    fixes:
+      - fix: Put the availability check in the update's WHERE clause
+        outcome: holds
+        settings: style=guarded-update
+        why: The check and the write are one step, so the second update changes no row.
+      - fix: Lock the night's row with SELECT FOR UPDATE first
+        outcome: holds
+        settings: style=for-update
+        why: The second guest waits for the lock, and then sees that the night is full.
+      - fix: Use optimistic locking on a version, and retry the loser
+        outcome: holds
+        why: The second update finds a newer version, and its retry sees that the night is full.
+      - fix: Put the check and the update in a Read Committed transaction
+        outcome: fails
+        settings: style=check-then-decrement
+        why: A plain read locks nothing, so it's the same race as before.
+      - fix: Put a unique constraint on each booking's idempotency key
+        outcome: fails
+        settings: style=check-then-decrement
+        why: Two guests have two different keys, so it's the same race as before.
+      - fix: Recheck on the primary right before the update
+        outcome: fails
+        settings: style=check-then-decrement
+        why: Both can pass that check, too. It's the same race as before.
     words:
       One order, one ticket: One room, one guest
       Buyer A: Guest A
@@ -260,18 +316,43 @@ curveballs:
       an item: a room
       item: room
       items: rooms
+
   - curveball: One guest moves from Friday to Saturday, and another from Saturday to Friday.
     needs: [transaction, lock, for update, conditional update]
     cause: [opposite/different/reverse order, each … waits … other, wait for each other, circular wait, deadlock]
-    fixes:
-      - heard: [lock … date/same/sorted/fixed/ascending order, sort … nights/dates … lock,
-          earliest/earlier night/date first]
-        settings: t1=ab&t2=ab
-      - heard: [detect/detects … deadlock, deadlock detection/detector, abort … retry]
-        settings: detector=on
     price: [every/all code/path/transaction … follow/order, know … nights/locks … before/advance, retry, wasted,
       wait longer]
-    way: Collect all the nights that a change touches, and lock them in date order.
+    model:
+      cause: "The transactions lock the same two nights in opposite order, so each waits for the other: a deadlock."
+      price: Every code path has to know its nights up front, and follow the same order.
+    prediction:
+      ask: >-
+        Each transaction locks its old night, then its new one, with no timeout. Both have their first lock. How many of
+        them finish?
+      right: Neither
+      fact: deadlocks=2; aborts=0
+      wrong: [Only one, Both]
+    fixes:
+      - fix: Lock the nights in date order
+        outcome: holds
+        settings: t1=ab&t2=ab
+        why: Both go for Friday first, so one simply waits for the other.
+      - fix: Let the database abort one, and retry it
+        outcome: holds
+        settings: detector=on
+        fact: deadlocks=0
+        why: The deadlock detector rolls one back, and it succeeds after the other commits.
+      - fix: Always lock the new night before the old
+        outcome: fails
+        settings: t1=ba&t2=ab
+        why: One guest's new night is the other's old one, so the orders are still opposite.
+      - fix: Lock the booking's row before its nights
+        outcome: fails
+        settings: t1=ab&t2=ba
+        why: They're different bookings, so both go on to lock the nights just as before.
+      - fix: Cancel and commit, then book the new night
+        outcome: fails
+        why: There's no deadlock, but if the new night is full, the guest has lost the old booking.
     words:
       Account A: Friday
       Account B: Saturday
@@ -290,18 +371,39 @@ curveballs:
       waits for B: waits for Saturday
       A, then B: Friday, then Saturday
       B, then A: Saturday, then Friday
+
   - curveball: We save a booking, and crash before we tell the travel sites.
     needs: [travel site, channel, ota, partner, third party, outbox]
     cause: [crash/crashed/dies/died … between/before/after, two separate writes/systems/steps, dual write,
       not/isn't/aren't atomic, never published/sent/queued/told]
-    fixes:
-      - heard: [outbox, event/message … same/one/single transaction]
-        settings: order=outbox
-      - heard: [change data capture, cdc, debezium, tail/follow … binlog/wal]
-        settings: order=cdc
     price: [extra/another/more table/process/component/write, duplicates, twice, at least once, delay,
       run/operate … relay]
-    way: Save the booking and an outbox entry in one transaction, and publish from there.
+    model:
+      cause: The booking and the update to the sites are two separate writes, so a crash between them loses the update.
+      price: Updates can go out twice, so we send the count itself, and never a decrement.
+    prediction:
+      ask: >-
+        The booking is committed, and the next step was to publish to a durable queue. What's there after the restart?
+      right: The booking, and no update
+      fact: outcome=row, no event
+      wrong: ["The booking, and its update", "No booking, and no update"]
+    fixes:
+      - fix: Write to an outbox table before the commit
+        outcome: holds
+        settings: order=outbox
+        why: The entry commits with the booking, and a relay sends it after the crash.
+      - fix: Tail the database's log, and publish from there
+        outcome: holds
+        settings: order=cdc
+        why: That's change data capture. Every committed booking is in the log.
+      - fix: Write to an outbox in Redis after the commit
+        outcome: fails
+        settings: order=db-then-broker
+        why: That's still a second write, and the crash comes before it, so the run is the same.
+      - fix: Publish to a durable queue before the commit
+        outcome: fails
+        settings: order=broker-then-db
+        why: A crash in between tells the sites about a booking that doesn't exist.
     words:
       One user, one welcome email: The sites hear of every booking
       User service: Booking service
@@ -315,19 +417,41 @@ curveballs:
       email: update
       emails: updates
       consumer: channel service
+
   - curveball: We send a site 2, 1, and 0 rooms left. The updates arrive in any order.
     needs: [travel site, channel, ota, partner, third party, outbox]
     cause: [out of order, old/older/stale … overwrite/overwrites/last/later, overtake/overtakes/overtaken,
       last … arrive … wins, reordered, wrong order]
-    fixes:
-      - heard: [higher/newer/highest version/revision/sequence,
-          ignore/drop/reject/discard … older/lower/stale version/revision/sequence, compare … versions/revisions,
-          sequence number … ignore/drop/reject]
-        settings: store=sequence-guard
-      - heard: [one request/update at a time, one … in flight, single sender]
     price: [store/keep/track … version/revision, versions/numbers … one place, work … wasted/thrown,
       caller/site/they … support/number/send, extra column/field/check, slower]
-    way: Number the updates, so the site can keep the highest. Or have only one request in flight.
+    model:
+      cause: The site keeps whichever update arrives last, so a delayed older count overwrites the zero.
+      price: Every site has to store and compare our versions, and not all of them can.
+    prediction:
+      ask: >-
+        The site applies each count as it arrives. In how many of the 6 orders does it end up offering a room that's
+        gone?
+      right: "4"
+      fact: wrong=4
+      wrong: ["2", "3"]
+    fixes:
+      - fix: Have the site keep the count with the highest version
+        outcome: holds
+        settings: store=sequence-guard
+        why: The zero has the highest version, so it wins in all 6 orders.
+      - fix: Send the current count, one request at a time
+        outcome: holds
+        why: Updates can't overtake each other. After a timeout, one may still land late, so send the count again.
+      - fix: Have the site keep the lowest count that it has seen
+        outcome: fails
+        why: That ends at zero here, but a canceled room never goes back on sale.
+      - fix: Have the site deduplicate updates by an idempotency key
+        outcome: fails
+        settings: store=last-arrival
+        why: These are three different updates. The last arrival still wins, so the run is the same.
+      - fix: Send decrements, and retry until they're acknowledged
+        outcome: fails
+        why: Order no longer matters, but a retry subtracts twice.
     words:
       Your last change counts: The site has the newest count
       Tablet: Sender A
