@@ -422,6 +422,9 @@ curveballs:
         outcome: holds
         settings: fencing=on&announce=on
         why: The number is a fencing token. The new server records it first, so the old one's append is refused.
+      - fix: Append only if that revision is still free
+        outcome: holds
+        why: The new server has taken the revision, so the old one's append fails, and it steps down.
       - fix: Have the server verify its lease number before each append
         outcome: fails
         settings: fencing=off
