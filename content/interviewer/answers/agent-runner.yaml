@@ -306,7 +306,9 @@ curveballs:
       - fix: Mark the step as done before calling the tool
         outcome: fails
         settings: consumer=mark-then-effect
-        why: A crash between the mark and the call now loses the refund.
+        why: >-
+          It's never refunded twice, but a crash before the call loses the refund, while the history says that it's
+          done.
       - fix: Commit the call and its result in a serializable transaction
         outcome: fails
         settings: consumer=external-effect

@@ -247,11 +247,6 @@ curveballs:
         settings: passive=on
         fact: visible=3
         why: Real traffic finds the crash in milliseconds, and only 3 requests fail.
-      - fix: Check every 5 seconds, and eject after two misses
-        outcome: holds
-        settings: interval=5&threshold=2
-        fact: visible=2000
-        why: 2,000 requests still fail, but that fits the hour's error budget.
       - fix: Route to the less busy of two random instances
         outcome: fails
         settings: policy=two-choices

@@ -343,11 +343,11 @@ curveballs:
       price: The points come a little later, and the event may come twice, so the receiver has to deduplicate.
     prediction:
       ask: >-
-        The server commits, and dies before it publishes to a queue with at-least-once delivery. What's there after it
-        restarts?
-      right: The order, but no event
+        The server commits, and dies before its next step, publishing. The queue delivers at least once, and
+        dead-letters failures. Where can we find the event?
+      right: In neither of the queues
       fact: outcome=row, no event
-      wrong: ["The event, but no order", "No order, and no event"]
+      wrong: [In the dead-letter queue, In the main queue]
     fixes:
       - fix: Write the event to an outbox table with the order
         outcome: holds

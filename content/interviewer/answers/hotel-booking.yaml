@@ -327,8 +327,8 @@ curveballs:
       price: Every code path has to know its nights up front, and follow the same order.
     prediction:
       ask: >-
-        Each transaction locks its old night, then its new one, with no timeout. Both have their first lock. How many of
-        them finish?
+        Each transaction locks its old night, then its new one, with nothing to interrupt a wait. Both have their first
+        lock. How many of them finish?
       right: Neither
       fact: deadlocks=2; aborts=0
       wrong: [Only one, Both]
@@ -388,7 +388,7 @@ curveballs:
       fact: outcome=row, no event
       wrong: ["The booking, and its update", "No booking, and no update"]
     fixes:
-      - fix: Write to an outbox table before the commit
+      - fix: Write to an outbox table in the same commit
         outcome: holds
         settings: order=outbox
         why: The entry commits with the booking, and a relay sends it after the crash.
