@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Interview.Cli.Asking;
+using Interview.Cli.Hearing;
 using Interview.Cli.Judging;
 
 namespace Interview.Cli;
@@ -24,5 +25,6 @@ internal static class CommandLine
         HistoryCommand.Create(),
         JudgeCommand.Create(defaults),
         AskCommand.Create(defaults),
+        HearCommand.Create(defaults),
     };
 }

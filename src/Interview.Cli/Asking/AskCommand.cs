@@ -24,8 +24,8 @@ internal static class AskCommand
             var (console, path) = (arguments.InvocationConfiguration, arguments.GetRequiredValue(file));
             try
             {
-                var results = QuestionTable.Read(path, SavedFile.Read(path, console.Error, "Split it."))
-                    .ConvertAll(question => Ask(bank, question, path, console.Error));
+                var results = SavedTable.Read(path, console.Error, "mock", "question", "expected")
+                    .ConvertAll(row => Ask(bank, ToQuestion(row), path, console.Error));
                 Action<TextWriter, string, List<Result>> write = options.WantsJson(arguments) ? WriteJson : Write;
                 write(console.Output, path, results);
                 return ExitCode.Done;
@@ -37,6 +37,12 @@ internal static class AskCommand
             }
         }
     }
+
+    private static LabeledQuestion ToQuestion(TableRow row) => new(
+        row.Line,
+        row.Cells["mock"].ToLowerInvariant(),
+        row.Cells["question"],
+        row.Cells["expected"].ToLowerInvariant());
 
     private static Result Ask(QuestionBank bank, LabeledQuestion question, string path, TextWriter notes)
     {

@@ -1,34 +1,33 @@
 using CsvHelper;
 using Interview.Exchange.Csv;
-using Interview.Questions.Scripts.Matching;
 
-namespace Interview.Cli.Asking;
+namespace Interview.Cli;
 
-/// <summary>Reads labeled questions from a table, as an editor or a spreadsheet has saved it.</summary>
-internal static class QuestionTable
+/// <summary>Reads the required columns of a table, as an editor or a spreadsheet has saved it.</summary>
+internal static class SavedTable
 {
-    private static readonly string[] Columns = ["mock", "question", "expected"];
     private static readonly char[] Separators = ['\t', ',', ';', '|'];
 
     /// <summary>
     /// The rows below the header; what stands above it, empty rows, comments, and the end of a code fence don't count.
     /// </summary>
     /// <exception cref="FormatException">It can't be read; the message names the line and the cause.</exception>
-    public static List<LabeledQuestion> Read(string path, string text)
+    public static List<TableRow> Read(string path, TextWriter notes, params string[] columns)
     {
-        var lines = text.Split('\n');
+        var lines = SavedFile.Read(path, notes, "Split it.").Split('\n');
         var (above, separator, names) = (
             from line in lines.Index()
             from character in Separators
             let cells = line.Item.Split(character).Select(CsvDialect.NameOf).ToList()
-            where Columns.All(cells.Contains)
+            where columns.All(cells.Contains)
             select (line.Index + 1, character, cells)).FirstOrDefault();
         if (names is null)
         {
-            throw new FormatException($"{path}: No row names the columns mock, question, and expected.");
+            throw new FormatException(
+                $"{path}: No row names the columns {string.Join(", ", columns[..^1])}, and {columns[^1]}.");
         }
 
-        var questions = new List<LabeledQuestion>();
+        var rows = new List<TableRow>();
         using var table = CsvCells.Open(string.Join('\n', lines[above..]), separator, comment: '#');
         try
         {
@@ -37,7 +36,8 @@ internal static class QuestionTable
                 var cells = Enumerable.Range(0, table.FieldCount).Select(cell => table.GetString(cell).Trim()).ToList();
                 if (cells.Exists(cell => cell.Trim('`').Length > 0))
                 {
-                    questions.Add(Row(above + (int)table.LineNumber, cells, names, path));
+                    var line = above + (int)table.LineNumber;
+                    rows.Add(new TableRow(line, SelectCells($"{path}:{line}", cells, names, columns)));
                 }
             }
         }
@@ -46,22 +46,25 @@ internal static class QuestionTable
             throw new FormatException($"{path}:{above + table.LineNumber}: A quotation mark isn't closed.", e);
         }
 
-        return questions;
+        return rows;
     }
 
-    private static LabeledQuestion Row(int line, List<string> cells, List<string> names, string path)
+    private static Dictionary<string, string> SelectCells(
+        string location, List<string> cells, List<string> names, string[] columns)
     {
         if (cells.Skip(names.FindLastIndex(name => name.Length > 0) + 1).Any(cell => cell.Length > 0))
         {
             throw new FormatException(
-                $"{path}:{line}: This row has more cells than the header. Put its question in quotation marks.");
+                $"{location}: This row has more cells than the header. Put its text in quotation marks.");
         }
 
-        var (mock, expected) = (Cell("mock").ToLowerInvariant(), Cell("expected").ToLowerInvariant());
-        return new LabeledQuestion(line, mock, Formula.Unguard(Cell("question")), expected);
+        return columns.ToDictionary(column => column, GetCell, StringComparer.Ordinal);
 
-        string Cell(string column) => cells.ElementAtOrDefault(names.IndexOf(column)) is { Length: > 0 } cell
-            ? cell
-            : throw new FormatException($"{path}:{line}: The column \"{column}\" is empty.");
+        string GetCell(string column) => cells.ElementAtOrDefault(names.IndexOf(column)) is { Length: > 0 } cell
+            ? Formula.Unguard(cell)
+            : throw new FormatException($"{location}: The column \"{column}\" is empty.");
     }
 }
+
+/// <summary>A row's line in the file, and its cells by column name.</summary>
+internal sealed record TableRow(int Line, IReadOnlyDictionary<string, string> Cells);

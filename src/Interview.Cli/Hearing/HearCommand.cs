@@ -1,0 +1,44 @@
+using System.CommandLine;
+using Interview.Mocks.Conversation;
+using Interview.Mocks.Listening;
+using Interview.Questions;
+
+namespace Interview.Cli.Hearing;
+
+/// <summary><c>hear</c>: how well the interviewer hears rubric points in labeled passages.</summary>
+internal static class HearCommand
+{
+    public static Command Create(Defaults defaults)
+    {
+        var options = new BankOptions(defaults);
+        var file =
+            new Argument<string>("FILE") { Description = "A table with the columns mock, point, said, and makes." };
+        var command = options.Command("hear", "Checks which rubric points the interviewer hears in a file.", Run);
+        command.Add(file);
+        return command;
+
+        int Run(QuestionBank bank, ParseResult arguments)
+        {
+            var console = arguments.InvocationConfiguration;
+            var path = arguments.GetRequiredValue(file);
+            try
+            {
+                var results = LabeledPassage.ReadTable(bank, path, console.Error)
+                    .ConvertAll(passage => new HearingResult(passage, IsHeard(bank, passage)));
+                var report = new HearingReport(path, results);
+                Action<TextWriter> write = options.WantsJson(arguments) ? report.WriteJson : report.WriteText;
+                write(console.Output);
+                return ExitCode.Done;
+            }
+            catch (FormatException e)
+            {
+                console.Error.WriteLine(e.Message);
+                return ExitCode.Failed;
+            }
+        }
+    }
+
+    private static bool IsHeard(QuestionBank bank, LabeledPassage passage) =>
+        RuleFindings.FindEvidence(SingleMessageRound.Create(bank, passage.Mock, passage.Text), passage.Point)
+            is not null;
+}
