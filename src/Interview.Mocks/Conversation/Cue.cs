@@ -19,6 +19,10 @@ internal sealed record Cue(CueKind Move, string About = "", TurnSource Lead = Tu
     /// <summary>The number that <see cref="About"/> begins with; -1 where there is none.</summary>
     public int Number => int.TryParse(Subjects[0], CultureInfo.InvariantCulture, out var number) ? number : -1;
 
+    /// <summary>The second number of <see cref="About"/>, or -1.</summary>
+    public int Option =>
+        int.TryParse(Subjects.ElementAtOrDefault(1), CultureInfo.InvariantCulture, out var option) ? option : -1;
+
     /// <summary>The parts of <see cref="About"/>, which a plus joins.</summary>
     public string[] Subjects => About.Split('+');
 

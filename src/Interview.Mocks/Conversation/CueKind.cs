@@ -54,10 +54,13 @@ internal enum CueKind
     /// <summary>Stops objecting to something that the candidate sticks to.</summary>
     LetGo,
 
-    /// <summary>Takes the candidate's fix of a curveball; where a second number follows, it runs that fix.</summary>
+    /// <summary>Records a prediction. The second number is its option, and is missing for "I don't know".</summary>
+    Predicted,
+
+    /// <summary>Up to data format 3, accepted a typed fix. A second number names the fix that ran.</summary>
     Holds,
 
-    /// <summary>Offers a fix of a curveball.</summary>
+    /// <summary>Describes a fix that works. A second number names its option.</summary>
     Way,
 
     // Questions.
@@ -98,8 +101,14 @@ internal enum CueKind
     /// <summary>Throws a curveball.</summary>
     Curveball,
 
+    /// <summary>Asks the candidate to choose what its run will show.</summary>
+    Predict,
+
     /// <summary>Shows its run, and asks for a fix.</summary>
     Run,
+
+    /// <summary>Asks which fix is closest to the candidate's.</summary>
+    ChooseFix,
 
     /// <summary>Asks what the fix costs.</summary>
     Price,

@@ -1,11 +1,10 @@
 using Interview.Mocks.Rounds;
-using Interview.Mocks.Runs;
 using Interview.Mocks.Whiteboards;
 using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Conversation;
 
-/// <summary>Break, predict, run, repair: how the interviewer throws a curveball, and takes it to its end.</summary>
+/// <summary>Leads through a curveball: the cause, a prediction, the run, a fix, and its price.</summary>
 internal static class Curveballs
 {
     /// <summary>The curveball that's awaiting a prediction, or null.</summary>
@@ -46,78 +45,79 @@ internal static class Curveballs
             : [];
     }
 
+    /// <summary>Asks for a prediction, or shows the run if the script has no such question.</summary>
+    public static NewMockEvent[] AskForPrediction(Round round, int number) =>
+        round.Script.Curveballs[number].Prediction is not { } prediction ? ShowRun(round, number)
+        : round.HasCue(new Cue(CueKind.Predict, number)) ? []
+        : [new Cue(CueKind.Predict, number).Say($"Before I run it: {prediction.Ask}")];
+
     /// <summary>Shows the run, and asks for a fix.</summary>
-    public static NewMockEvent[] Run(Round round, int number, MockRuns runs)
-    {
-        var place = new MockPlace(round.LastStage, number);
-        var ask = runs.Find(round.Mock.FindPrompt(place)!.Run!)?.IsKept == true
-            ? round.PickLeastUsed("What would you do about it?", "What would you change?")
-            : round.PickLeastUsed(
-                "How would you fix it?", "What's your fix?", "How do you fix that?", "What do you change?");
-        return [new(MockRole.Interviewer, MockEventKind.Answered, $"{place}"), new Cue(CueKind.Run, number).Say(ask)];
-    }
+    public static NewMockEvent[] ShowRun(Round round, int number) =>
+    [
+        new(MockRole.Interviewer, MockEventKind.Answered, $"{new MockPlace(round.LastStage, number)}"),
+        new Cue(CueKind.Run, number).Say(round.PickLeastUsed(
+            "How would you fix it?", "What's your fix?", "What would you do about it?", "What do you change?")),
+    ];
 
     /// <summary>The reply while a curveball is open, or null if none is.</summary>
-    public static NewMockEvent[]? ReplyTo(Round round, Utterance message, MockRuns runs) => round.Open?.Cue switch
+    public static NewMockEvent[]? ReplyTo(Round round, Utterance message) => round.Open?.Cue switch
     {
-        { Move: CueKind.Curveball, Number: var number } =>
-            TryFix(round, number, [message], runs)
-            ?? TryFix(round, number, [.. round.OwnWords], runs)
-            ?? Run(round, number, runs),
-        { Move: CueKind.Run, Number: var number } =>
-            TryFix(round, number, [message], runs) ?? SuggestFix(round, number),
-        { Move: CueKind.Price } when StatementResponder.IsStuck(message) =>
-            [new Cue(CueKind.GoOn)
-                .Say(round.PickLeastUsed("Have an answer to that one before the real thing.", "Moving on."))],
+        { Move: CueKind.Curveball, Number: var number } => AskForPrediction(round, number),
+        { Move: CueKind.Run, Number: var number } => AskForFix(round, number, message),
+        { Move: CueKind.Predict or CueKind.ChooseFix } =>
+            [new Cue(CueKind.Talk).Say("I can only test one of the options, so choose the closest.")],
+        { Move: CueKind.Price, Number: var number } when round.Script.Curveballs[number].ModelPrice is { } price
+            && StatementResponder.IsStuck(message) =>
+            [new Cue(CueKind.GoOn).Say($"Here's the trade-off of the usual fix. {price}")],
         { Move: CueKind.Price } => [StatementResponder.Acknowledge(round)],
         _ => null,
     };
 
-    /// <summary>The reply to a fix submitted through the form, whose run is already in the conversation.</summary>
-    public static NewMockEvent[] ReplyToFix(Round round, CurveballFixAttempt? repair, MockRuns runs) =>
-        repair is not null && runs.Find(repair.Run)?.IsKept == true && round.Open?.Cue!.Move == CueKind.Run
-            ? [new Cue(CueKind.Holds, repair.Place.Number).Say(), .. AskAboutTradeOff(round, repair.Place.Number)]
-            : [new Cue(CueKind.Wait).Say()];
+    /// <summary>The reply to a chosen fix, whose result is already in the conversation.</summary>
+    public static NewMockEvent[] ReplyToFix(Round round, MockEvent chosen)
+    {
+        if (FixChoice.Parse(round.Script, chosen) is not { } choice
+            || FixChoice.ListForCurveball(round, choice.Curveball).Count > 1)
+        {
+            return [new Cue(CueKind.Wait).Say()];
+        }
+
+        if (choice.Option is { Holds: true })
+        {
+            return [AskAboutPrice(round, choice.Curveball)];
+        }
+
+        var suggestion = round.Script.Curveballs[choice.Curveball].Options.Index()
+            .Where(option => option.Item.Holds)
+            .Select(option => new Cue(CueKind.Way, $"{choice.Curveball}+{option.Index}").Say(
+                $"Here's one that works. {option.Item.Text}. {option.Item.Why}"
+                + (option.Item.Run is null ? " The simulator can't model it, so I haven't run it." : "")));
+        return [.. suggestion.Take(1), AskAboutPrice(round, choice.Curveball)];
+    }
 
     private static IEnumerable<int> ListRemaining(Round round) => Enumerable.Range(0, round.Script.Curveballs.Length)
         .Where(number => !round.HasCue(new Cue(CueKind.Curveball, number)));
 
-    /// <summary>
-    /// Runs a fix that the candidate named. One that can't be run counts only as an answer to the run.
-    /// </summary>
-    /// <remarks>A wrong answer can match a fix's phrases, so the reply never says that the answer works.</remarks>
-    private static NewMockEvent[]? TryFix(Round round, int number, List<Utterance> messages, MockRuns runs)
+    private static NewMockEvent[] AskForFix(Round round, int number, Utterance message)
     {
-        var named = round.Script.Curveballs[number].LegacyFixes.Index()
-            .Where(fix => messages.Exists(fix.Item.Heard.AreAffirmedIn))
-            .ToList();
-        if (named.Find(fix => fix.Item.Run is { } run && runs.Find(run)?.IsKept == true) is (var place, { } match))
+        var curveball = round.Script.Curveballs[number];
+        if (!curveball.Options.IsEmpty)
         {
-            var lead =
-                round.PickLeastUsed("I can't run your own design, so I ran a standard fix.", "Here's a standard fix.");
-            var settings = runs.DescribeFix(round.Mock, number, match.Run!);
-            var words = $"{lead} {settings}. That one holds, so compare it with yours.";
-            return [new Cue(CueKind.Holds, $"{number}+{place}").Say(words), .. AskAboutTradeOff(round, number)];
+            var question = StatementResponder.IsStuck(message) ? "Which of these would you try?" : "Which is closest?";
+            return [new Cue(CueKind.ChooseFix, number).Say(question)];
         }
 
-        var unverified = round.PickLeastUsed(
-            "That sounds like a standard fix, but I can't simulate it, so I haven't checked it.",
-            "I can't simulate that one, so I haven't checked it.");
-        return round.Open!.Cue!.Move == CueKind.Run && named.Exists(fix => fix.Item.Run is null)
-            ? [new Cue(CueKind.Holds, number).Say(unverified), .. AskAboutTradeOff(round, number)]
-            : null;
+        var way = curveball.Way ?? round.Mock.Stages[^1].Prompts[number].More?.Plain;
+        return
+        [
+            new Cue(CueKind.Way, number).Say($"I can't run your fix, so compare it with this one. {way}"),
+            AskAboutPrice(round, number),
+        ];
     }
 
-    private static NewMockEvent[] SuggestFix(Round round, int number)
-    {
-        var way = round.Script.Curveballs[number].Way ?? round.Mock.Stages[^1].Prompts[number].More?.Plain;
-        var lead = round.PickLeastUsed("Here's one way.", "This is what I'd do.", "One option:", "Try this.");
-        return [new Cue(CueKind.Way, number).Say($"{lead} {way}"), .. AskAboutTradeOff(round, number)];
-    }
-
-    private static NewMockEvent[] AskAboutTradeOff(
-        Round round, int number) => RuleFindings.GetCurveballAnswer(round, number).Price is null
-        ? [new Cue(CueKind.Price, number).Say(round.PickLeastUsed(
-            "What does that cost us?", "What do we pay for that?", "What's the downside?", "What do we give up?"))]
-        : [];
+    private static NewMockEvent AskAboutPrice(Round round, int number) => new Cue(CueKind.Price, number).Say(
+        RuleFindings.GetCurveballAnswer(round, number).Price is null
+            ? round.PickLeastUsed(
+                "What does that cost us?", "What do we pay for that?", "What's the downside?", "What do we give up?")
+            : "Anything to add about what that costs?");
 }

@@ -73,7 +73,7 @@ internal static class InterviewerPrompter
 
     private static ScriptLine? GetMitigationLine(
         Round round) => round.Open is { Cue.Move: CueKind.Worry, Words: not "" }
-        ? CreateLine(new Cue(CueKind.Remedy), AfterAnswerLabel, "Fair. What would you do about it first?")
+        ? CreateLine(new Cue(CueKind.Remedy), AfterAnswerLabel, "What would you do about it first?")
         : null;
 
     private static IEnumerable<ScriptLine?> ListQuestionLines(Round round)

@@ -33,8 +33,7 @@ internal sealed record RuleFindings(
     /// <summary>The evidence for a point: the first unprompted statement, or else the first prompted one.</summary>
     public static MatchedQuote? FindEvidence(Round round, RubricPoint point)
     {
-        var place = $"{GetPosition(point)}";
-        var asked = round.GetLines(CueKind.Point, CueKind.LastPoint).FirstOrDefault(line => line.Cue!.About == place);
+        var asked = FindQuestionAbout(round, point);
         var own = round.Lines.Where(line => line.IsCandidates
             && (point.Stage != round.LastStage
                 || line.RepliesTo?.Cue!.Move is CueKind.Curveball or CueKind.Run or CueKind.Price));
@@ -74,11 +73,18 @@ internal sealed record RuleFindings(
         IEnumerable<TranscriptLine> ListReplies(params CueKind[] moves) => round.Lines.Where(line =>
             line is { IsCandidates: true, RepliesTo.Cue: { } cue } && moves.Contains(cue.Move) && cue.Number == number);
 
-        static MatchedQuote? FindFirstMatch(
-            Phrases phrases, IEnumerable<TranscriptLine> lines) => lines.Where(line => phrases.AreIn(line.Stated))
+        MatchedQuote? FindFirstMatch(Phrases phrases, IEnumerable<TranscriptLine> lines) => lines
+            .Where(line => round.IsLegacy ? phrases.AreIn(line.Stated) : round.Listener.Hears(phrases, line.Stated))
             .Select(line => new MatchedQuote(line, ExtractQuote(phrases, line.Stated), IsHelped: false))
             .FirstOrDefault();
     }
+
+    /// <summary>The estimates that meet a point, or null unless all of them are in the right range.</summary>
+    public static MatchedQuote? FindEstimates(Round round, RubricPoint point) =>
+        FindInEstimates(round, point, FindQuestionAbout(round, point)).FirstOrDefault();
+
+    private static TranscriptLine? FindQuestionAbout(Round round, RubricPoint point) => round
+        .GetLines(CueKind.Point, CueKind.LastPoint).FirstOrDefault(line => line.Cue!.About == $"{GetPosition(point)}");
 
     private static bool IsHelped(TranscriptLine line, TranscriptLine? asked) => line.Number > asked?.Number
         || line.RepliesTo?.Cue!.Move is CueKind.Flag or CueKind.Easier or CueKind.Then or CueKind.Number;
@@ -159,6 +165,6 @@ internal sealed record OpenFlag(int Number, RedFlag Flag, MatchedQuote Said);
 /// <summary>What the answer to a curveball had; null for what it lacked.</summary>
 /// <param name="Number">The place of the curveball in its stage.</param>
 /// <param name="Cause">Why it happens, said before the run showed it.</param>
-/// <param name="Fix">What repairs it.</param>
+/// <param name="Fix">What repairs it, in a round from data format 3.</param>
 /// <param name="Price">What that costs.</param>
 internal sealed record CurveballAnswer(int Number, MatchedQuote? Cause, MatchedQuote? Fix, MatchedQuote? Price);

@@ -1,5 +1,4 @@
 using Interview.Mocks.Rounds;
-using Interview.Mocks.Runs;
 using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Conversation;
@@ -14,10 +13,9 @@ internal static class ScriptedInterviewer
     /// What the interviewer says now: a reply if the candidate is waiting for one, otherwise whatever is due.
     /// </summary>
     /// <param name="round">The round.</param>
-    /// <param name="runs">Runs the curveballs.</param>
     /// <param name="now">The time.</param>
     /// <param name="idle">For how long the candidate hasn't typed, drawn, or spoken.</param>
-    public static NewMockEvent[] TakeTurn(Round round, MockRuns runs, DateTimeOffset now, TimeSpan idle)
+    public static NewMockEvent[] TakeTurn(Round round, DateTimeOffset now, TimeSpan idle)
     {
         if (round.Session is not { IsAlone: true, IsStarted: true, IsEnded: false })
         {
@@ -28,10 +26,8 @@ internal static class ScriptedInterviewer
         return round.Unanswered switch
         {
             [] => times.IsRunning ? IdlePrompts.GetDue(round, times.Total, idle) : [],
-            [.., { Event.Kind: MockEventKind.Repaired } repair] =>
-                Curveballs.ReplyToFix(round, CurveballFixAttempt.Parse(round.Mock, repair.Event.Text), runs),
-            var lines =>
-                Reply(round, new Utterance(string.Join('\n', lines.TakeLast(3).Select(line => line.Words))), runs),
+            [.., { Event.Kind: MockEventKind.Repaired } fix] => Curveballs.ReplyToFix(round, fix.Event),
+            var lines => Reply(round, new Utterance(string.Join('\n', lines.TakeLast(3).Select(line => line.Words)))),
         };
     }
 
@@ -48,8 +44,8 @@ internal static class ScriptedInterviewer
             _ => [new(MockRole.Candidate, MockEventKind.Said, "Neither."), QuestionResponder.DeclineToAnswer(round)],
         };
 
-    private static NewMockEvent[] Reply(Round round, Utterance message, MockRuns runs) =>
+    private static NewMockEvent[] Reply(Round round, Utterance message) =>
         QuestionResponder.ReplyTo(round, message)
-            ?? Curveballs.ReplyTo(round, message, runs)
+            ?? Curveballs.ReplyTo(round, message)
             ?? StatementResponder.ReplyTo(round, message);
 }

@@ -18,6 +18,7 @@ internal sealed class TurnProposal(Round round, NewMockEvent[] events)
     public string? Occasion => FirstCue?.Move switch
     {
         null => null,
+        _ when round.Open?.Cue!.Move is CueKind.Predict or CueKind.ChooseFix => null,
         CueKind.Answer when _remarks.Length == 1 => null, // a clear question: its answer is known, and comes at once
         _ when round.Unanswered is [.., var last] => last.Words.Length > 0 ? "said" : null,
         _ when round.Lines[^1].Cue is { Move: CueKind.Wait, Lead: TurnSource.Model, About.Length: > 0 } => null,

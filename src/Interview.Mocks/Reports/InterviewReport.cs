@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Mocks.Conversation;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Verdicts;
 using Interview.Practice;
@@ -21,6 +22,8 @@ public sealed record InterviewReport(
 {
     /// <summary>What follows from the candidate's words; null where people mark the points instead.</summary>
     public RoundVerdict? Verdict { get; init; }
+
+    internal Round Round { get; init; } = null!;
 
     /// <summary>Whether the bank still has the mock, so that the report can link to it.</summary>
     public bool IsInBank { get; init; }

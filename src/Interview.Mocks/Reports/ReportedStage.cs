@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Mocks.Conversation;
 using Interview.Mocks.Rounds;
 using Interview.Practice;
 using Interview.Questions;
@@ -55,8 +56,12 @@ public sealed record ReportedPoint(
 /// <summary>A curveball that the candidate predicted, or saw run.</summary>
 /// <param name="Prompt">The curveball, with what its run shows.</param>
 /// <param name="Words">What the candidate expected before the run was shown; may be empty.</param>
-/// <param name="IsRepaired">Whether the candidate repaired the system; null where nothing was to be repaired.</param>
-public sealed record ThrownCurveball(MockPrompt Prompt, string Words, bool? IsRepaired);
+/// <param name="IsRepaired">In a legacy round, whether the candidate repaired what broke. Otherwise null.</param>
+public sealed record ThrownCurveball(MockPrompt Prompt, string Words, bool? IsRepaired)
+{
+    /// <summary>The first fix that the candidate chose, if any.</summary>
+    internal FixChoice? Fix { get; init; }
+}
 
 /// <summary>A claim about the candidate's own design that does not hold.</summary>
 /// <param name="Says">The claim.</param>

@@ -34,8 +34,8 @@ public enum MockEventKind
     Claimed,
 
     /// <summary>
-    /// What the candidate changes after the run of a curveball: its <see cref="MockPlace"/>, a space, and the scenario
-    /// with the new settings.
+    /// The candidate's fix for a curveball: its <see cref="MockPlace"/>, the word <c>option</c>, and the option's index
+    /// or -1. Up to data format 3, the place was followed by the scenario with the new settings.
     /// </summary>
     Repaired,
 

@@ -5,7 +5,7 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Mocks.Runs;
 
-/// <summary>What a candidate changes about a system that a curveball broke.</summary>
+/// <summary>A fix made by editing the settings of a curveball, as rounds up to data format 3 store it.</summary>
 /// <param name="Place">The curveball.</param>
 /// <param name="Scenario">What it runs.</param>
 /// <param name="Broken">The settings of its run.</param>
@@ -27,11 +27,6 @@ public sealed record CurveballFixAttempt(MockPlace Place, IScenario Scenario, Se
     /// <summary>What the candidate changed.</summary>
     public ImmutableArray<Parameter> Changed =>
         [.. Choices.Where(choice => Settings.Text(choice.Name) != Broken.Text(choice.Name))];
-
-    /// <summary>The fix of the scenario that the candidate applied; null where it is none of them.</summary>
-    public Fix? Fix => Scenario.Fixes.FirstOrDefault(fix =>
-        SplitQuery(Settings.Query).IsSupersetOf(SplitQuery(fix.Change))
-            && !SplitQuery(Broken.Query).IsSupersetOf(SplitQuery(fix.Change)));
 
     /// <summary>The scenario with the candidate's settings, such as <c>hot-key?k=10</c>.</summary>
     public string Run => $"{Scenario.Id}?{Settings.Query}";

@@ -8,10 +8,10 @@ namespace Interview.Mocks.Verdicts;
 /// <param name="Review">The round.</param>
 public sealed record HiringBar(InterviewLevel Level, RoundReview Review)
 {
-    /// <summary>The share of the points that it takes.</summary>
+    /// <summary>The share of the points, and of the tests, that it takes.</summary>
     public double ShareNeeded => Level switch { InterviewLevel.Mid => 0.4, InterviewLevel.Senior => 0.6, _ => 0.8 };
 
-    /// <summary>Of cause, fix, and price, on average.</summary>
+    /// <summary>In a legacy round: of cause, fix, and price, on average.</summary>
     public double PartsNeeded => Level switch { InterviewLevel.Mid => 1, InterviewLevel.Senior => 2, _ => 2.5 };
 
     /// <summary>All at mid-level, and more than half above.</summary>
@@ -30,7 +30,7 @@ public sealed record HiringBar(InterviewLevel Level, RoundReview Review)
     public int Dives => Review.Dives.Count(dive => dive.Depth >= (int)Level);
 
     /// <summary>The red flags that are open.</summary>
-    public int Flags => Review.Flags.Count(flag => !flag.IsRemoved);
+    public int Flags => Review.Flags.Count(flag => flag.Counts);
 
     /// <summary>Whether the points are enough.</summary>
     public bool HasPoints => Points.Share >= ShareNeeded;
@@ -38,17 +38,28 @@ public sealed record HiringBar(InterviewLevel Level, RoundReview Review)
     /// <summary>Whether the deep dives are deep enough.</summary>
     public bool HasDepth => Dives >= DivesNeeded;
 
-    /// <summary>Whether the curveballs were answered well enough.</summary>
-    public bool HasCurveballs => Parts >= PartsNeeded;
+    /// <summary>Whether the curveballs of a legacy round were answered well enough.</summary>
+    public bool HasCurveballs => !Review.IsLegacy || Parts >= PartsNeeded;
+
+    /// <summary>The estimates, predictions, and fixes, and how many of them were right.</summary>
+    public Tally Tested => Tally.Of(Review.Tests.Select(test => test.IsPassed ? 1.0 : 0));
+
+    /// <summary>The same for the fixes alone.</summary>
+    public Tally Fixes =>
+        Tally.Of(Review.Tests.Where(test => test.Kind == TestKind.Fix).Select(test => test.IsPassed ? 1.0 : 0));
+
+    /// <summary>Whether enough of the tests passed, including at least half of the fixes.</summary>
+    public bool HasTests => Review.IsLegacy || (Tested.Share >= ShareNeeded && Fixes.Share >= 0.5);
 
     /// <summary>Whether few enough red flags are open.</summary>
     public bool HasFewFlags => Flags <= FlagsAllowed;
 
-    /// <summary>All four are a yes. Three with depth among them are a lean yes.</summary>
+    /// <summary>Any yes takes the tests, a drawing, and depth. Missing one other criterion is a lean yes.</summary>
     public HiringBarDecision Decision => new[] { HasPoints, HasCurveballs, HasFewFlags }.Count(isMet => !isMet) switch
     {
-        0 when HasDepth => HiringBarDecision.Yes,
-        1 when HasDepth => HiringBarDecision.LeanYes,
+        _ when !HasTests || Review.LacksDrawing || !HasDepth => HiringBarDecision.NotYet,
+        0 => HiringBarDecision.Yes,
+        1 => HiringBarDecision.LeanYes,
         _ => HiringBarDecision.NotYet,
     };
 }

@@ -1,4 +1,5 @@
 using Interview.Mocks.Conversation;
+using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
 
 namespace Interview.Mocks.Verdicts;
@@ -9,22 +10,43 @@ internal sealed class LevelGaps(Round round, HiringBar bar)
     private static readonly string[] NumberNames = ["no", "one", "two", "three", "four", "five"];
 
     /// <summary>
-    /// Lists red flags, open points, depth, and curveballs. If the round has enough points, those come last.
+    /// Lists red flags, tests, unheard points, and depth. If the round has enough points, those come last.
     /// </summary>
     public IEnumerable<RoundNextStep> ListByPriority()
     {
-        var flags = bar.Review.Flags.Where(flag => !flag.IsRemoved)
+        var flags = bar.Review.Flags.Where(flag => flag.Counts)
             .Select(flag => new RoundNextStep(RoundNextStepKind.Read, flag.Topic, flag.Lack));
-        var points = ListPointGaps(round.DesignStage, round.DiveStage, round.DesignStage - 1);
+        var points = ListPointGaps(round.DesignStage, round.DiveStage, round.DesignStage - 1)
+            .Concat(round.IsLegacy ? [] : ListPointGaps(round.LastStage));
         var rest = ListDepthGaps().Concat(ListCurveballGaps());
-        return flags.Concat(bar.HasPoints ? rest.Concat(points) : points.Concat(rest))
+        return flags.Concat(ListTestGaps()).Concat(bar.HasPoints ? rest.Concat(points) : points.Concat(rest))
             .DistinctBy(step => step.Why, StringComparer.Ordinal);
+    }
+
+    private IEnumerable<RoundNextStep> ListTestGaps()
+    {
+        if (!bar.HasTests)
+        {
+            yield return CreateSpeakingStep(round.LastStage, bar switch
+            {
+                { Fixes.Count: 0 } => "this mock has no fixes that I can test",
+                _ when !round.GetLines(CueKind.Curveball).Any() => "we never got to break your design",
+                { Fixes.Share: < 0.5 } =>
+                    $"you chose a working fix for {ReportVerdict.FormatScore(bar.Fixes)} curveballs",
+                _ => $"you passed {ReportVerdict.FormatScore(bar.Tested)} tests",
+            });
+        }
+
+        if (bar.Review.LacksDrawing)
+        {
+            yield return CreateSpeakingStep(round.DesignStage, "I didn't see a drawing of your design");
+        }
     }
 
     private IEnumerable<RoundNextStep> ListPointGaps(params int[] stages) =>
         from stage in stages.Distinct()
         from point in bar.Review.Points
-        where point.Place.Stage == stage && point.Proof is null
+        where point.Place.Stage == stage && point is { Proof: null, IsTested: false }
         select point.Topic is { } topic
             ? new RoundNextStep(RoundNextStepKind.Read, topic, point.Lack)
             : CreateSpeakingStep(stage, point.Lack);

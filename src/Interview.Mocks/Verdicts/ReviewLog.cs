@@ -69,9 +69,9 @@ internal sealed class ReviewLog(IEnumerable<MockEvent> events)
 /// <param name="Level">See <see cref="GradedDive.Pick"/>.</param>
 internal sealed record DivePick(int Dive, int Level);
 
-/// <summary>The candidate's correction to a point or flag.</summary>
+/// <summary>The candidate's confirmation or rejection of a point or flag.</summary>
 /// <param name="Id">The place of the point, or the id of the flag.</param>
-/// <param name="Claim">Their words that meet the point; null where they didn't mean what was heard.</param>
+/// <param name="Claim">The words that they confirmed, or null for a rejection.</param>
 /// <param name="IsUndone">Whether this only takes their earlier correction back.</param>
 internal sealed record GradeCorrection(string Id, GradeEvidence? Claim, bool IsUndone = false);
 

@@ -5,7 +5,7 @@ using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Verdicts;
 
-/// <summary>Combines the rules' findings, a model's findings, and the candidate's corrections.</summary>
+/// <summary>Combines the tests, what the listener or a model heard, and what the candidate confirmed.</summary>
 internal sealed class RoundGrader
 {
     /// <summary>The number of dives asked at mid-level. This many count even if they were skipped.</summary>
@@ -14,13 +14,22 @@ internal sealed class RoundGrader
     /// <summary>The words needed to support the pick for a dive that has no rubric point.</summary>
     private const int MinFullAnswerWords = 12;
 
+    /// <summary>The smallest drawing of a design: a client, a service, and a store, for example.</summary>
+    private const int MinBoxes = 3;
+
     private readonly Round _round;
     private readonly RuleFindings _findings;
     private readonly ReviewLog _log;
+    private readonly ImmutableArray<CandidatePassage> _passages;
+    private readonly ImmutableArray<TestResult> _curveballTests;
 
     private RoundGrader(Round round, ReviewLog log)
     {
-        (_round, _findings, _log) = (round, RuleFindings.Of(round), log);
+        _round = round;
+        _findings = RuleFindings.Of(round);
+        _log = log;
+        _passages = CandidatePassage.ListForRound(round);
+        _curveballTests = [.. TestResult.ListForCurveballs(round)];
     }
 
     /// <summary>Whether a round is graded from its text. Rounds with a partner or legacy grades aren't.</summary>
@@ -52,8 +61,14 @@ internal sealed class RoundGrader
             points,
             [.. _round.Script.Flags.Select(GradeFlag).OfType<GradedFlag>()],
             [.. dives.Select(dive => GradeDive(dive, points))],
-            [.. _findings.Curveballs.Select(GradeCurveball)],
-            CandidateSentence.ListForRound(_round));
+            _round.IsLegacy ? LegacyGrader.GradeCurveballs(_round, _findings, points) : [])
+        {
+            IsLegacy = _round.IsLegacy,
+            LacksDrawing = !_round.IsLegacy && _round.Mock.IsDesign
+                && (_round.Board.Boxes.Length < MinBoxes || _round.Board.Arrows.IsEmpty),
+            Tests = _round.IsLegacy ? [] : [.. ListEstimateTests(points), .. _curveballTests],
+            Passages = _passages,
+        };
     }
 
     private IEnumerable<int> ListDivesToGrade()
@@ -68,41 +83,76 @@ internal sealed class RoundGrader
     {
         var place = RuleFindings.GetPosition(point);
         var correction = _log.FindCorrection($"{place}");
-        var lack = point.Open ?? $"you missed “{point.Text.TrimEnd('.')}”";
-        return new GradedPoint(
-            place,
-            correction is null ? FindEvidence(place) : correction.Claim,
-            correction is not null,
-            lack,
-            point.Read)
+        var unheard = $"I didn't hear {point.Unheard ?? $"the point “{point.Text.TrimEnd('.')}”"}";
+        var graded = new GradedPoint(place, correction?.Claim, correction is not null, unheard, point.Read)
         {
-            IsWeighed = point.Stage > 0 && point.Stage < _round.LastStage,
+            Suggestion = _log.Model?.Marks.GetValueOrDefault($"{place}")
+                ?? GradeEvidence.From(_findings.Points.GetValueOrDefault(place)),
+        };
+        if (_round.IsLegacy)
+        {
+            return LegacyGrader.GradePoint(_round, point, graded);
+        }
+
+        var wasReached = graded.Suggestion is not null || point.Stage <= _round.Stage
+            || _findings.Curveballs.Length > 0;
+        return ApplyTest(point, graded) ?? graded with
+        {
+            IsWeighed = point.Stage > 0,
+            IsPending = correction is null && wasReached && !_passages.IsEmpty,
         };
     }
 
-    private GradeEvidence? FindEvidence(MockPlace place) =>
-        _log.Model?.Marks.GetValueOrDefault($"{place}") ?? ToEvidence(_findings.Points.GetValueOrDefault(place));
+    /// <summary>Grades a point by a test, or returns null if the candidate has to assess it.</summary>
+    private GradedPoint? ApplyTest(RubricPoint point, GradedPoint graded)
+    {
+        var fixes = _curveballTests.Where(test => test.Kind == TestKind.Fix).ToList();
+        if (point.Curveballs == CurveballPart.Fix && fixes.Count > 0)
+        {
+            var isMet = fixes.Count(test => test.IsPassed) * 2 >= fixes.Count;
+            var proof = isMet ? new GradeEvidence(Line: null, Quote: "", IsHelped: false, EvidenceSource.Rules) : null;
+            return graded with { Proof = proof, IsTested = true };
+        }
+
+        return RuleFindings.FindEstimates(_round, point) is { } estimates
+            ? graded with { Proof = GradeEvidence.From(estimates), IsTested = true }
+            : null;
+    }
+
+    /// <summary>An estimate that the app couldn't read, but the candidate confirmed, is only self-assessed.</summary>
+    private IEnumerable<TestResult> ListEstimateTests(ImmutableArray<GradedPoint> points) =>
+        from point in _round.Script.Points
+        join graded in points on RuleFindings.GetPosition(point) equals graded.Place
+        where !point.Numbers.IsEmpty && (graded.IsTested || graded.Proof is null)
+        select new TestResult(
+            TestKind.Estimate,
+            point.Text,
+            graded.IsTested,
+            graded.IsTested ? "The numbers are in the right range." : "I didn't find numbers in the right range.");
 
     private GradedFlag? GradeFlag(RedFlag flag, int number)
     {
         var id = FormatFlagId(number);
-        var proof = ToEvidence(_findings.OpenFlags.FirstOrDefault(open => open.Number == number)?.Said)
+        var proof = GradeEvidence.From(_findings.OpenFlags.FirstOrDefault(open => open.Number == number)?.Said)
             ?? _log.Model?.Marks.GetValueOrDefault(id);
-        return proof is null
-            ? null
-            : new GradedFlag(id, proof, _log.FindCorrection(id) is not null, flag.Open, flag.Read);
+        var correction = _log.FindCorrection(id);
+        return proof is null ? null : new GradedFlag(id, proof, correction is { Claim: null }, flag.Open, flag.Read)
+        {
+            Text = flag.Text,
+            IsPending = correction is null && !_round.IsLegacy,
+        };
     }
 
     private GradedDive GradeDive(int dive, ImmutableArray<GradedPoint> points)
     {
         var replies = _round.Lines
             .Where(line => line is { IsCandidates: true, Words.Length: > 0 } && line.Dive == dive);
-        var words = replies.Sum(line => CandidateSentence.CountWords(line.Words));
+        var words = replies.Sum(line => CandidatePassage.CountWords(line.Words));
         var own = _round.Script.Points.Where(point => point.Dive == dive).Select(RuleFindings.GetPosition).ToList();
         var divePrompt = _round.Mock.Stages[_round.DiveStage].Prompts[dive];
         return new GradedDive(dive, divePrompt, [.. replies.Select(ToReviewLine)])
         {
-            CanPick = words >= CandidateSentence.MinWords,
+            CanPick = words >= CandidatePassage.MinWords,
             Pick = _log.FindPick(dive),
             Suggested = _log.Model?.Dives.FirstOrDefault(pick => pick.Dive == dive)?.Level,
             IsBacked = own.Count == 0
@@ -110,29 +160,4 @@ internal sealed class RoundGrader
                 : points.Any(point => own.Contains(point.Place) && point.Proof is not null),
         };
     }
-
-    private GradedCurveball GradeCurveball(CurveballAnswer answer) => new(
-        _round.Mock.Stages[^1].Prompts[answer.Number],
-        FindCurveballEvidence(answer.Number, CurveballPart.Cause, answer.Cause),
-        FindCurveballEvidence(answer.Number, CurveballPart.Fix, answer.Fix),
-        FindCurveballEvidence(answer.Number, CurveballPart.Price, answer.Price));
-
-    /// <summary>A change to a point such as "Says what it costs" also applies to its curveball.</summary>
-    private GradeEvidence? FindCurveballEvidence(int curveball, CurveballPart part, MatchedQuote? heard)
-    {
-        if (_round.Script.Points.FirstOrDefault(point => point.Curveballs == part) is not { } rubric)
-        {
-            return ToEvidence(heard);
-        }
-
-        var point = GradePoint(rubric);
-        var isRemoved =
-            point is { IsCorrected: true, Proof: null } && FindEvidence(point.Place)?.Line == heard?.Line?.Number;
-        var answers = _round.Lines.FirstOrDefault(line => line.Number == point.Proof?.Line)?.RepliesTo?.Cue
-            is { Move: CueKind.Curveball or CueKind.Run or CueKind.Price } cue && cue.Number == curveball;
-        return isRemoved ? null : ToEvidence(heard) ?? (answers ? point.Proof : null);
-    }
-
-    private static GradeEvidence? ToEvidence(MatchedQuote? heard) =>
-        heard is null ? null : new GradeEvidence(heard.Line?.Number, heard.Quote, heard.IsHelped, EvidenceSource.Rules);
 }

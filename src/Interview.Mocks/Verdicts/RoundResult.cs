@@ -14,7 +14,7 @@ internal sealed record RoundResult(
 /// <summary>Something to do after a round.</summary>
 /// <param name="Kind">What sort of thing.</param>
 /// <param name="Subject">The slug of the topic, or the id of the stage as a question.</param>
-/// <param name="Why">What it makes up for, as a clause, such as "you never worked out the traffic".</param>
+/// <param name="Why">What it makes up for, as a clause, such as "I didn't hear a traffic estimate".</param>
 public sealed record RoundNextStep(RoundNextStepKind Kind, string Subject, string Why);
 
 /// <summary>The kinds of next steps after a round. The member names are persisted.</summary>

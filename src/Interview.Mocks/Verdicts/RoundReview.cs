@@ -5,38 +5,67 @@ using Interview.Questions.Mocks;
 
 namespace Interview.Mocks.Verdicts;
 
-/// <summary>What a round alone has shown: by the rules, by a model, and as the candidate has corrected it.</summary>
+/// <summary>What a solo round has shown: what was tested, and what the candidate confirmed.</summary>
 /// <param name="Points">The points of the rubric that the round could show, in order.</param>
-/// <param name="Flags">The red flags that the candidate stuck to.</param>
+/// <param name="Flags">The red flags that the interviewer raised.</param>
 /// <param name="Dives">The deep dives that count.</param>
-/// <param name="Curveballs">The curveballs that were thrown.</param>
-/// <param name="Sentences">The candidate's sentences that are long enough to claim a point with.</param>
+/// <param name="Curveballs">The curveballs of a legacy round.</param>
 public sealed record RoundReview(
     ImmutableArray<GradedPoint> Points,
     ImmutableArray<GradedFlag> Flags,
     ImmutableArray<GradedDive> Dives,
-    ImmutableArray<GradedCurveball> Curveballs,
-    ImmutableArray<CandidateSentence> Sentences)
+    ImmutableArray<GradedCurveball> Curveballs)
 {
+    /// <summary>Whether it's from data format 3, where phrase matches counted without being confirmed.</summary>
+    internal bool IsLegacy { get; init; }
+
+    internal bool LacksDrawing { get; init; }
+
+    internal ImmutableArray<TestResult> Tests { get; init; } = [];
+
+    internal ImmutableArray<CandidatePassage> Passages { get; init; } = [];
+
     /// <summary>The points available and earned, for one stage or all of them.</summary>
     public Tally ComputeScore(int? stage = null) =>
         Tally.Of(Points.Where(point => point.Place.Stage == (stage ?? point.Place.Stage)).Select(point => point.Score));
 
-    /// <summary>The sentences that no point rests on yet.</summary>
-    public IEnumerable<CandidateSentence> Unused => Sentences.Where(sentence => !Points.Any(
-        point => point.Proof is { Quote.Length: > 0 } proof && sentence.Overlaps(proof.Quote)));
+    internal GradedPoint? FindSelfAssessedPoint(string? id) =>
+        Points.FirstOrDefault(point => $"{point.Place}" == id && !point.IsTested);
+
+    /// <summary>The requested step if it exists, or else the first pending one, if any.</summary>
+    internal string? FindStep(string? requested) =>
+        FindSelfAssessedPoint(requested) is not null || ListSteps().Any(step => step.Id == requested)
+            ? requested
+            : ListSteps().FirstOrDefault(step => step.IsPending).Id;
+
+    /// <summary>The steps of the candidate's review in order: points, red flags, and deep dives.</summary>
+    internal ImmutableArray<(string Id, bool IsPending)> ListSteps() =>
+    [
+        .. Points.Where(point => point.IsPending || point.IsCorrected)
+            .Select(point => ($"{point.Place}", point.IsPending)),
+        .. Flags.Select(flag => (flag.Id, flag.IsPending)),
+        .. Dives.Where(dive => dive.CanPick).Select(dive => (dive.Id, dive.Pick is null)),
+    ];
 }
 
 /// <summary>A graded rubric point.</summary>
 /// <param name="Place">Its place in the mock.</param>
 /// <param name="Proof">What meets it; null where nothing does.</param>
-/// <param name="IsCorrected">Whether the candidate has claimed or removed it.</param>
+/// <param name="IsCorrected">Whether the candidate has confirmed or rejected it.</param>
 /// <param name="Lack">What the verdict says while it's open.</param>
 /// <param name="Topic">What to read then; null where the script names nothing.</param>
 public sealed record GradedPoint(MockPlace Place, GradeEvidence? Proof, bool IsCorrected, string Lack, string? Topic)
 {
-    /// <summary>Whether it counts for the bar: Clarify doesn't, and curveballs have a bar of their own.</summary>
+    /// <summary>Whether it counts toward the bar's points. Those of Clarify and the tested ones don't.</summary>
     public bool IsWeighed { get; init; }
+
+    /// <summary>Whether a test decides it, so that the candidate can't change it.</summary>
+    internal bool IsTested { get; init; }
+
+    internal bool IsPending { get; init; }
+
+    /// <summary>What the listener or a model heard. It doesn't count until it's confirmed.</summary>
+    internal GradeEvidence? Suggestion { get; init; }
 
     /// <summary>A whole point without help, and half of one after the interviewer asked.</summary>
     public double Score => Proof switch { null => 0, { IsHelped: true } => 0.5, _ => 1 };
@@ -48,7 +77,15 @@ public sealed record GradedPoint(MockPlace Place, GradeEvidence? Proof, bool IsC
 /// <param name="IsRemoved">Whether the candidate says that they didn't mean it.</param>
 /// <param name="Lack">What the verdict says about it.</param>
 /// <param name="Topic">What to read.</param>
-public sealed record GradedFlag(string Id, GradeEvidence Proof, bool IsRemoved, string Lack, string Topic);
+public sealed record GradedFlag(string Id, GradeEvidence Proof, bool IsRemoved, string Lack, string Topic)
+{
+    /// <summary>The mistake, as the script describes it.</summary>
+    internal string Text { get; init; } = "";
+
+    internal bool IsPending { get; init; }
+
+    internal bool Counts => !IsPending && !IsRemoved;
+}
 
 /// <summary>A deep dive, and how deep the answer went.</summary>
 /// <param name="Number">Its place in its stage.</param>
@@ -58,6 +95,8 @@ public sealed record GradedDive(int Number, MockPrompt Prompt, ImmutableArray<Re
 {
     /// <summary>The pick that says that none of the answers is close.</summary>
     public const int None = -1;
+
+    internal string Id => FormattableString.Invariant($"dive-{Number}");
 
     /// <summary>Whether enough was said to compare it with an answer.</summary>
     public bool CanPick { get; init; }

@@ -29,8 +29,8 @@ public sealed record RoundVerdict(
 
     private const int MaxReasons = 2;
 
-    /// <summary>How many deep dives still wait for the candidate's pick. Until then, the verdict isn't told.</summary>
-    public int OpenPicks => Review.Dives.Count(dive => dive is { CanPick: true, Pick: null });
+    /// <summary>Whether the candidate has finished the review. Until then, the verdict isn't shown.</summary>
+    public bool IsReviewed => !Review.ListSteps().Any(step => step.IsPending);
 
     /// <summary>A sentence for each level, such as "Senior: lean yes."</summary>
     public IEnumerable<string> Sentences => Bars.Select(
@@ -56,7 +56,7 @@ public sealed record RoundVerdict(
         var aim = bars.FirstOrDefault(bar => bar.Decision != HiringBarDecision.Yes) ?? bars[^1];
         var lacks = new LevelGaps(round, aim).ListByPriority().Take(MaxReasons).ToList();
         var isShort = times.Total.TotalMinutes < MinMinutes || times.Stages.Count < MinStages
-            || round.OwnWords.Sum(words => CandidateSentence.CountWords(words.Text)) < MinWords;
+            || round.OwnWords.Sum(words => CandidatePassage.CountWords(words.Text)) < MinWords;
         return new RoundVerdict(
             review,
             isShort ? [] : bars,

@@ -76,8 +76,13 @@ function carryOver(before, after, exchange) {
   }
 
   const used = before.querySelector(":focus");
+  const offered = before.querySelector("#options");
   const part = exchange();
-  if (used && !used.isConnected) {
+  const options = part.querySelector(":scope > #options");
+  if (used && options && options !== offered && !typed?.value) {
+    options.tabIndex = -1;
+    options.focus(); // the number keys choose, and a second Enter doesn't
+  } else if (used && !used.isConnected) {
     const say = part.querySelector(".say textarea");
     const typing = matchMedia("(pointer: coarse)").matches ? null : say; // a phone's keyboard would hide the answer
     const next = used.matches("button") ? sameButton(part, used) ?? typing ?? part.querySelector("button") : say;

@@ -136,7 +136,7 @@ class MockRoom extends HTMLElement {
     if (answer?.ok && new URL(answer.url).pathname !== location.pathname) {
       location.href = answer.url;
     } else if (answer?.ok) {
-      form.closest("#claims, #repair")?.removeAttribute("open");
+      form.closest("#claims, #fixes")?.removeAttribute("open");
       this.#show(answer.page);
       if (words) {
         this.#turns.take();

@@ -76,7 +76,7 @@ internal sealed partial class AiReviewParser(Round round)
 
     private GradeEvidence? FindEvidence(Entry? entry) =>
         entry?.Quote is { } quote
-        && CandidateSentence.CountWords(quote) is >= CandidateSentence.MinWords and <= MaxWords
+        && CandidatePassage.CountWords(quote) is >= CandidatePassage.MinWords and <= MaxWords
         && round.Lines.FirstOrDefault(line => line.Number == entry.Line) is { IsCandidates: true } line
         && new QuoteVerifier([line.Words]).Contains(quote)
             ? new GradeEvidence(line.Number, quote.Trim().Trim('"', '“', '”'), entry.Help == true, EvidenceSource.Model)
@@ -87,7 +87,7 @@ internal sealed partial class AiReviewParser(Round round)
     {
         var known = round.OwnWords.Select(words => words.Text).Append(MockBrief.Serialize(round))
             .SelectMany(text => Number.Matches(text)).Select(match => match.Value);
-        var isPlain = next.Length <= MaxAdviceLength && CandidateSentence.CountWords(next) <= MaxAdviceWords
+        var isPlain = next.Length <= MaxAdviceLength && CandidatePassage.CountWords(next) <= MaxAdviceWords
             && !next.Any(letter => char.IsControl(letter) || "<>[]`*#".Contains(letter, StringComparison.Ordinal))
             && !next.Contains("://", StringComparison.Ordinal)
             && !Number.Matches(next).Select(match => match.Value).Except(known, StringComparer.Ordinal).Any();

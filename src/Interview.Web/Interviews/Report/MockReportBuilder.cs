@@ -35,6 +35,7 @@ internal sealed class MockReportBuilder(
             Verdict = session.IsStarted && RoundGrader.CanGrade(session)
                 ? RoundVerdict.Of(round, new ReviewLog(session.Events))
                 : null,
+            Round = round,
             IsInBank = bank.Mocks.Any(mock => mock.Slug == session.Mock),
             Lines = [.. round.Lines.Select(RoundGrader.ToReviewLine).Where(line => line.Words.Length > 0)],
             MissingParts = round.Board.Boxes.IsEmpty ? [] : DrawingGaps.Find(round.Mock.Diagram, round.Board),
@@ -89,7 +90,11 @@ internal sealed class MockReportBuilder(
         let place = new MockPlace(stage, prompt.Index)
         let words = string.Join('\n', ListPredictions(round, prompt.Index))
         where words.Length > 0 || round.Session.Has(MockEventKind.Answered, place)
-        select new ThrownCurveball(prompt.Item, words, runs.IsFixed(round.Mock, round.Session, place));
+        let isRepaired = round.IsLegacy ? runs.IsFixed(round.Mock, round.Session, place) : null
+        select new ThrownCurveball(prompt.Item, words, isRepaired)
+        {
+            Fix = FixChoice.ListForCurveball(round, prompt.Index).FirstOrDefault(),
+        };
 
     private static IEnumerable<string> ListPredictions(Round round, int curveball) =>
         from line in round.Lines

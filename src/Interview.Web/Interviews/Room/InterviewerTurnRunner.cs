@@ -1,6 +1,5 @@
 using Interview.Data.Mocks;
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Runs;
 using Interview.Questions;
 using Interview.Web.Interviews.Ai.Turns;
 
@@ -8,7 +7,7 @@ namespace Interview.Web.Interviews.Room;
 
 /// <summary>Runs the app's turn as the interviewer, using the rules or the operator's model.</summary>
 internal sealed class InterviewerTurnRunner(
-    MockSessions sessions, QuestionBank bank, MockRuns runs, AiInterviewer model, TimeProvider time)
+    MockSessions sessions, QuestionBank bank, AiInterviewer model, TimeProvider time)
 {
     /// <summary>Whether a turn may have to wait for a model.</summary>
     public bool CanBeSlow => model.IsOn;
@@ -23,7 +22,7 @@ internal sealed class InterviewerTurnRunner(
     {
         if (await sessions.Find(user, id, cancel) is not { IsAlone: true, IsEnded: false } session
             || Round.Of(bank, session, await sessions.Papers(session, cancel: cancel)) is not { } round
-            || ScriptedInterviewer.TakeTurn(round, runs, time.GetUtcNow(), idle) is not [_, ..] proposed)
+            || ScriptedInterviewer.TakeTurn(round, time.GetUtcNow(), idle) is not [_, ..] proposed)
         {
             return false;
         }

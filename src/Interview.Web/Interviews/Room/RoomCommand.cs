@@ -31,6 +31,10 @@ internal sealed class RoomCommand
     [FromForm]
     public string? Intent { get; init; }
 
+    /// <summary>The label of the chosen prediction or fix.</summary>
+    [FromForm]
+    public string? Option { get; init; }
+
     /// <summary>The sizing sheet with its results, which only the browser computes.</summary>
     [FromForm]
     public string? Results { get; init; }

@@ -20,7 +20,6 @@ internal static class RoomCommandEndpoints
         [AsParameters] RoomCommand move,
         QuestionBank bank,
         MockSessions sessions,
-        MockRuns runs,
         InterviewerTurnRunner turns,
         TimeProvider time,
         HttpContext context)
@@ -45,7 +44,7 @@ internal static class RoomCommandEndpoints
         var known = session.Role == MockRole.Candidate ? papers : null;
         var design = round is null
             ? null
-            : FindScriptHandler(round, move, time) ?? FindDesignHandler(round, move, bank, runs, cancel);
+            : FindScriptHandler(round, move, time) ?? FindDesignHandler(round, move, bank, cancel);
         var step = design is not null
             ? now => design(Round.Of(bank, now, known)!)
             : FindClockHandler(move.Act)
@@ -129,7 +128,7 @@ internal static class RoomCommandEndpoints
 
     /// <summary>The handler for a design round's button, or null if there's no such button.</summary>
     private static Func<Round, NewMockEvent[]>? FindDesignHandler(
-        Round before, RoomCommand move, QuestionBank bank, MockRuns runs, CancellationToken cancel)
+        Round before, RoomCommand move, QuestionBank bank, CancellationToken cancel)
     {
         var (mock, place) = (before.Mock, MockPlace.Read(move.Place ?? ""));
         return move.Act switch
@@ -137,6 +136,7 @@ internal static class RoomCommandEndpoints
             "say" when FormText.NormalizeLines(move.Text) is { Length: > 0 } words =>
                 round => [CreateMessageEvent(round, words)],
             "choose" => round => ScriptedInterviewer.ReplyToChoice(round, move.Intent),
+            "option" when place is not null => round => CurveballChoice.Choose(round, place, move.Option ?? ""),
             "next" => round => RoundAgenda.AskNextQuestion(round, round.Stage),
             "hint" => round => round.Session.IsAlone && QuestionResponder.GiveHint(round) is { } hint ? [hint] : [],
             "interrupt" => round =>
@@ -149,7 +149,7 @@ internal static class RoomCommandEndpoints
             "answer" when mock.FindPrompt(place) is not null => round =>
                 !round.Session.IsAlone ? [new(MockRole.Interviewer, MockEventKind.Answered, $"{place}")]
                 : place!.Stage == round.LastStage && !round.Session.Has(MockEventKind.Answered, place)
-                    ? Curveballs.Run(round, place.Number, runs)
+                    ? Curveballs.AskForPrediction(round, place.Number)
                 : [],
             "mark" when mock.FindPoint(place) is not null && MockGrades.IsValidGrade(move.Mark ?? "") =>
                 round => [new(round.Session.Role, MockEventKind.Marked, $"{place} {move.Mark}")],

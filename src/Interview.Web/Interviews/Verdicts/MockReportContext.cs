@@ -13,6 +13,9 @@ public sealed record MockReportContext(Guid Session, string Address, bool IsOwn,
     /// <summary>The URL of a transcript line.</summary>
     public string GetLineUrl(int number) => FormattableString.Invariant($"{Address}#line-{number}");
 
+    /// <summary>The URL of a step of the review.</summary>
+    public string GetStepUrl(string step) => $"{Address}?claim={step}";
+
     /// <summary>A clause as a sentence.</summary>
     public static string ToSentence(string clause) => $"{char.ToUpperInvariant(clause[0])}{clause[1..]}.";
 }

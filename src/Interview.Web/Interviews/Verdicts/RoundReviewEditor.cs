@@ -23,44 +23,37 @@ internal sealed class RoundReviewEditor(MockSessions sessions, QuestionBank bank
             ? [ReviewLog.CreateEvent(pick)]
             : null);
 
-    /// <summary>"I did say that": requires one of the candidate's own sentences that no other point uses.</summary>
-    public Task<bool> ClaimPoint(
-        Guid user, Guid id, string point, string sentence) => Update(user, id, (round, review) =>
-        review.Points.FirstOrDefault(gradedPoint => $"{gradedPoint.Place}" == point) is { Proof: null } open
-        && review.Unused.FirstOrDefault(own => own.Text == sentence) is { } own
-            ? [ReviewLog.CreateEvent(new GradeCorrection(
-                point,
-                new GradeEvidence(
-                    own.Line, own.Text, RoundGrader.IsHelped(round, open.Place, own.Line), EvidenceSource.Candidate)))]
-            : null);
-
-    /// <summary>"I didn't mean that": removes the evidence for a point or flag.</summary>
-    public Task<bool> RemoveEvidence(Guid user, Guid id, string mark) => Update(user, id, (_, review) =>
-        review.Points.Any(point => $"{point.Place}" == mark && point is { Proof: not null, IsCorrected: false })
-        || review.Flags.Any(flag => flag.Id == mark && !flag.IsRemoved)
-            ? [ReviewLog.CreateEvent(new GradeCorrection(mark, Claim: null))]
-            : null);
-
-    /// <summary>Takes a correction back. A claim with the words that this brings back goes, too.</summary>
-    public Task<bool> Undo(Guid user, Guid id, string mark) => Update(user, id, (round, review) =>
+    /// <summary>Confirms a red flag, or a point with one of the candidate's own passages.</summary>
+    public Task<bool> Confirm(Guid user, Guid id, string mark, string text) => Update(user, id, (round, review) =>
     {
-        if (new ReviewLog(round.Session.Events).FindCorrection(mark) is null)
+        if (review.Flags.FirstOrDefault(flag => flag.Id == mark) is { } confirmed)
+        {
+            return [ReviewLog.CreateEvent(new GradeCorrection(mark, confirmed.Proof))];
+        }
+
+        if (review.FindSelfAssessedPoint(mark) is not { } point
+            || review.Passages.FirstOrDefault(passage => passage.Text == text) is not { } cited)
         {
             return null;
         }
 
-        var undone = ReviewLog.CreateEvent(new GradeCorrection(mark, Claim: null, IsUndone: true));
-        var back = RoundGrader.Grade(round, BuildLogWith(round, [undone])).Points
-            .FirstOrDefault(point => $"{point.Place}" == mark);
-        var doubled = from point in review.Points
-                      where point != back
-                          && point.Proof?.By == EvidenceSource.Candidate
-                          && back?.Proof is { Quote.Length: > 0 }
-                          && new CandidateSentence(Line: null, Stage: null, point.Proof.Quote)
-                              .Overlaps(back.Proof.Quote)
-                      select ReviewLog.CreateEvent(new GradeCorrection($"{point.Place}", Claim: null, IsUndone: true));
-        return [undone, .. doubled];
+        var isHelped = RoundGrader.IsHelped(round, point.Place, cited.Line?.Number)
+            || (cited.Overlaps(point.Suggestion) && point.Suggestion!.IsHelped);
+        var evidence = new GradeEvidence(cited.Line?.Number, cited.Text, isHelped, EvidenceSource.Candidate);
+        return [ReviewLog.CreateEvent(new GradeCorrection(mark, evidence))];
     });
+
+    /// <summary>Rejects a point or a red flag.</summary>
+    public Task<bool> Reject(Guid user, Guid id, string mark) => Update(user, id, (_, review) =>
+        review.FindSelfAssessedPoint(mark) is not null || review.Flags.Any(flag => flag.Id == mark)
+            ? [ReviewLog.CreateEvent(new GradeCorrection(mark, Claim: null))]
+            : null);
+
+    /// <summary>Restores what the interviewer heard in a legacy round.</summary>
+    public Task<bool> Undo(Guid user, Guid id, string mark) => Update(user, id, (round, _) =>
+        round.IsLegacy && new ReviewLog(round.Session.Events).FindCorrection(mark) is not null
+            ? [ReviewLog.CreateEvent(new GradeCorrection(mark, Claim: null, IsUndone: true))]
+            : null);
 
     /// <summary>Adds the next steps to the coach's list, or removes them.</summary>
     public Task<bool> SetPlanned(Guid user, Guid id, bool isPlanned) => Update(user, id, (_, _) => [], isPlanned);
@@ -106,7 +99,7 @@ internal sealed class RoundReviewEditor(MockSessions sessions, QuestionBank bank
             var changes = round is null ? null : change(round, RoundGrader.Grade(round, log));
             isDone = changes is not null;
             return changes is not null && RoundVerdict.Of(round!, BuildLogWith(round!, changes)) is var verdict
-                && verdict.OpenPicks == 0
+                && verdict.IsReviewed
                     ? [.. changes, ReviewLog.CreateEvent(verdict.ToResult(isPlanned ?? log.Result?.IsPlanned ?? true))]
                     : changes ?? [];
         }) && isDone;

@@ -29,7 +29,7 @@ internal static class RoundReviewEndpoints
         HttpContext context)
     {
         if (context.User.GetVisitorId() is not { } user
-            || await sessions.Find(user, id, context.RequestAborted) is not { IsAlone: true })
+            || await sessions.Find(user, id, context.RequestAborted) is not { IsAlone: true } session)
         {
             return TypedResults.NotFound();
         }
@@ -39,8 +39,8 @@ internal static class RoundReviewEndpoints
         {
             "pick" => ParseNumber(about) is { } dive && number is { } level
                 && await reviews.SavePick(user, id, new DivePick(dive, level)),
-            "claim" => await reviews.ClaimPoint(user, id, mark, value ?? ""),
-            "remove" => await reviews.RemoveEvidence(user, id, mark),
+            "claim" when !string.IsNullOrEmpty(value) => await reviews.Confirm(user, id, mark, value),
+            "claim" or "remove" => await reviews.Reject(user, id, mark),
             "undo" => await reviews.Undo(user, id, mark),
             "plan" => await reviews.SetPlanned(user, id, value == "on"),
             null => await reviews.RequestAiReview(user, id, number ?? 0, context),
@@ -49,19 +49,12 @@ internal static class RoundReviewEndpoints
         var place = act switch
         {
             _ when !isDone => act is null ? "" : $"?{Stale}=true",
-            "pick" => await GetAnchorAfterPick(user, id, sessions, mark),
             "plan" => "#next",
-            null => "",
+            _ when act is null or "pick" || new ReviewLog(session.Events).Result is null => "",
             _ => $"#{GetAnchor(mark)}",
         };
         return TypedResults.LocalRedirect(MockReportEndpoints.GetUrl(id) + place);
     }
-
-    /// <summary>Keeps the pick in view, unless it completes the verdict, in which case the verdict is shown.</summary>
-    private static async Task<string> GetAnchorAfterPick(Guid user, Guid id, MockSessions sessions, string dive) =>
-        await sessions.Find(user, id) is { } session && new ReviewLog(session.Events).Result is not null
-            ? "#verdict"
-            : FormattableString.Invariant($"#dive-{ParseNumber(dive)}");
 
     private static int? ParseNumber(string? text) =>
         int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : null;

@@ -1,0 +1,79 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
+using Interview.Mocks.Rounds;
+
+namespace Interview.Mocks.Conversation;
+
+/// <summary>The options that the candidate can choose from right now: predictions or fixes.</summary>
+/// <param name="Curveball">The curveball's index.</param>
+/// <param name="Kind">What's being chosen.</param>
+/// <param name="Options">The labels, shuffled for this round, with the way out last.</param>
+internal sealed record CurveballChoice(int Curveball, ChoiceKind Kind, ImmutableArray<string> Options)
+{
+    public const string UnsureLabel = "I don't know";
+
+    public static CurveballChoice? Find(Round round)
+    {
+        var cue = round.GetLines(CueKind.Curveball, CueKind.Predict, CueKind.Run, CueKind.ChooseFix)
+            .LastOrDefault()?.Cue;
+        if (cue is null || round.Script.Curveballs.ElementAtOrDefault(cue.Number) is not { } curveball)
+        {
+            return null;
+        }
+
+        if (cue.Move == CueKind.Predict && curveball.Prediction is { } prediction)
+        {
+            return new(cue.Number, ChoiceKind.Prediction, [.. Shuffle(round, prediction.Options), UnsureLabel]);
+        }
+
+        // With a partner, the candidate answers aloud, so the options come with the run.
+        var isOffered = round.Session.IsAlone
+            ? cue.Move == CueKind.ChooseFix
+            : round.Session.Has(MockEventKind.Answered, new MockPlace(round.LastStage, cue.Number));
+        var tried = FixChoice.ListForCurveball(round, cue.Number).ConvertAll(choice => choice.Text);
+        var untried = Shuffle(round, curveball.Options.Select(fix => fix.Text).Except(tried, StringComparer.Ordinal));
+        return !isOffered || untried.IsEmpty ? null
+            : tried.Count == 0 ? new(cue.Number, ChoiceKind.Fix, untried.Add(FixChoice.NoneLabel))
+            : new(cue.Number, ChoiceKind.AnotherFix, untried);
+    }
+
+    /// <summary>Records a choice. An option that's no longer offered, as in a stale tab, is ignored.</summary>
+    public static NewMockEvent[] Choose(Round round, MockPlace place, string label)
+    {
+        if (Find(round) is not { } choice || place != new MockPlace(round.LastStage, choice.Curveball)
+            || !choice.Options.Contains(label, StringComparer.Ordinal))
+        {
+            return [];
+        }
+
+        var curveball = round.Script.Curveballs[choice.Curveball];
+        if (choice.Kind != ChoiceKind.Prediction)
+        {
+            return [FixChoice.CreateEvent(place, curveball.Options.ToList().FindIndex(fix => fix.Text == label))];
+        }
+
+        var option = curveball.Prediction!.Options.IndexOf(label, StringComparer.Ordinal);
+        var remark = option < 0
+            ? new Cue(CueKind.Predicted, place.Number).Say("Let's find out.")
+            : new Cue(CueKind.Predicted, $"{place.Number}+{option}").Say(option == 0
+                ? $"You predicted “{label}”, and the run agrees."
+                : $"You predicted “{label}”, but the answer is “{curveball.Prediction.Options[0]}”.");
+        return [remark, .. Curveballs.ShowRun(round, place.Number)];
+    }
+
+    private static ImmutableArray<string> Shuffle(Round round, IEnumerable<string> labels) =>
+    [
+        .. labels.OrderBy(label =>
+            BitConverter.ToUInt64(SHA256.HashData(Encoding.UTF8.GetBytes($"{round.Session.Id}{label}")))),
+    ];
+}
+
+internal enum ChoiceKind
+{
+    Prediction,
+    Fix,
+
+    /// <summary>A fix after the first, which runs but doesn't count.</summary>
+    AnotherFix,
+}

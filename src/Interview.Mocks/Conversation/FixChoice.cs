@@ -1,0 +1,46 @@
+using System.Globalization;
+using Interview.Mocks.Rounds;
+using Interview.Questions.Scripts;
+
+namespace Interview.Mocks.Conversation;
+
+/// <summary>A fix that the candidate chose, stored as a <see cref="MockEventKind.Repaired"/> event.</summary>
+/// <param name="Curveball">The curveball's index.</param>
+/// <param name="Option">The fix, or null for "None of these".</param>
+internal sealed record FixChoice(int Curveball, FixOption? Option)
+{
+    public const string NoneLabel = "None of these";
+
+    private const string Tag = "option";
+
+    public string Text => Option?.Text ?? NoneLabel;
+
+    /// <summary>The result, and whether it comes from a run.</summary>
+    public string Outcome => Option switch
+    {
+        null => "I can't run your own fix, so I can't say whether it works.",
+        { Run: not null, Holds: true } => "I ran it, and it holds.",
+        { Run: not null } => "I ran it, and it fails.",
+        { Holds: true } => "That works, but I haven't run it: the simulator can't model it.",
+        _ => "That doesn't fix it. I haven't run it: the simulator can't model it.",
+    };
+
+    public static NewMockEvent CreateEvent(MockPlace place, int option) =>
+        new(MockRole.Candidate, MockEventKind.Repaired, FormattableString.Invariant($"{place} {Tag} {option}"));
+
+    public static FixChoice? Parse(MockScript script, MockEvent mockEvent) =>
+        mockEvent.Kind == MockEventKind.Repaired
+        && mockEvent.Text.Split(' ') is [var position, Tag, var option]
+        && MockPlace.Read(position) is { Number: var number }
+        && script.Curveballs.ElementAtOrDefault(number) is { } curveball
+            ? new(number, curveball.Options.ElementAtOrDefault(int.Parse(option, CultureInfo.InvariantCulture)))
+            : null;
+
+    /// <summary>Lists the choices in order. Only the first one counts.</summary>
+    public static List<FixChoice> ListForCurveball(Round round, int curveball) =>
+    [
+        .. round.Session.Events.Select(mockEvent => Parse(round.Script, mockEvent))
+            .OfType<FixChoice>()
+            .Where(choice => choice.Curveball == curveball),
+    ];
+}
