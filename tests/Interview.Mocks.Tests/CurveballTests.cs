@@ -1,6 +1,9 @@
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Runs;
+using Interview.Mocks.Verdicts;
+using Interview.Questions.Scripts;
+using Interview.Questions.Tests;
 
 namespace Interview.Mocks.Tests;
 
@@ -17,77 +20,114 @@ public sealed class CurveballTests
         Assert.StartsWith($"Now let me break it. {curveball}", round.Skip(4), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void A_run_speaks_of_the_system_of_the_mock()
+    [Theory]
+    [InlineData("Select the alias", "I ran it, and it fails.", "Here's one that works. Make the alias")]
+    [InlineData("Upsert", "That doesn't fix it. I haven't run it", "Here's one that works.")]
+    [InlineData("None of these", "I can't run your own fix", "Here's one that works.")]
+    [InlineData("Make the alias", "I ran it, and it holds.", "What does that cost us?")]
+    public void The_chosen_fix_decides_and_the_typed_words_do_not(string option, string outcome, string reply)
     {
-        var mock = new PlayedRound().Round.Mock;
+        var played = PlayToTheFixes();
 
-        var scenes = mock.Stages[^1].Prompts.Select((prompt, number) =>
-            PlayedRound.Runs.Find(prompt.Run!, PlayedRound.Runs.GetVocabulary(mock, number))!.Stage.Scene);
-
-        Assert.All(scenes, scene => Assert.DoesNotMatch("(?i)profile|ticket|buyer", scene));
+        Assert.StartsWith(reply, played.Choose(option), StringComparison.Ordinal);
+        Assert.StartsWith(outcome, FixChoice.ListForCurveball(played.Round, 1)[0].Outcome, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Every_fix_that_the_interviewer_runs_holds() => Assert.Empty(
-        from mock in PlayedRound.Bank.Mocks
-        from fix in PlayedRound.Bank.Scripts.Of(mock).Curveballs.SelectMany(curveball => curveball.LegacyFixes)
-        where fix.Run is not null && !PlayedRound.Runs.Find(fix.Run)!.IsKept
-        select $"{mock.Slug}: {fix.Run}");
+    public void Only_the_first_choice_counts()
+    {
+        var played = PlayToTheFixes();
+        played.Choose("Select the alias");
+
+        played.Choose("Make the alias");
+
+        Assert.Empty(CurveballChoice.Choose(played.Round, new MockPlace(4, 1), "4"));
+        Assert.DoesNotContain(TestedAnswer.ListForCurveballs(played.Round), test => test.IsPassed);
+    }
+
+    [Fact]
+    public void The_options_stay_when_the_interviewer_asks_something_else()
+    {
+        var played = PlayToTheFixes();
+
+        played.Until(TimeSpan.FromMinutes(42));
+
+        Assert.Equal(CueKind.Worry, played.Round.Open!.Cue!.Move);
+        Assert.Equal(ChoiceKind.Fix, CurveballChoice.Find(played.Round)!.Kind);
+    }
+
+    [Fact]
+    public void Each_fix_comes_first_about_equally_often()
+    {
+        var session = PlayToTheFixes().Session;
+
+        var counts = Enumerable.Range(0, 400)
+            .Select(seed => Round.Of(PlayedRound.Bank, session with { Id = new Guid(seed, 0, 0, new byte[8]) })!)
+            .CountBy(round => CurveballChoice.Find(round)!.Options[0], StringComparer.Ordinal);
+
+        Assert.All(counts, count => Assert.InRange(count.Value, 60, 130));
+    }
 
     [Theory]
-    [InlineData("I would select first and insert if it is free")]
-    [InlineData("A unique constraint on the alias rejects the second one")]
-    public void The_interviewer_names_the_fix_that_ran_and_does_not_call_it_the_candidates(string answer)
+    [InlineData(1)]
+    [InlineData(-1)]
+    public void Choosing_by_length_does_no_better_than_chance(int direction)
     {
-        var round = new PlayedRound();
-        round.Draw("API → DB");
-        round.Skip(4);
+        var options = Scripts.SelectMany(script => script.Curveballs, (_, curveball) => curveball.Options).ToList();
+        var chance = options.Average(fixes => (double)fixes.Count(fix => fix.Holds) / fixes.Length);
 
-        Assert.Matches(
-            @"^I can't run your own design, so I ran a standard fix\. .+: .+\. That one holds, so compare",
-            round.Say(answer));
+        var score = options.Average(fixes => fixes.MaxBy(fix => direction * fix.Text.Length)!.Holds ? 1 : 0);
+
+        Assert.InRange(score, chance - 0.1, chance + 0.05);
     }
 
     [Fact]
-    public void Every_fix_that_the_interviewer_runs_has_a_description() => Assert.Empty(
-        from mock in PlayedRound.Bank.Mocks
-        from curveball in PlayedRound.Bank.Scripts.Of(mock).Curveballs.Index()
-        from fix in curveball.Item.LegacyFixes
-        where fix.Run is not null && PlayedRound.Runs.DescribeFix(mock, curveball.Index, fix.Run).Length == 0
-        select $"{mock.Slug}: {fix.Run}");
-
-    [Fact]
-    public void A_retold_run_keeps_its_nodes_apart() => Assert.Empty(
-        from mock in PlayedRound.Bank.Mocks
-        from curveball in PlayedRound.Bank.Scripts.Of(mock).Curveballs.Index()
-        from address in curveball.Item.LegacyFixes.Select(fix => fix.Run).Append(mock.Stages[^1].Prompts[curveball.Index].Run)
-        where address is not null
-        let run = PlayedRound.Runs.Find(address, curveball.Item.Words)!
-        where run.Stage.Situation.Stage.SelectMany(row => row.Nodes).CountBy(node => node.Name)
-            .Any(one => one.Value > 1)
-        select $"{mock.Slug}: {address}");
-
-    [Fact]
-    public void A_repair_by_the_form_counts_as_the_fix_once_it_holds()
+    public void Every_shipped_script_has_predictions_fixes_and_model_sentences() => Assert.All(Scripts, script =>
     {
-        var round = new PlayedRound();
-        round.Draw("API → DB");
-        round.Skip(4);
-        round.Say("Both get it.");
-        var broken = CurveballFixAttempt.Of(round.Round.Mock, new MockPlace(4, 1))!;
+        Assert.DoesNotContain(script.Curveballs, curveball => curveball
+            is { Prediction: null } or { Options: [] } or { ModelCause: null } or { ModelPrice: null });
+        Assert.DoesNotContain(script.Points, point => point is { Model: null, Curveballs: null } or { Unheard: null });
+    });
 
-        Assert.Empty(Repaired(broken));
-        Assert.Null(RuleFindings.GetCurveballAnswer(round.Round, 1).Fix);
-        Assert.Equal(
-            "What does that cost us?",
-            Repaired(broken with { Settings = broken.Broken.With([new("style", "for-update")]).Settings }));
-        Assert.NotNull(RuleFindings.GetCurveballAnswer(round.Round, 1).Fix);
+    [Fact]
+    public void Every_shipped_outcome_is_proved() => Assert.Empty(CurveballChecks.FindFaults(PlayedRound.Bank));
 
-        string Repaired(CurveballFixAttempt repair)
-        {
-            round.Add([new(MockRole.Candidate, MockEventKind.Repaired, $"{repair}")]);
-            return round.Add(round.Turn());
-        }
+    [Theory]
+    [InlineData("w=2&r=2", "r=2", "says that this fix holds")]
+    [InlineData("n=5", "w=3", "says that this fix fails")]
+    [InlineData("overlap=0", "overlap=1", "overlap is 0, not 1")]
+    [InlineData("[Always, Twice]", "[Always]", "too few options")]
+    [InlineData("fix: Retry", "fix: Add replicas", "the same text")]
+    public void Lint_reports_a_wrong_outcome_or_poor_options(string right, string wrong, string problem)
+    {
+        const string Script = """
+            curveballs:
+              - curveball: One replica confirms, and one answers.
+                prediction: { ask: "Do they overlap?", right: Not always, fact: overlap=0, wrong: [Always, Twice] }
+                fixes:
+                  - { fix: Use majorities, outcome: holds, settings: w=2&r=2, why: They overlap. }
+                  - { fix: Add replicas, outcome: fails, settings: n=5, why: They needn't overlap. }
+                  - { fix: Retry, outcome: fails, why: It can miss again. }
+            """;
+        using var folder = new ContentFolder().Write("mocks/lost-read.md", Samples.Mock)
+            .Write("interviewer/answers/lost-read.yaml", Script.Replace(right, wrong, StringComparison.Ordinal));
+        var bank = folder.Load();
+
+        var fault = Assert.Single(CurveballChecks.FindFaults(bank).Concat(bank.Scripts.Faults));
+
+        Assert.Contains(problem, fault.Problem, StringComparison.Ordinal);
+    }
+
+    private static IEnumerable<MockScript> Scripts => PlayedRound.Bank.Mocks.Select(PlayedRound.Bank.Scripts.Of);
+
+    private static PlayedRound PlayToTheFixes()
+    {
+        var played = new PlayedRound();
+        played.Draw("API → DB");
+        played.Skip(4);
+        played.Say("Both get it.");
+        Assert.StartsWith("You predicted “1”, but the answer is “4”.", played.Choose("1"), StringComparison.Ordinal);
+        Assert.Equal("Which is closest?", played.Say("I would select first and insert if it is free"));
+        return played;
     }
 }

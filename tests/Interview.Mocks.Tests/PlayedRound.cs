@@ -61,6 +61,7 @@ internal sealed class PlayedRound
             round.Until(TimeSpan.ParseExact(line[0], @"m\:ss", CultureInfo.InvariantCulture));
             _ = line[2] == "(goes on)" ? round.GoOn()
                 : line[2].StartsWith("(draws ", StringComparison.Ordinal) ? round.Draw(line[2][7..^1])
+                : line[2].StartsWith("(chooses ", StringComparison.Ordinal) ? round.Choose(line[2][9..^1])
                 : round.Say(line[2]);
         }
 
@@ -82,9 +83,20 @@ internal sealed class PlayedRound
         Add([new(MockRole.Candidate, MockEventKind.Said, words)]);
     }
 
+    /// <summary>Chooses the prediction or fix that starts with some words, and returns the reply.</summary>
+    public string Choose(string start)
+    {
+        Note($"(chooses {start})");
+        var choice = CurveballChoice.Find(Round)!;
+        var label = choice.Options.Order(StringComparer.Ordinal)
+            .First(option => option.StartsWith(start, StringComparison.Ordinal));
+        return Add(CurveballChoice.Choose(Round, new MockPlace(Round.LastStage, choice.Curveball), label))
+            + Add(Turn());
+    }
+
     /// <summary>What the rules would say now.</summary>
     public NewMockEvent[] Turn() => ScriptedInterviewer.TakeTurn(
-        Round, Runs, Start + Now, Now - _activeAt < LongestIdle ? Now - _activeAt : LongestIdle);
+        Round, Start + Now, Now - _activeAt < LongestIdle ? Now - _activeAt : LongestIdle);
 
     /// <summary>The candidate presses the button to the next stage.</summary>
     public string GoOn()

@@ -4,7 +4,7 @@ using Interview.Mocks.Whiteboards;
 
 namespace Interview.Mocks.Tests;
 
-/// <summary>What the whole rounds come to, once the candidate has picked the closest answers.</summary>
+/// <summary>What the whole rounds come to, once the candidate has reviewed them.</summary>
 public sealed class VerdictTests
 {
     private const int None = GradedDive.None;
@@ -22,9 +22,10 @@ public sealed class VerdictTests
 
         Assert.Equal(["Mid-level: not yet."], verdict.Sentences);
         Assert.Equal<string>(
-            ["two URLs can end up with the same code", "you didn't say what a redirect looks up"], verdict.Reasons);
+            ["two URLs can end up with the same code", "you chose a working fix for 0 of 2 curveballs"],
+            verdict.Reasons);
         Assert.Equal((RoundNextStepKind.Read, "ordering/unique-ids"), (verdict.Next[0].Kind, verdict.Next[0].Subject));
-        Assert.Equal((0.25, 0.5, 1), (verdict.Bars[0].Points.Share, verdict.Bars[0].Parts, verdict.Bars[0].Flags));
+        Assert.Equal((0.4, 1), (verdict.Bars[0].Tested.Share, verdict.Bars[0].Flags));
     }
 
     [Fact]
@@ -35,7 +36,7 @@ public sealed class VerdictTests
         Assert.Equal(["Senior: yes.", "Staff: not yet."], verdict.Sentences);
         Assert.Equal("two of three deep dives stopped at a senior's answer", Assert.Single(verdict.Reasons));
         Assert.Equal(RoundNextStepKind.Deepen, Assert.Single(verdict.Next).Kind);
-        Assert.Equal((1, 3, 0), (verdict.Bars[0].Points.Share, verdict.Bars[0].Parts, verdict.Bars[0].Flags));
+        Assert.Equal((1, 1, 0), (verdict.Bars[0].Points.Share, verdict.Bars[0].Tested.Share, verdict.Bars[0].Flags));
     }
 
     [Fact]
@@ -59,18 +60,6 @@ public sealed class VerdictTests
             ReviewLog.CreateEvent(new GradeCorrection("3.2", null)));
 
         Assert.Equal((Staff, Mid), (verdict.Review.Dives[1].Pick, verdict.Review.Dives[1].Depth));
-    }
-
-    [Fact]
-    public void Three_of_the_four_with_depth_among_them_are_a_lean_yes()
-    {
-        var review = Of(Strong.Value, Senior, Senior, Senior).Review;
-
-        Assert.Equal(
-            HiringBarDecision.LeanYes, new HiringBar(InterviewLevel.Senior, review with { Curveballs = [] }).Decision);
-        Assert.Equal(
-            HiringBarDecision.NotYet,
-            new HiringBar(InterviewLevel.Senior, review with { Curveballs = [], Points = [] }).Decision);
     }
 
     [Fact]
@@ -112,9 +101,46 @@ public sealed class VerdictTests
             Assert.NotEmpty(DrawingGaps.Find(mock.Diagram, played.Round.Board));
         });
 
+    [Fact]
+    public void Too_few_points_allow_a_lean_yes_but_no_tests_or_no_drawing_do_not()
+    {
+        var bar = Of(Strong.Value, Senior, Senior, Senior).Bars[0];
+
+        Assert.Equal(HiringBarDecision.LeanYes, (bar with { Review = bar.Review with { Points = [] } }).Decision);
+        Assert.Equal(HiringBarDecision.NotYet, (bar with { Review = bar.Review with { Tests = [] } }).Decision);
+
+        var undrawn = PlayedRound.Replay("strong", InterviewLevel.Senior);
+        undrawn.Draw("Box");
+        var verdict = Of(undrawn, Senior, Senior, Senior);
+
+        Assert.Equal(["Senior: not yet."], verdict.Sentences);
+        Assert.Equal("I didn't see a drawing of your design", verdict.Reasons[0]);
+    }
+
+    [Fact]
+    public void Nothing_that_was_only_heard_counts_before_the_review()
+    {
+        var verdict = RoundVerdict.Of(PlayedRound.Replay("weak", InterviewLevel.Mid).Round, new ReviewLog([]));
+
+        Assert.False(verdict.IsReviewed);
+        Assert.NotEmpty(verdict.Review.Flags);
+        Assert.Equal((0, 0), (verdict.Bars[0].Points.Sum, verdict.Bars[0].Flags));
+        Assert.All(verdict.Review.Points, point => Assert.Matches("^I didn't hear ", point.Lack));
+    }
+
     private static RoundVerdict Of(PlayedRound round, params int[] picks) =>
         Of(round, [.. picks.Select((level, dive) => ReviewLog.CreateEvent(new DivePick(dive, level)))]);
 
-    private static RoundVerdict Of(PlayedRound round, params NewMockEvent[] noted) => RoundVerdict.Of(
-        round.Round, new ReviewLog(noted.Select(one => new MockEvent(0, default, one.By, one.Kind, one.Text))));
+    /// <summary>Reviews a round as someone who agrees with every suggestion.</summary>
+    private static RoundVerdict Of(PlayedRound round, params NewMockEvent[] noted)
+    {
+        var review = RoundGrader.Grade(round.Round, new ReviewLog([]));
+        var events = review.Points.Select(point => new GradeCorrection($"{point.Place}", point.Suggestion))
+            .Concat(review.Flags.Select(flag => new GradeCorrection(flag.Id, flag.Proof)))
+            .Select(ReviewLog.CreateEvent)
+            .Concat(noted);
+        return RoundVerdict.Of(
+            round.Round,
+            new ReviewLog(events.Select(step => new MockEvent(0, default, step.By, step.Kind, step.Text))));
+    }
 }

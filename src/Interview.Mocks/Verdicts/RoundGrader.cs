@@ -21,7 +21,7 @@ internal sealed class RoundGrader
     private readonly RuleFindings _findings;
     private readonly ReviewLog _log;
     private readonly ImmutableArray<CandidatePassage> _passages;
-    private readonly ImmutableArray<TestResult> _curveballTests;
+    private readonly ImmutableArray<TestedAnswer> _curveballTests;
 
     private RoundGrader(Round round, ReviewLog log)
     {
@@ -29,7 +29,7 @@ internal sealed class RoundGrader
         _findings = RuleFindings.Of(round);
         _log = log;
         _passages = CandidatePassage.ListForRound(round);
-        _curveballTests = [.. TestResult.ListForCurveballs(round)];
+        _curveballTests = [.. TestedAnswer.ListForCurveballs(round)];
     }
 
     /// <summary>Whether a round is graded from its text. Rounds with a partner or legacy grades aren't.</summary>
@@ -120,11 +120,11 @@ internal sealed class RoundGrader
     }
 
     /// <summary>An estimate that the app couldn't read, but the candidate confirmed, is only self-assessed.</summary>
-    private IEnumerable<TestResult> ListEstimateTests(ImmutableArray<GradedPoint> points) =>
+    private IEnumerable<TestedAnswer> ListEstimateTests(ImmutableArray<GradedPoint> points) =>
         from point in _round.Script.Points
         join graded in points on RuleFindings.GetPosition(point) equals graded.Place
         where !point.Numbers.IsEmpty && (graded.IsTested || graded.Proof is null)
-        select new TestResult(
+        select new TestedAnswer(
             TestKind.Estimate,
             point.Text,
             graded.IsTested,

@@ -21,7 +21,7 @@ public sealed record RoundReview(
 
     internal bool LacksDrawing { get; init; }
 
-    internal ImmutableArray<TestResult> Tests { get; init; } = [];
+    internal ImmutableArray<TestedAnswer> Tests { get; init; } = [];
 
     internal ImmutableArray<CandidatePassage> Passages { get; init; } = [];
 

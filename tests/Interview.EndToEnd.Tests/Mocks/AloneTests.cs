@@ -47,13 +47,20 @@ public sealed class AloneTests(Chromium chromium, AppProcess app) : BrowserTest(
         await Expect(room.Lines).ToContainTextAsync("let me break it.");
         await Expect(room.Say).ToBeFocusedAsync();
         await Type("All of them get through.");
+        await Expect(Page.Locator("#options")).ToBeFocusedAsync();
+        await Page.Keyboard.PressAsync("1");
         await Expect(room.Lines.Locator("scenario-stage")).ToBeInViewportAsync();
+        await Expect(room.Say).ToBeFocusedAsync();
+        await Type("I would use a token bucket.");
+        await Press(Page.Locator("#options [value*='Lua']"));
+        await Expect(room.Lines).ToContainTextAsync("I ran it, and it fails.");
         await Press("Finish");
 
         await Expect(Page.Locator("h1")).ToHaveTextAsync("That was too short for me to say.");
+        await ReviewByKeyboard();
         await Page.TabTo(Page.Locator("#next button"));
         await Page.Keyboard.PressAsync("Enter");
-        await Expect(Page.Locator("#next")).ToContainTextAsync("It's on your list");
+        await Expect(Page.Locator("#next")).ToContainTextAsync("Add it to my list");
     }
 
     [Fact]
@@ -142,6 +149,17 @@ public sealed class AloneTests(Chromium chromium, AppProcess app) : BrowserTest(
         await room.GoOnTo("sizing");
         await Expect(room.Sizing).ToBeVisibleAsync();
         await Expect(Page.Locator(".latest")).ToContainTextAsync("How big is it?");
+    }
+
+    private async Task ReviewByKeyboard()
+    {
+        var progress = Page.Locator(".review-progress > span");
+        await Page.TabTo(Page.Locator("#review [data-key='1']"));
+        while (await progress.AllInnerTextsAsync() is [var step])
+        {
+            await Page.Keyboard.PressAsync("4");
+            await Expect(Page.Locator("#review").GetByText(step, new() { Exact = true })).ToHaveCountAsync(0);
+        }
     }
 
     private Task Press(string button) => Press(new RoomPage(Page).Button(button));

@@ -21,7 +21,11 @@ public sealed class RoomAccessibilityTests(Chromium chromium, AppProcess app) : 
             await Look(stage);
         }
 
-        await room.Button("Run it").ClickAsync();
+        await room.Say.FillAsync("All of them get through.");
+        await room.Say.PressAsync("Enter");
+        await Expect(Page.Locator("#options")).ToBeVisibleAsync();
+        await Look("a prediction");
+        await room.Button("I don't know").ClickAsync();
         await Expect(room.Lines.Locator("scenario-stage")).ToBeVisibleAsync();
         await Look("a run");
         await room.Button("Finish").ClickAsync();

@@ -45,6 +45,7 @@ public sealed class FinishedRoundTests : IAsyncDisposable
         _app.Pass(TimeSpan.FromMinutes(1));
 
         await Post($"{room}/papers/Notes", ("text", GoodNotes));
+        await Post($"{room}/review", ("act", "claim"), ("about", "2.0"), ("value", GoodNotes));
 
         var report = await _browser.Page($"{room}/report");
         Assert.Contains("0 of 4", Text(report), StringComparison.Ordinal);
@@ -61,6 +62,7 @@ public sealed class FinishedRoundTests : IAsyncDisposable
         Edit(ScriptFile, Script.Replace("[slow]", "[latency]", StringComparison.Ordinal));
 
         Assert.Contains("1 of 4", await Report(room), StringComparison.Ordinal);
+        Assert.Contains("My suggestion", Text(await _browser.Page($"{room}/report?claim=2.0")));
         Assert.Contains("0 of 4", await Report(await FinishAlone(GoodNotes)), StringComparison.Ordinal);
     }
 
@@ -150,6 +152,13 @@ public sealed class FinishedRoundTests : IAsyncDisposable
         var room = await _browser.StartMock();
         await Post($"{room}/papers/Notes", ("text", notes));
         await Post($"{room}/act", ("act", "end"));
+        while ((await _browser.Page($"{room}/report")).QuerySelector("#review [name=about]") is { } point)
+        {
+            var suggestion = point.ParentElement!.QuerySelector("button:has(b)")?.GetAttribute("value") ?? "";
+            await Post(
+                $"{room}/review", ("act", "claim"), ("about", point.GetAttribute("value")!), ("value", suggestion));
+        }
+
         return room;
     }
 

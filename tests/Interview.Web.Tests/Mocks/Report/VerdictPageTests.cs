@@ -24,20 +24,20 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task The_picks_lead_to_a_verdict_whose_next_steps_go_on_tomorrow_s_list()
+    public async Task The_review_leads_to_a_verdict_whose_next_steps_go_on_tomorrow_s_list()
     {
         var room = await Hold(Weak.Value, Browser);
         var page = await Browser.Page($"{room}/report");
-        Assert.Equal("2 picks to your verdict", Text(page.QuerySelector("h1")));
-        Assert.DoesNotContain("Mid-level", Text(page.QuerySelector(".picks")), StringComparison.Ordinal);
+        Assert.Equal("Review your round", Text(page.QuerySelector("h1")));
+        Assert.DoesNotContain("Mid-level", Text(page.QuerySelector("main")), StringComparison.Ordinal);
 
-        await Review(room, "pick", "0", "-1");
+        await AcceptSuggestions(room);
         page = await Review(room, "pick", "1", "0");
 
         Assert.Equal("Mid-level: not yet.", Text(page.QuerySelector("h1")));
-        Assert.Equal("Mid-level", Text(page.QuerySelector("#dive-1 [aria-pressed=true] b")));
+        Assert.Equal("Mid-level", Text(page.QuerySelector("#dive-1 b")));
         Assert.Equal("Read “Unique IDs”", Text(page.QuerySelector("#next a")));
-        Assert.Equal("You missed something on this topic: Unique IDs", Text(page.QuerySelector("#aloud small")));
+        Assert.Equal("Left open in this round: Unique IDs", Text(page.QuerySelector("#aloud small")));
         var aloud = await Browser.Page(page.QuerySelector("#aloud a")!.GetAttribute("href")!);
         Assert.NotNull(aloud.QuerySelector("say-aloud"));
         Assert.Contains("Mid-level: not yet.", Text((await Browser.Page("/mock")).QuerySelector(".over tbody")));
@@ -55,6 +55,7 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
     public async Task Evidence_links_to_its_line_and_the_drawing_is_compared_for_everyone_with_the_link()
     {
         var room = await Hold(Weak.Value, Browser);
+        await AcceptSuggestions(room);
         await Send($"{room}/report", "#share form", ("shared", "on"));
         var link = (await Browser.Page($"{room}/report")).QuerySelector("#report-address")!.GetAttribute("value")!;
 
@@ -75,23 +76,41 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
     }
 
     [Fact]
-    public async Task A_point_is_claimed_with_one_own_sentence_of_five_words_and_every_correction_can_be_undone()
+    public async Task A_point_takes_an_own_passage_and_can_be_changed_unless_it_was_tested()
     {
         var room = await Hold(Weak.Value, Browser);
-        var choices = await Browser.Page($"{room}/report?claim=2.0");
-        Assert.Contains(Saves, choices.QuerySelectorAll($"{Lookup} .claims button").Select(Text));
-        await Refused(room, "claim", "2.0", "add a replica");
-        await Refused(room, "claim", "2.0", "A redirect is one lookup by its code.");
+        await AcceptSuggestions(room);
+        var step = await Browser.Page($"{room}/report?claim=2.0");
+        Assert.Equal(3, step.QuerySelectorAll("#review [data-key] q").Length);
+        Assert.Contains(Saves, step.QuerySelectorAll("#review q").Select(Text));
+        await Refused(room, "claim", "2.0", Text(step.QuerySelector("#review blockquote")));
+        await Refused(room, "claim", "4.1", Saves);
 
         var page = await Review(room, "claim", "2.0", Saves);
 
-        Assert.Equal(("Met", "by you"), (Score(page, Lookup), Text(page.QuerySelector($"{Lookup} .by"))));
-        await Refused(room, "claim", "2.1", Saves);
-        Assert.Equal("Missed", Score(await Review(room, "undo", "2.0"), Lookup));
+        Assert.Equal(("Met", "Self-assessed"), (Score(page, Lookup), Text(page.QuerySelector($"{Lookup} .by"))));
+        Assert.Equal("Tested", Text(page.QuerySelector("#mark-1-0 .by")));
         Assert.Equal("Half", Score(await Review(room, "claim", "2.0", WhenAsked), Lookup));
-        Assert.Equal("Missed", Score(await Review(room, "remove", "1.0"), "#mark-1-0"));
-        Assert.Equal("Half", Score(await Review(room, "undo", "1.0"), "#mark-1-0"));
+        Assert.Equal("Missed", Score(await Review(room, "remove", "2.0"), Lookup));
         Assert.Equal("Gone", Score(await Review(room, "remove", "flag-2"), "#mark-flag-2"));
+    }
+
+    [Fact]
+    public async Task Confirming_everything_gives_no_yes_after_wrong_fixes()
+    {
+        var room = await Hold(Weak.Value, Browser);
+        await AcceptSuggestions(room);
+        foreach (var point in "1.1 2.0 2.1 2.2 3.0 3.1 3.2 4.0 4.2".Split(' '))
+        {
+            await Review(room, "claim", point, Saves);
+        }
+
+        await Review(room, "remove", "flag-2");
+        await Review(room, "pick", "0", "2");
+        var page = await Review(room, "pick", "1", "2");
+
+        Assert.Equal("Mid-level: not yet.", Text(page.QuerySelector("h1")));
+        Assert.Equal("Tested: 2 of 5", Text(page.QuerySelector("#tested h2")));
     }
 
     [Fact]
@@ -112,7 +131,7 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
         await Refused(room, "pick", "0", "2");
         var page = await Browser.Page($"{room}/report");
         Assert.Equal("That was too short for me to say.", Text(page.QuerySelector("h1")));
-        Assert.Contains("I heard 0 of 14 points.", Text(page.QuerySelector("#verdict")), StringComparison.Ordinal);
+        Assert.Contains("has 0 of 14 points.", Text(page.QuerySelector("#verdict")), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -145,19 +164,33 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
 
         var page = await browser.Page($"{room}/report");
         Assert.Equal(
-            "The model didn't answer, so this review is rule-based.", Text(page.QuerySelector(".model-note p")));
-        Assert.Equal((1, "Half"), (requests, Score(page, "#mark-1-0")));
+            "The model hasn't answered, so the suggestions are rule-based.",
+            Text(page.QuerySelector(".model-note p")));
+        Assert.Equal(1, requests);
         var line = Weak.Value.Round.Lines.First(one => one.Words == Saves).Number;
         (server.Status, server.Says) = (200, $$"""
             {"points": [{"id": "p6", "line": {{line}}, "quote": "{{Saves}}"}], "dives": [{"id": "d1", "level": "none"}]}
             """);
         using var again = await browser.Submit($"{room}/report", ".model-note form");
-        page = await browser.Page($"{room}/report");
-        Assert.Equal(("Met", "by the AI"), (Score(page, Lookup), Text(page.QuerySelector($"{Lookup} .by"))));
-        Assert.Equal("-1", page.QuerySelector("#dive-0 [data-suggested][aria-pressed=false]")!.GetAttribute("value"));
+        page = await browser.Page($"{room}/report?claim=2.0");
+        Assert.Equal(Saves, page.QuerySelector("#review [data-key='1']")!.GetAttribute("value"));
+        Assert.Equal("The AI's suggestion", Text(page.QuerySelector("#review b")));
+        page = await browser.Page($"{room}/report?claim=dive-0");
+        Assert.Equal("-1", page.QuerySelector("#review button:has(b)")!.GetAttribute("value"));
         Assert.Null(page.QuerySelector(".model-note form"));
-        using var removed = await browser.Submit($"{room}/report", $"{Lookup} form");
-        Assert.Equal("Missed", Score(await browser.Page($"{room}/report"), Lookup));
+    }
+
+    /// <summary>Confirms each suggested passage and red flag, and rejects the rest.</summary>
+    private async Task AcceptSuggestions(string room)
+    {
+        var page = await Browser.Page($"{room}/report");
+        while (page.QuerySelector("#review form") is { } form)
+        {
+            var button = form.QuerySelector("button:has(b), [value=yes], [data-key='4']")!;
+            var fields = form.QuerySelectorAll("[name=act], [name=about]").Append(button)
+                .Select(field => field.GetAttribute("value")!).ToList();
+            page = await Review(room, fields[0], fields[1], fields[2]);
+        }
     }
 
     private static string? Score(IHtmlDocument page, string mark) =>
@@ -166,7 +199,7 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
     private async Task<IHtmlDocument> Review(string room, string act, string about = "", string value = "")
     {
         using var answer = await Browser.Send($"{room}/review", ("act", act), ("about", about), ("value", value));
-        Assert.StartsWith($"{room}/report#", answer.Target(), StringComparison.Ordinal);
+        Assert.Equal($"{room}/report", answer.Target()!.Split('#')[0]);
         return await Browser.Page($"{room}/report");
     }
 

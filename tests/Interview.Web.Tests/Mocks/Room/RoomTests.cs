@@ -152,7 +152,8 @@ public sealed class RoomTests(App app) : IClassFixture<App>
 
         Assert.Single(Interruptions(await _browser.Act(room, "interrupt")));
         Assert.Single(Interruptions(await _browser.Act(room, "interrupt")));
-        var shown = await _browser.Act(room, "say", ("text", "Both get through."));
+        await _browser.Act(room, "say", ("text", "Both get through."));
+        var shown = await _browser.Act(room, "option", ("place", "4.0"), ("option", "200"));
         Assert.NotNull(shown.QuerySelector("#lines scenario-stage"));
         Assert.Single(Interruptions(await _browser.Act(room, "interrupt")));
     }

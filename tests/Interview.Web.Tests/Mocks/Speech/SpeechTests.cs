@@ -67,7 +67,8 @@ public sealed class SpeechTests : IClassFixture<SpeechTests.SpeakingApp>
         var room = await _browser.StartMock();
         await _browser.Act(room, "say", ("text", "May a client send all 100 at once?"));
         await _browser.Act(room, "stage", ("stage", "4"));
-        var page = await _browser.Act(room, "answer", ("place", "4.0"));
+        await _browser.Act(room, "answer", ("place", "4.0"));
+        var page = await _browser.Act(room, "option", ("place", "4.0"), ("option", "200"));
         var lines = page.QuerySelectorAll("#lines > li").ToLookup(line => line.Matches(".mine"));
         Assert.NotNull(page.QuerySelector("#lines scenario-stage"));
 

@@ -7,12 +7,12 @@ namespace Interview.Mocks.Verdicts;
 /// <param name="Subject">The curveball, or the point of the rubric.</param>
 /// <param name="IsPassed">Whether the candidate was right.</param>
 /// <param name="Detail">The candidate's answer, and how it was checked.</param>
-internal sealed record TestResult(TestKind Kind, string Subject, bool IsPassed, string Detail)
+internal sealed record TestedAnswer(TestKind Kind, string Subject, bool IsPassed, string Detail)
 {
     /// <summary>This many curveballs count even if they were skipped, so that one lucky guess isn't enough.</summary>
     private const int MinCurveballs = 2;
 
-    public static IEnumerable<TestResult> ListForCurveballs(Round round)
+    public static IEnumerable<TestedAnswer> ListForCurveballs(Round round)
     {
         var thrown = round.GetLines(CueKind.Curveball).Select(line => line.Cue!.Number).Distinct().ToList();
         var counted = thrown.Union(Enumerable.Range(0, round.Script.Curveballs.Length))
