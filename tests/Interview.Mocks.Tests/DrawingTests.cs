@@ -65,6 +65,30 @@ public sealed class DrawingTests
         Assert.Equal(asked, BoardRules.Ask(round.Round) is { } remark ? Cue.Parse(remark.Text).Words : null);
     }
 
+    [Theory]
+    [InlineData("Ride service - matches drivers and riders", "Service")]
+    [InlineData("Order service\nwrites to the DB", "Service")]
+    [InlineData("Cache for users", "Cache")]
+    [InlineData("Redis server", "Cache")]
+    [InlineData("Comments (MongoDB)", "Database")]
+    [InlineData("Payment Gateway", "ThirdParty")]
+    [InlineData("Log aggregator", "Service")]
+    [InlineData("LoadBalancer", "Balancer")]
+    [InlineData("OrdersDb", "Database")]
+    [InlineData("Kakfa", "Queue")]
+    [InlineData("HDFS", "Files")]
+    [InlineData("Client 2", "Client")]
+    [InlineData("Web Sockets", "Unknown")]
+    [InlineData("Cache warmer", "Unknown")]
+    [InlineData("Scanner", "Unknown")]
+    [InlineData("DNS Resolver", "Unknown")]
+    public void The_name_of_a_box_decides_its_kind(string label, string kind) =>
+        Assert.Equal(kind, $"{Drawn($"API → {label}").Boxes[1].Part}");
+
+    [Fact]
+    public void A_box_of_unknown_kind_raises_no_question() =>
+        Assert.All(BoardRules.All, rule => Assert.Empty(rule.Finds(Drawn("User → Frontier, Frontier → DNS Resolver"))));
+
     private static BoardGraph Drawn(string drawing)
     {
         var round = new PlayedRound();

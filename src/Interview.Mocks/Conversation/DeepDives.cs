@@ -8,11 +8,8 @@ internal static class DeepDives
 {
     private const int MidLevelDiveCount = 2;
 
-    /// <summary>The minimum number of words in a full answer.</summary>
+    /// <summary>A shorter answer gets the easier question, unless it makes the dive's points.</summary>
     private const int MinFullAnswerWords = 12;
-
-    private static readonly Phrases Hedges =
-        new("i guess", "maybe", "not sure", "don't know", "have to look", "probably");
 
     /// <summary>The remaining dives at the candidate's level.</summary>
     public static IEnumerable<int> ListRemaining(Round round) => Enumerable.Range(0, round.Script.Dives.Length)
@@ -22,8 +19,19 @@ internal static class DeepDives
     /// <summary>Starts the next dive, or a curveball if the dives are done or out of time.</summary>
     public static NewMockEvent[] StartNext(Round round) =>
         ListRemaining(round).Any() && !round.HasCue(new Cue(CueKind.Time, round.DiveStage))
-            ? [RoundAgenda.Ask(round.DiveStage, ListRemaining(round).First())]
+            ? Start(round, ListRemaining(round).First())
             : round.GetLines(CueKind.Curveball).Any() ? [] : Curveballs.Throw(round);
+
+    /// <summary>Asks a dive's first question, and says so if the candidate has already brought it up.</summary>
+    public static NewMockEvent[] Start(Round round, int dive)
+    {
+        var question = RoundAgenda.Ask(round.DiveStage, dive);
+        var wasMentioned = round.Script.Points
+            .Any(point => point.Dive == dive && RuleFindings.FindEvidence(round, point) is not null);
+        var introduction = round.PickLeastUsed(
+            "I think you touched on this, but take me through it.", "This may repeat some of what you said.");
+        return wasMentioned ? [new Cue(CueKind.Talk).Say(introduction), question] : [question];
+    }
 
     public static NewMockEvent? AskEasierQuestion(Round round, int dive) =>
         SayOnce(round, new Cue(CueKind.Easier, dive), round.Script.Dives[dive].Easier);
@@ -36,9 +44,7 @@ internal static class DeepDives
             return [further];
         }
 
-        var isGood = round.Open?.Cue!.Move is CueKind.Harder or CueKind.Cost && message.Length >= MinFullAnswerWords
-            && !Hedges.AreIn(message);
-        return [new Cue(CueKind.GoOn).Say(isGood ? "Good." : "OK."), .. StartNext(round)];
+        return [new Cue(CueKind.GoOn).Say("OK."), .. StartNext(round)];
     }
 
     /// <summary>Continues without an acknowledgment, when the interviewer has already said something else.</summary>
@@ -61,14 +67,26 @@ internal static class DeepDives
             return level == InterviewLevel.Staff ? SayOnce(round, new Cue(CueKind.Cost, dive), cost) : null;
         }
 
-        var isAlone = !round.GetLines(CueKind.Easier, CueKind.Point, CueKind.Flag).Any(line => line.Dive == dive);
-        var isCovered = round.Script.Points.Where(point => point.Dive == dive)
-            .All(point => RuleFindings.FindEvidence(round, point) is { IsHelped: false });
-        return RoundAgenda.AskAboutOpenPoint(round, CueKind.Point) ?? (!isAlone ? null
-            : message.Length < MinFullAnswerWords ? AskEasierQuestion(round, dive)
-            : isCovered && level != InterviewLevel.Mid
-                ? SayOnce(round, new Cue(CueKind.Harder, dive), round.Script.Dives[dive].Harder)
-            : null);
+        return RoundAgenda.AskAboutOpenPoint(round, CueKind.Point) ?? AdjustDifficulty(round, dive, message);
+    }
+
+    private static NewMockEvent? AdjustDifficulty(Round round, int dive, Utterance message)
+    {
+        if (round.GetLines(CueKind.Easier, CueKind.Point, CueKind.Flag).Any(line => line.Dive == dive))
+        {
+            return null;
+        }
+
+        var points = round.Script.Points.Where(point => point.Dive == dive).ToList();
+        var isCovered = points.TrueForAll(point => RuleFindings.FindEvidence(round, point) is { IsHelped: false });
+        if (message.Length < MinFullAnswerWords && (points.Count == 0 || !isCovered))
+        {
+            return AskEasierQuestion(round, dive);
+        }
+
+        return isCovered && round.Session.Level != InterviewLevel.Mid
+            ? SayOnce(round, new Cue(CueKind.Harder, dive), round.Script.Dives[dive].Harder)
+            : null;
     }
 
     private static NewMockEvent? SayOnce(Round round, Cue cue, string? words) =>

@@ -36,7 +36,9 @@ internal static partial class QuestionResponder
             return [chosen.IsEmpty ? DeclineToAnswer(round) : GiveAnswers(round, chosen, message)];
         }
 
-        if (Interpret(round, message) is not { } asked)
+        var isRemark = MessagePatterns.RefersBack(message) || MessagePatterns.AsksToSkip(message)
+            || MessagePatterns.AsksForTime(message);
+        if (isRemark || Interpret(round, message) is not { } asked)
         {
             return null;
         }
@@ -99,8 +101,8 @@ internal static partial class QuestionResponder
         }
 
         // Later, people ask themselves questions while they explain, and answer with a question mark when unsure.
-        var questions = message.Sentences.Reverse().TakeWhile(utterance => utterance.IsQuestion).Reverse().ToList();
-        var isSure = round.Open is null && last.Text.EndsWith('?');
+        var questions = message.Sentences.Reverse().TakeWhile(MessagePatterns.IsDirectQuestion).Reverse().ToList();
+        var isSure = round.Open is null && questions.Count > 0 && last.Text.EndsWith('?');
         if (!isSure && !questions.Exists(utterance => utterance.BeginsLikeQuestion))
         {
             return null;

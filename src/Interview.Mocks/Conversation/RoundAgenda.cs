@@ -1,3 +1,4 @@
+using Interview.Mocks.Estimates;
 using Interview.Mocks.Rounds;
 using Interview.Questions.Scripts;
 
@@ -39,7 +40,8 @@ internal static class RoundAgenda
     /// <summary>Asks a stage's next prompt at the candidate's request. Empty if none is left.</summary>
     public static NewMockEvent[] AskNextQuestion(Round round, int stage) =>
         stage == round.LastStage ? Curveballs.Throw(round)
-        : stage == round.DiveStage ? [.. DeepDives.ListRemaining(round).Take(1).Select(dive => Ask(stage, dive))]
+        : stage == round.DiveStage
+            ? [.. DeepDives.ListRemaining(round).Take(1).SelectMany(dive => DeepDives.Start(round, dive))]
         : [];
 
     public static NewMockEvent Ask(int stage, int number) =>
@@ -65,13 +67,33 @@ internal static class RoundAgenda
     }
 
     /// <summary>Asks about the first open point. Returns null if there is none.</summary>
-    public static NewMockEvent? AskAboutOpenPoint(Round round, CueKind move)
+    public static NewMockEvent? AskAboutOpenPoint(Round round, CueKind move) => ListOpenPoints(round)
+        .Select(point =>
+            new Cue(move, $"{RuleFindings.GetPosition(point)}").Say(Introduce(round, move, point) + point.Ask))
+        .FirstOrDefault();
+
+    /// <summary>The point that a question asks about, or null.</summary>
+    public static RubricPoint? FindPoint(Round round, Cue? question) =>
+        question?.Move is CueKind.Point or CueKind.LastPoint
+            ? round.Script.Points.FirstOrDefault(point => $"{RuleFindings.GetPosition(point)}" == question.About)
+            : null;
+
+    /// <summary>Introduces a question that the candidate may have answered in words that the rules missed.</summary>
+    public static string AdmitMissing(Round round) => round.PickLeastUsed(
+        "I may have missed this. ", "Tell me if you've covered this. ", "You may have said this already. ");
+
+    private static string Introduce(Round round, CueKind move, RubricPoint point)
     {
-        var lead = move == CueKind.LastPoint
-            ? round.PickLeastUsed("One thing first. ", "One more before you move on. ", "Before we move on: ")
+        var delay = move == CueKind.LastPoint
+            ? round.PickLeastUsed("One thing first. ", "One more before you move on. ", "A quick question first. ")
             : "";
-        return ListOpenPoints(round)
-            .Select(point => new Cue(move, $"{RuleFindings.GetPosition(point)}").Say(lead + point.Ask))
-            .FirstOrDefault();
+        var incorrect = point.Numbers.Select(number => EstimateChecker.FindIncorrect(round, number)).OfType<Estimate>();
+        if (incorrect.FirstOrDefault() is { } estimate)
+        {
+            return $"{delay}I heard {estimate.Text}, but I get a different number. ";
+        }
+
+        var isStuck = round.Unanswered is [.., var last] && MessagePatterns.IsStuck(last.Stated);
+        return !isStuck && round.OwnWords.Any(text => !text.IsEmpty) ? delay + AdmitMissing(round) : delay;
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Mocks.Estimates;
 using Interview.Mocks.Rounds;
 using Interview.Questions.Scripts;
 
@@ -99,7 +100,9 @@ internal sealed record RuleFindings(
                 round.Written.SelectMany(paper => paper.Sentences)
                     .Select(utterance => (Line: (TranscriptLine?)null, Sentence: utterance)));
         var found = point.Numbers
-            .Select(number => sentences.FirstOrDefault(entry => EstimateChecker.Matches(entry.Sentence, number)))
+            .Select(number => round.IsLegacy
+                ? sentences.FirstOrDefault(entry => LegacyEstimateChecker.Matches(entry.Sentence, number))
+                : EstimateChecker.FindCorrect(round, number)?.Source ?? default)
             .ToList();
         if (found.Count > 0 && found.TrueForAll(entry => entry.Sentence is not null))
         {

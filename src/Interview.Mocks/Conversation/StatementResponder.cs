@@ -1,3 +1,5 @@
+using Interview.Mocks.Estimates;
+using Interview.Mocks.Listening;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Whiteboards;
 using Interview.Questions.Scripts;
@@ -10,41 +12,44 @@ internal static class StatementResponder
     /// <summary>A message with more words than this gets an "OK."</summary>
     private const int AckWordThreshold = 20;
 
-    /// <summary>In a longer message, "not sure" is only a hedge.</summary>
-    private const int MaxStuckWords = 12;
-
-    private static readonly Phrases StuckPhrases = new(
-        "idk", "dunno", "not sure", "no clue/idea", "don't know", "do not know", "stuck", "hint", "help me",
-        "i give up", "i'm lost", "bad at this", "tell me the answer", "what would you do");
+    private static readonly Cue SentenceRequest = new(CueKind.Talk, "keywords");
 
     private static readonly Phrases ApprovalPhrases =
         new("is that/this right/ok/okay/correct/good/fine", "right track");
 
-    /// <summary>What shows that the interviewer has listened, in turn.</summary>
-    public static string[] Acks { get; } = ["OK.", "Got it.", "Makes sense.", "All right.", "I see.", "Fair enough."];
+    /// <summary>Acknowledgments, used in turn. None approves, because the rules can't judge an answer.</summary>
+    public static string[] Acks { get; } = ["OK.", "Noted.", "All right."];
 
-    public static bool IsStuck(Utterance message) => message.Length <= MaxStuckWords && StuckPhrases.AreIn(message);
+    public static bool IsStuck(Utterance message) =>
+        MessagePatterns.IsStuck(message) || MessagePatterns.AsksToSkip(message);
 
     public static NewMockEvent Acknowledge(Round round) =>
         new Cue(CueKind.Ack).Say(Acks[round.GetLines(CueKind.Ack).Count() % Acks.Length]);
 
     /// <summary>Replies using the first rule that applies.</summary>
-    public static NewMockEvent[] ReplyTo(Round round, Utterance message) =>
-        IsStuck(message)
-            ? HelpWhenStuck(round)
-            : ChallengeRedFlag(round, message) ?? ChallengeEstimate(round, message) ?? Continue(round, message);
+    public static NewMockEvent[] ReplyTo(Round round, Utterance message) => message switch
+    {
+        _ when MessagePatterns.RefersBack(message) => AcceptEarlierAnswer(round),
+        _ when MessagePatterns.AsksToSkip(message) => SkipQuestion(round),
+        _ when MessagePatterns.AsksForTime(message) => [new Cue(CueKind.Talk).Say("Take your time.")],
+        _ when MessagePatterns.IsStuck(message) => HelpWhenStuck(round),
+        _ => ChallengeRedFlag(round, message)
+            ?? ChallengeEstimate(round, message)
+            ?? AskForSentence(round, message)
+            ?? Continue(round, message),
+    };
 
     /// <summary>Asks about the first estimate that's far off, once per estimate.</summary>
     public static NewMockEvent[]? ChallengeEstimate(Round round, Utterance message) => (
-        from off in round.Stage == 0 ? [] : EstimateChecker.FindFarOff(message, round.Script)
-        let cue = new Cue(CueKind.Number, off.Of)
+        from off in round.Stage == 0 ? [] : EstimateOutliers.Find(message, round.Script)
+        let cue = new Cue(CueKind.Number, off.Subject)
         where !round.HasCue(cue)
-        select new[] { cue.Say($"How did you get {off.Words}?") }).FirstOrDefault();
+        select new[] { cue.Say($"How did you get {off.Text}?") }).FirstOrDefault();
 
     private static NewMockEvent[]? ChallengeRedFlag(Round round, Utterance message) => (
         from flag in round.Script.Flags.Index()
         let cue = new Cue(CueKind.Flag, flag.Index)
-        where round.Stage > 0 && flag.Item.Heard.AreAffirmedIn(message) && !flag.Item.Unless.AreIn(message)
+        where round.Stage > 0 && round.Listener.Hears(flag.Item.Heard, message) && !flag.Item.Unless.AreIn(message)
             && !round.HasCue(cue)
         select new[] { cue.Say(flag.Item.Ask) }).FirstOrDefault();
 
@@ -60,14 +65,57 @@ internal static class StatementResponder
                 QuestionResponder.GiveHint(round) ?? RoundAgenda.AskAboutOpenPoint(round, CueKind.Point),
             _ => null,
         };
-        return smaller is not null ? [smaller] :
-        [
-            new Cue(CueKind.GoOn).Say(
-                round.PickLeastUsed(
-                    "No problem. Moving on.", "That's fine. We'll leave it there.", "Let's skip that one.")),
-            .. MoveOn(round),
-        ];
+        return smaller is not null ? [smaller] : SkipQuestion(round);
     }
+
+    private static NewMockEvent[] SkipQuestion(Round round) => round.Open is null
+        ? DropQuestion(round, "Move on whenever you're ready.")
+        : DropQuestion(round, "No problem. Moving on.", "We'll leave it there.", "Let's skip that one.");
+
+    private static NewMockEvent[] AcceptEarlierAnswer(Round round)
+    {
+        var open = round.Open?.Cue;
+        var point = RoundAgenda.FindPoint(round, open);
+        if (open?.Move == CueKind.Number || point is { Numbers.IsEmpty: false })
+        {
+            return DropQuestion(round, "Then I'll go by the numbers that you gave.");
+        }
+
+        return point is null
+            ? DropQuestion(round, "Then I won't make you repeat it.", "I'll take your word for it.")
+            : DropQuestion(
+                round,
+                "Sorry, then I missed it. You can point to it in the review afterward.",
+                "Then I missed it. Point to it in the review.");
+    }
+
+    /// <summary>Answers a list of keywords. It asks once for each question, and then moves on.</summary>
+    private static NewMockEvent[]? AskForSentence(Round round, Utterance message)
+    {
+        var isCalculation = round.Stage < round.DesignStage && !message.Numbers.IsEmpty;
+        if (isCalculation || !Listener.IsKeywordList(message))
+        {
+            return null;
+        }
+
+        var hasAsked = round.Lines.Reverse()
+            .TakeWhile(line => line.Cue is null or { IsAside: true })
+            .Any(line => line.Cue?.About == SentenceRequest.About);
+        if (hasAsked)
+        {
+            return DropQuestion(
+                round, "I still can't follow, but let's keep going.", "I didn't follow that either. Let's go on.");
+        }
+
+        var request = round.PickLeastUsed(
+            "That sounds like a list of terms to me. Can you explain it in a sentence?",
+            "I can't tell how those fit together. Can you put it in a sentence?",
+            "Say that as a sentence, please: what does what, and why?");
+        return [SentenceRequest.Say(request)];
+    }
+
+    private static NewMockEvent[] DropQuestion(Round round, params string[] phrasings) =>
+        [new Cue(CueKind.GoOn).Say(round.PickLeastUsed(phrasings)), .. MoveOn(round)];
 
     /// <summary>What follows once the interviewer drops the open question.</summary>
     public static NewMockEvent[] MoveOn(Round round) =>
@@ -89,10 +137,10 @@ internal static class StatementResponder
         var isPrompted = open is not null || round.Lines.Last(line => !line.IsCandidates).Cue!.Move == CueKind.Quiet;
         return open?.Move switch
         {
-            CueKind.LastPoint => MoveOn(round),
-            CueKind.Worry => [new Cue(CueKind.Remedy).Say("Fair. What would you do about it first?")],
+            CueKind.LastPoint => [Acknowledge(round), .. MoveOn(round)],
+            CueKind.Worry => [new Cue(CueKind.Remedy).Say("What would you do about it first?")],
             CueKind.Board when !BoardRules.IsResolved(round, open, message)
-                && BoardRules.AskFollowUp(open) is { } followUp => [followUp],
+                && BoardRules.AskFollowUp(open, RoundAgenda.AdmitMissing(round)) is { } followUp => [followUp],
             _ when round.Dive is { } dive => DeepDives.ReplyTo(round, dive, message),
             null when ApprovalPhrases.AreIn(message) => [new Cue(CueKind.Probe).Say(round.PickLeastUsed(
                 "What could go wrong with it?", "You tell me. Where would it break?", "How would you find out?"))],
@@ -103,7 +151,7 @@ internal static class StatementResponder
     private static bool Insists(Round round, Cue open, Utterance message) => open.Move switch
     {
         CueKind.Flag => round.Script.Flags.ElementAtOrDefault(open.Number)?.Unless.AreIn(message) == false,
-        CueKind.Number => EstimateChecker.FindFarOff(message, round.Script).Any(off => off.Of == open.About),
+        CueKind.Number => EstimateOutliers.Find(message, round.Script).Any(off => off.Subject == open.About),
         _ => false,
     };
 }

@@ -51,11 +51,12 @@ internal static class TimeReminders
 
         var isBehind =
             round.Stage < round.DesignStage && now >= GetStageEnd(round, round.DesignStage) && spent > WrapUpDuration;
+        var missing = round.Mock.IsDesign ? "design" : "answer";
         return isBehind
             ? SayOnce(
                 round,
                 new Cue(CueKind.Time, Late),
-                $"We have {FormatMinutes(left)} left, and no design yet. Let's move on.")
+                $"We have {FormatMinutes(left)} left, and no {missing} yet. Let's move on.")
             : SayOnce(round, new Cue(CueKind.Time, round.Stage), FormatReminder(round, stage.Name, now));
     }
 

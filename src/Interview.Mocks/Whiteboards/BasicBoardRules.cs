@@ -18,7 +18,8 @@ internal static class BasicBoardRules
             "call, send, write, read, connect, talk, arrow") { IsFlaw = true },
         new("no-client",
             d => d.Boxes.Where(
-                _ => !d.GetNodes(BoardNodeKind.Client).Any() && d.Boxes.All(box => d.GetCallers(box).Any()))
+                _ => !d.GetNodes(BoardNodeKind.Client, BoardNodeKind.Unknown).Any()
+                    && d.Boxes.All(box => d.GetCallers(box).Any()))
                 .Select(box => new[] { box }),
             "Where does a request come from?",
             "Who makes the first call here?",
@@ -86,6 +87,7 @@ internal static class BasicBoardRules
             d => from service in d.GetNodes(BoardNodeKind.Service)
                  from cache in d.GetCallees(service, BoardNodeKind.Cache)
                  where !d.GetCallees(service, BoardNodeKind.Database, BoardNodeKind.Replica).Any()
+                     && !d.GetCallees(service, BoardNodeKind.Unknown).Any()
                      && !d.GetCallees(cache).Any()
                  select new[] { cache },
             "What happens on a miss in {0}?",

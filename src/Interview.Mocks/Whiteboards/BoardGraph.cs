@@ -17,7 +17,7 @@ internal sealed class BoardGraph
     private BoardGraph(Whiteboard board)
     {
         var boxes = board.Boxes.Distinct()
-            .ToDictionary(label => label, label => new BoardNode(label.Name, Classify(label, board)));
+            .ToDictionary(label => label, label => new BoardNode(label.Text, Classify(label)));
         Boxes = [.. boxes.Values];
         _from =
             board.Arrows.ToLookup(arrow => boxes[arrow.From], arrow => (boxes[arrow.To], new Utterance(arrow.Text)));
@@ -28,7 +28,8 @@ internal sealed class BoardGraph
 
     /// <summary>The kinds of parts that are drawn, in the words of the scripts.</summary>
     public string PartNames =>
-        string.Join('\n', Boxes.Select(box => box.Part == BoardNodeKind.ThirdParty ? "third party" : $"{box.Part}"));
+        string.Join('\n', Boxes.Where(box => box.Part != BoardNodeKind.Unknown)
+            .Select(box => box.Part == BoardNodeKind.ThirdParty ? "third party" : $"{box.Part}"));
 
     public static BoardGraph Of(Whiteboard board) => new(board);
 
@@ -75,11 +76,9 @@ internal sealed class BoardGraph
     private static IEnumerable<BoardNode> FilterByKind(IEnumerable<BoardNode> boxes, BoardNodeKind[] parts) =>
         boxes.Where(box => parts.Length == 0 || parts.Contains(box.Part)).Distinct();
 
-    /// <summary>
-    /// Uses the shape unless the label is more specific. With neither, a box that only receives calls is a store.
-    /// </summary>
-    private static BoardNodeKind Classify(BoardLabel box, Whiteboard board) =>
-        (BoardNode.Classify(box.Name), box.Shape) switch
+    /// <summary>Uses the shape unless the label is more specific.</summary>
+    private static BoardNodeKind Classify(BoardLabel box) =>
+        (BoardLabelClassifier.Classify(box.Text), box.Shape) switch
         {
             (BoardNodeKind.Replica or BoardNodeKind.Files or BoardNodeKind.Index or BoardNodeKind.Cdn, _)
                 and ({ } named, _) => named,
@@ -87,8 +86,6 @@ internal sealed class BoardGraph
             (_, "cache") or (BoardNodeKind.Cache, "database") => BoardNodeKind.Cache,
             (_, "database") => BoardNodeKind.Database,
             ({ } named, _) => named,
-            _ when board.Arrows.Any(arrow => arrow.To == box) && board.Arrows.All(arrow => arrow.From != box) =>
-                BoardNodeKind.Database,
-            _ => BoardNodeKind.Service,
+            _ => BoardNodeKind.Unknown,
         };
 }

@@ -21,6 +21,9 @@ internal sealed record BoardLabel(string Name, BoardArea Area, ImmutableArray<(s
     /// <summary>What a box is drawn as: "database", "queue", or "cache"; null for a plain box or a text.</summary>
     public string? Shape { get; init; }
 
+    /// <summary>The words with the line breaks that were typed.</summary>
+    public string Text { get; init; } = Name;
+
     /// <summary>Where the middle of each line is, from the left.</summary>
     public double MiddleX => BoardShapes.GetLabelArea(Area, Shape).MiddleX;
 
@@ -30,7 +33,11 @@ internal sealed record BoardLabel(string Name, BoardArea Area, ImmutableArray<(s
         var inside = BoardShapes.GetLabelArea(area, shape);
         var lines = Wrap(text, inside.Width - (2 * Padding));
         var top = inside.MiddleY - (lines.Count * LineHeight / 2);
-        return new BoardLabel(NormalizeName(text), area, PositionLines(lines, top)) { Shape = shape };
+        return new BoardLabel(NormalizeName(text), area, PositionLines(lines, top))
+        {
+            Shape = shape,
+            Text = Truncate(text),
+        };
     }
 
     /// <summary>Creates standalone text.</summary>
@@ -45,7 +52,7 @@ internal sealed record BoardLabel(string Name, BoardArea Area, ImmutableArray<(s
     private static ImmutableArray<(string Text, double Y)> PositionLines(List<string> lines, double top) =>
         [.. lines.Select((line, number) => (line, top + (number * LineHeight) + BaseHeight))];
 
-    private static string NormalizeName(string text) =>
+    public static string NormalizeName(string text) =>
         string.Join(' ', Truncate(text).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
     private static string Truncate(string text) => text[..Math.Min(text.Length, MaxLength)];

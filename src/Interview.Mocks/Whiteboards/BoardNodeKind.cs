@@ -14,4 +14,7 @@ internal enum BoardNodeKind
     Cdn,
     Index,
     ThirdParty,
+
+    /// <summary>Neither the label nor the shape says, so no question assumes a kind.</summary>
+    Unknown,
 }

@@ -22,14 +22,15 @@ internal static class BoardRules
             from rule in All.OrderByDescending(rule => level == InterviewLevel.Staff && rule.IsSenior)
             let cue = new Cue(CueKind.Board, rule.Name)
             where !(rule.IsSenior && level == InterviewLevel.Mid) && !round.HasCue(cue)
+            where round.Mock.IsDesign || !rule.IsFlaw // A sketch that explains an idea needn't be a whole system.
             from boxes in rule.Finds(design).Take(1)
             where rule.IsFlaw || !round.OwnWords.Any(rule.Heard.AreIn)
             select cue.Say(FormatQuestion(isOtherWay ? rule.OrAsk : rule.Ask, boxes))).FirstOrDefault();
     }
 
     /// <summary>Asks the follow-up question of a cue's rule.</summary>
-    public static NewMockEvent? AskFollowUp(Cue asked) =>
-        FindRule(asked) is { } rule ? new Cue(CueKind.Then, rule.Name).Say(rule.Then) : null;
+    public static NewMockEvent? AskFollowUp(Cue asked, string introduction = "") =>
+        FindRule(asked) is { } rule ? new Cue(CueKind.Then, rule.Name).Say(introduction + rule.Then) : null;
 
     /// <summary>
     /// Whether the answer covers the point, or the drawing has changed so that the question no longer applies.

@@ -20,15 +20,23 @@ internal static class DrawingGaps
                     diagramArrow => diagramArrow.From == part.Index || diagramArrow.To == part.Index))
             .ToList();
         RemoveMatches(
-            (part, box) => MatchesName(part, box) && GetGeneralKind(box.Part) == GetGeneralKind(GetKind(part)));
-        RemoveMatches((part, box) => box.Part == GetKind(part) && part.Shape != PartShape.Service);
+            (part, box) => MatchesName(part, box) && GetGeneralKind(GuessKind(box)) == GetGeneralKind(GetKind(part)));
+        RemoveMatches((part, box) => GuessKind(box) == GetKind(part) && part.Shape != PartShape.Service);
         RemoveMatches((part, box) => MatchesName(part, box) && box.Part != BoardNodeKind.Client);
-        RemoveMatches((part, box) => GetGeneralKind(box.Part) == GetGeneralKind(GetKind(part))
+        RemoveMatches((part, box) => GetGeneralKind(GuessKind(box)) == GetGeneralKind(GetKind(part))
             && box.Part != BoardNodeKind.Balancer
-            && (box.Part != BoardNodeKind.Service
+            && (GuessKind(box) != BoardNodeKind.Service
                 || IsWorker(part) == design.GetCallers(box, BoardNodeKind.Queue).Any()));
         open.RemoveAll(part => hasClient && part.Item.Shape == PartShape.Client);
         return [.. open.Select(part => part.Index).Order()];
+
+        // A guess can only help here: an unknown box that only receives calls may be a store.
+        BoardNodeKind GuessKind(BoardNode box) => box.Part switch
+        {
+            not BoardNodeKind.Unknown => box.Part,
+            _ when design.GetCallers(box).Any() && !design.GetCallees(box).Any() => BoardNodeKind.Database,
+            _ => BoardNodeKind.Service,
+        };
 
         bool IsWorker(DiagramPart part) => diagram.Arrows.Any(
             arrow => diagram.Parts[arrow.To] == part && diagram.Parts[arrow.From].Shape == PartShape.Queue);
@@ -41,23 +49,24 @@ internal static class DrawingGaps
     /// Matches the full name, or a word in it that's more specific than its kind, such as "redirect".
     /// </summary>
     private static bool MatchesName(DiagramPart part, BoardNode box) => box.Mentions(new Phrases(part.Name.Split(' ')
-        .Where(word => word.Length > 3 && BoardNode.Classify(word) is null)
+        .Where(word => word.Length > 3 && BoardLabelClassifier.Classify(word) is null)
         .Append(part.Name)
         .Select(name => name.ToLowerInvariant())));
 
-    private static BoardNodeKind GetKind(DiagramPart part) => (part.Shape, BoardNode.Classify(part.Name)) switch
-    {
-        (PartShape.Cache, BoardNodeKind.Cdn) => BoardNodeKind.Cdn,
-        (PartShape.Database, BoardNodeKind.Replica or BoardNodeKind.Files or BoardNodeKind.Index) and (_, { } named) =>
-            named,
-        (PartShape.Service, BoardNodeKind.Balancer) => BoardNodeKind.Balancer,
-        (PartShape.Client, _) => BoardNodeKind.Client,
-        (PartShape.Database, _) => BoardNodeKind.Database,
-        (PartShape.Queue, _) => BoardNodeKind.Queue,
-        (PartShape.Cache, _) => BoardNodeKind.Cache,
-        (PartShape.External, _) => BoardNodeKind.ThirdParty,
-        _ => BoardNodeKind.Service,
-    };
+    private static BoardNodeKind GetKind(DiagramPart part) =>
+        (part.Shape, BoardLabelClassifier.Classify(part.Name)) switch
+        {
+            (PartShape.Cache, BoardNodeKind.Cdn) => BoardNodeKind.Cdn,
+            (PartShape.Database, BoardNodeKind.Replica or BoardNodeKind.Files or BoardNodeKind.Index)
+                and (_, { } named) => named,
+            (PartShape.Service, BoardNodeKind.Balancer) => BoardNodeKind.Balancer,
+            (PartShape.Client, _) => BoardNodeKind.Client,
+            (PartShape.Database, _) => BoardNodeKind.Database,
+            (PartShape.Queue, _) => BoardNodeKind.Queue,
+            (PartShape.Cache, _) => BoardNodeKind.Cache,
+            (PartShape.External, _) => BoardNodeKind.ThirdParty,
+            _ => BoardNodeKind.Service,
+        };
 
     private static BoardNodeKind GetGeneralKind(BoardNodeKind part) => part switch
     {

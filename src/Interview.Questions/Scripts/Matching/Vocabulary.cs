@@ -74,7 +74,7 @@ internal sealed class Vocabulary
             : Array.Find(_spelled, known => known[0] == word[0] && IsOneTypo(word, known)) ?? word;
 
     /// <summary>One letter is added, missing, or wrong, or two neighbors are swapped.</summary>
-    private static bool IsOneTypo(ReadOnlySpan<char> typed, ReadOnlySpan<char> meant)
+    public static bool IsOneTypo(ReadOnlySpan<char> typed, ReadOnlySpan<char> meant)
     {
         var same = typed.CommonPrefixLength(meant);
         typed = typed[same..];

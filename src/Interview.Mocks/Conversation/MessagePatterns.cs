@@ -1,0 +1,96 @@
+using System.Text.RegularExpressions;
+using Interview.Questions.Scripts;
+
+namespace Interview.Mocks.Conversation;
+
+/// <summary>Recognizes what a candidate's message does in the conversation, whatever the mock.</summary>
+internal static partial class MessagePatterns
+{
+    private const RegexOptions Options =
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace;
+
+    /// <summary>A longer message is an answer, even if it includes "not sure" or "I already said".</summary>
+    private const int MaxRemarkWords = 12;
+
+    private const string Said = "(said|told|covered|mentioned|explained|answered|described|wrote|went[ ]over)";
+
+    public static bool IsStuck(Utterance message) => IsRemark(message, Stuck);
+
+    public static bool AsksToSkip(Utterance message) => IsRemark(message, Skip);
+
+    public static bool AsksForTime(Utterance message) => IsRemark(message, Pause);
+
+    /// <summary>Whether it says something like "I already said that".</summary>
+    public static bool RefersBack(Utterance message) => IsRemark(message, AlreadySaid);
+
+    /// <summary>
+    /// Whether a sentence after Clarify is a question. Notes often drop the subject: "Can use Kafka" is a statement.
+    /// </summary>
+    public static bool IsDirectQuestion(Utterance sentence) => sentence.Text.EndsWith('?')
+        ? !Proposal.IsMatch(sentence.Text)
+        : sentence.BeginsLikeQuestion && QuestionWordOrder.IsMatch(Normalize(sentence));
+
+    private static bool IsRemark(Utterance message, Regex pattern) =>
+        message.Length <= MaxRemarkWords && pattern.IsMatch(Normalize(message));
+
+    private static string Normalize(Utterance text) => string.Join(' ', Stems.Words(text.Text));
+
+    [GeneratedRegex(
+        """
+        \b( idk | dunno | help\sme | i\sgive\sup | bad\sat\sthis | tell\sme\sthe\sanswer | what\swould\syou\sdo
+          | (^|any\s|(me|get|have|need|like)\sa\s(\w+\s)?|^a\s)hints? )\b
+        | (^((um|hm+|sorry|honestly|ok|well)\s)*|\b(i|im|ive)\s) ((am|have|really|honestly|still|a\sbit)\s)*
+          ( not\s(\w+\s)?sure | no\s(clue|idea) | (dont|do\snot|cant)\s(really\s)?(know|remember)
+          | (stuck|lost)(\shere)?$ | (havent|hadnt|didnt|not|never)\s(thought|think|considered) )\b
+        """,
+        Options,
+        1000)]
+    private static partial Regex Stuck { get; }
+
+    [GeneratedRegex(
+        """
+        (^|\b(let|lets|(can|could|shall)\s(we|i)|ill|rather|like\sto|please)\s)
+        (skip|pass|move\son|next) (\s(on|this|that|it|one|question|please|for\snow))*$
+        """,
+        Options,
+        1000)]
+    private static partial Regex Skip { get; }
+
+    [GeneratedRegex(
+        """
+        ^hm+$ | \b(let\sme\sthink|(hold|hang)\son|(give\sme|just)\sa\s(sec|second|minute|moment)|one\smoment)
+        (\s(about|it|that|this|for|a|second|moment|to|think|please))*$
+        """,
+        Options,
+        1000)]
+    private static partial Regex Pause { get; }
+
+    [GeneratedRegex(
+        $"""
+        (^|\b(i|ive)\s(have\s)?) (literally\s)?
+        ( (already|just)\s({Said}\b|did(\sthat)?$) | {Said}\s(that|this|it|you)$ )
+        | \b{Said}\s((that|this|it|you)\s)*(already|above|earlier|before)$
+        | \bdidnt\si\s(just|already|say)\b | \b(see|as)\sabove$ | \b(what|as|like)\si\ssaid$ | \bin\smy\snotes$
+        """,
+        Options,
+        1000)]
+    private static partial Regex AlreadySaid { get; }
+
+    [GeneratedRegex(
+        @"^\W*(can|could|should|would|will|may|must)\s(also|just|be|use|add|store|put|keep|have|do|go|try|need)\b",
+        Options,
+        1000)]
+    private static partial Regex Proposal { get; }
+
+    [GeneratedRegex(
+        """
+        ^((and|so|ok|okay|also|but|or|then|well|um|sorry)\s)*
+        ( how\s(many|much|long|often|big|fast) | whats | what\s(the|our|about)
+        | ((what|how|who|where|why|when|which(?!\sis))\s((?!(i|we|it|this|that|happens)\b)\w+\s){0,2})?
+          (do(?!\s(the|an?|it|this|that)\b)|does|did|is|are|am|can|could|should|shall|will|would|may|must)\s
+          (i|we|you|it|they|there|this|that|the|an?|our|my|people|(?!always|sometimes|perhaps)\w+[^su\s]s) )\b
+        """,
+        Options,
+        1000)]
+    private static partial Regex QuestionWordOrder { get; }
+}

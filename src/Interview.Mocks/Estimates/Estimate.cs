@@ -1,0 +1,82 @@
+using Interview.Questions.Scripts;
+
+namespace Interview.Mocks.Estimates;
+
+/// <summary>A number that the candidate gave, with the words that say what it means.</summary>
+/// <param name="Number">The number.</param>
+/// <param name="Unit">Its unit, whether that came before or after it.</param>
+/// <param name="Suffix">The words right after it.</param>
+/// <param name="Label">The words that introduce it, such as the name of a line on the sizing sheet.</param>
+/// <param name="Clause">The clause that it's in.</param>
+internal sealed record Estimate(
+    StatedNumber Number, EstimateUnit Unit, Utterance Suffix, Utterance Label, Utterance Clause)
+{
+    /// <summary>Whether it's an input to a calculation.</summary>
+    public bool IsOperand { get; init; }
+
+    /// <summary>Whether no noun follows it, as in "about 40k at peak".</summary>
+    public bool IsBare { get; init; }
+
+    /// <summary>Whether it's about one server, one item, or a limit, and so isn't a total.</summary>
+    public bool IsQualified { get; init; }
+
+    /// <summary>Whether its sentence has a rate per second, or divides by the seconds in a day.</summary>
+    public bool IsNearRate { get; init; }
+
+    /// <summary>The number and its unit, for quoting.</summary>
+    public string Text => Number.Written + (Unit.Text.Length > 0 || IsBare
+        ? Unit.Text
+        : $" {Suffix.Text.Trim(' ', '-').Split(' ')[0]}");
+
+    /// <summary>Whether the closest words that name any of the script's numbers name this one.</summary>
+    /// <returns>Null if they name none.</returns>
+    public bool? IsAbout(ExpectedNumber expected, MockScript script)
+    {
+        var rivals = script.Numbers.Where(number => number.Unit == expected.Unit).ToList();
+        var closest = Array.Find([Suffix, Label, Clause], words => rivals.Exists(number => Names(words, number)));
+        return closest is null ? null : Names(closest, expected);
+    }
+
+    /// <summary>Its value in the expected number's unit, or null if it measures something else.</summary>
+    /// <param name="expected">The expected number.</param>
+    /// <param name="isAnswer">Whether it answers a question about that number, which implies the unit.</param>
+    public double? ConvertTo(ExpectedNumber expected, bool isAnswer = false)
+    {
+        var target = EstimateUnit.Parse(expected.Unit);
+        if (Unit.Dimension != target.Dimension)
+        {
+            return null;
+        }
+
+        if (Unit.Dimension == Dimension.Count)
+        {
+            return Counts(expected, target.Period, isAnswer) ? Number.Value : null;
+        }
+
+        // The sizing sheet shows every rate per second, even the data for a day.
+        var value = Number.Value * Unit.Factor / target.Factor;
+        var isDaily = expected.Near.Written.Any(phrase => EstimateUnit.FindPeriod(phrase) == EstimateUnit.Day);
+        return Unit.Period switch
+        {
+            EstimateUnit.Second when isDaily => value * EstimateUnit.SecondsPerDay,
+            not (null or EstimateUnit.Day) when isDaily => null,
+            _ => value,
+        };
+    }
+
+    private bool Counts(ExpectedNumber expected, string? period, bool isAnswer)
+    {
+        if (Unit.Period is not null)
+        {
+            return Unit.Period == period;
+        }
+
+        var canOmitUnit = !IsOperand && (IsBare || Names(Suffix, expected));
+        return period is null
+            ? new Phrases(expected.Unit).AreIn(Suffix) || (canOmitUnit && (isAnswer || Names(Clause, expected)))
+            : canOmitUnit && (isAnswer || (IsNearRate && period == EstimateUnit.Second));
+    }
+
+    private static bool Names(Utterance words, ExpectedNumber expected) => expected.Near.AreIn(words)
+        || new Phrases(expected.Near.Written.IsEmpty ? expected.Of.Split(' ')[0] : expected.Of).AreIn(words);
+}

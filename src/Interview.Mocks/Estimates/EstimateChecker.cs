@@ -1,0 +1,105 @@
+using Interview.Mocks.Conversation;
+using Interview.Questions.Scripts;
+
+namespace Interview.Mocks.Estimates;
+
+/// <summary>Decides whether the candidate got an estimate right.</summary>
+internal static class EstimateChecker
+{
+    /// <summary>Differences within this factor count as rounding.</summary>
+    private const double RoundingFactor = 1.15;
+
+    /// <summary>One wrong value is a slip. With more, the right one is a guess.</summary>
+    private const int MaxWrongValues = 1;
+
+    /// <summary>The first sentence with the correct number, or null.</summary>
+    public static EstimateAttempt? FindCorrect(Round round, ExpectedNumber expected)
+    {
+        var wrong = new List<EstimateAttempt>();
+        foreach (var message in ListAttempts(round, expected).GroupBy(attempt => attempt.Source.Line?.Number))
+        {
+            wrong.AddRange(message.Where(IsWrong));
+            if (message.FirstOrDefault(attempt => Matches(attempt.Value, expected) && !IsGuess(attempt)) is { } correct)
+            {
+                return correct;
+            }
+        }
+
+        return null;
+
+        bool IsGuess(EstimateAttempt attempt) => wrong
+            .Where(other => other.IsNamed || !attempt.IsNamed || other.Source.Sentence == attempt.Source.Sentence)
+            .DistinctBy(other => other.Value)
+            .Count() > MaxWrongValues;
+
+        bool IsWrong(EstimateAttempt attempt) =>
+            !Matches(attempt.Value, expected) && !HasOtherMeaning(attempt.Estimate, expected, round.Script);
+    }
+
+    /// <summary>The last wrong value that the candidate clearly gave for a number, unless they corrected it.</summary>
+    public static Estimate? FindIncorrect(Round round, ExpectedNumber expected) =>
+        FindCorrect(round, expected) is not null
+            ? null
+            : ListAttempts(round, expected).LastOrDefault(attempt => attempt.IsNamed
+                && !Matches(attempt.Value, expected)
+                && !HasOtherMeaning(attempt.Estimate, expected, round.Script))?.Estimate;
+
+    public static bool Matches(double value, ExpectedNumber expected) => expected.IsExact
+        ? value >= expected.From && value <= expected.To
+        : IsRoughlyBetween(value, expected.From, expected.To);
+
+    /// <summary>Whether it may be an input, a share, another of the script's numbers, or a fact of the mock.</summary>
+    public static bool HasOtherMeaning(Estimate estimate, ExpectedNumber expected, MockScript script) =>
+        estimate.IsOperand
+        || (estimate.IsQualified && !IsShare(expected))
+        || script.Numbers.Any(other => estimate.ConvertTo(other) is { } value && Matches(value, other))
+        || script.StatedNumbers.Any(stated => Repeats(estimate, stated));
+
+    private static bool IsShare(ExpectedNumber expected) =>
+        expected.Of.Split(' ').Any(word => word is "per" or "one");
+
+    private static bool Repeats(Estimate estimate, StatedNumber stated)
+    {
+        if (!IsRoughlyBetween(estimate.Number.Value, stated.Value, stated.Value))
+        {
+            return false;
+        }
+
+        var unit = EstimateUnit.Parse(stated.After) with { Text = estimate.Unit.Text };
+        var noun = Stems.Of(stated.After).Take(1);
+        return unit == estimate.Unit && (unit.Text.Length > 0 || noun.Any(estimate.Clause.Stems.Contains));
+    }
+
+    private static bool IsRoughlyBetween(double value, double from, double to) =>
+        value * RoundingFactor >= from && value <= to * RoundingFactor;
+
+    private static IEnumerable<EstimateAttempt> ListAttempts(Round round, ExpectedNumber expected) => round.Lines
+        .Where(line => line.IsCandidates)
+        .SelectMany(line => ListAttempts(round, expected, line.Stated, line))
+        .Concat(round.Written.SelectMany(document => ListAttempts(round, expected, document, line: null)));
+
+    private static IEnumerable<EstimateAttempt> ListAttempts(
+        Round round, ExpectedNumber expected, Utterance text, TranscriptLine? line)
+    {
+        var question = line?.RepliesTo?.Cue;
+        var isAnswer = question?.About == expected.Of
+            || RoundAgenda.FindPoint(round, question)?.Numbers.Contains(expected) == true;
+        var isSizing = isAnswer || line is null || line.Stage < round.DesignStage;
+        return from sentence in text.Sentences
+               where !sentence.Numbers.IsEmpty
+               from estimate in EstimateReader.Read(sentence)
+               let value = estimate.ConvertTo(expected, isAnswer)
+               where value is not null
+               let isAbout = estimate.IsAbout(expected, round.Script)
+               where isAbout ?? isSizing
+               select new EstimateAttempt((line, sentence), estimate, value.Value, IsNamed: isAbout == true);
+    }
+}
+
+/// <summary>An estimate that may be meant as one of the script's numbers.</summary>
+/// <param name="Source">Its sentence, and its line unless it was written.</param>
+/// <param name="Estimate">The estimate.</param>
+/// <param name="Value">Its value in the unit of the script's number.</param>
+/// <param name="IsNamed">Whether the candidate said that it's this number.</param>
+internal sealed record EstimateAttempt(
+    (TranscriptLine? Line, Utterance Sentence) Source, Estimate Estimate, double Value, bool IsNamed);

@@ -1,0 +1,104 @@
+using Interview.Mocks.Estimates;
+using Interview.Mocks.Rounds;
+using Interview.Questions.Scripts;
+
+namespace Interview.Mocks.Tests;
+
+public sealed class EstimateTests
+{
+    [Theory]
+    [InlineData("hotel-booking", "bookings", "Reservations per second: 400k / 10^5 = ~4")]
+    [InlineData("hotel-booking", "bookings", "400,000 / 86,400 = 4.6")]
+    [InlineData("url-shortener", "redirects", "read_qps = write_qps * 60 = 4.2K")]
+    [InlineData("url-shortener", "redirects", "70 writes a second, and about 4,200 clicks")]
+    [InlineData("url-shortener", "redirects", "Reads are 400/s. Sorry, 4,000/s.")]
+    [InlineData("url-shortener", "redirects", "70 writes/s 4200 reads/s")]
+    [InlineData("url-shortener", "redirects", "Reads: 4k/s. That's 400 reads/s per server, or 100 reads/s per core.")]
+    [InlineData("url-shortener", "storage", "Storage in TB: 11")]
+    [InlineData("metrics-platform", "samples", "about 5mil samples/sec")]
+    [InlineData("api-gateway", "requests in flight", "in flight = 46K/s * 100 ms = 4.6K")]
+    [InlineData("region-migration", "first copy", "copy = 20 TB / 125 MB/s = 1.9 days")]
+    [InlineData("file-sync", "uploads", "uploads = 500M * 500 KB / day = 2.9 GB/s")]
+    public void A_correct_estimate_counts_in_a_message_and_on_the_sheet(string mock, string number, string text)
+    {
+        var spoken = StartSizing(mock);
+        var written = StartSizing(mock);
+
+        spoken.Say(text);
+        written.Write(MockPaper.Results, text);
+
+        Assert.True(IsCorrect(spoken, number));
+        Assert.True(IsCorrect(written, number));
+    }
+
+    [Theory]
+    [InlineData("url-shortener", "redirects", "70 reads a second and 4,200 writes a second")]
+    [InlineData("url-shortener", "redirects", "4,200 reads a day")]
+    [InlineData("url-shortener", "redirects", "Reads per hour = 4,200")]
+    [InlineData("url-shortener", "redirects", "Reads take 5,000 KB/s")]
+    [InlineData("url-shortener", "redirects", "reads per second 1 10 5000 900000")]
+    [InlineData("url-shortener", "redirects", "1/s, 10/s, 100/s, 1k/s, 10k/s, 100k/s")]
+    [InlineData("url-shortener", "redirects", "5k reads/s\n90k reads/s\n900k reads/s")]
+    [InlineData("hotel-booking", "bookings", "A booking has 5 nights.")]
+    [InlineData("hotel-booking", "bookings", "Bookings per second = 400k / 24 / 60 = 278")]
+    [InlineData("food-delivery", "open orders", "We take 300,000 orders a day.")]
+    [InlineData("file-sync", "uploads", "We upload 250 TB a year.")]
+    public void A_wrong_or_unrelated_number_or_a_series_of_guesses_does_not(string mock, string number, string text)
+    {
+        var round = StartSizing(mock);
+
+        round.Say(text);
+
+        Assert.False(IsCorrect(round, number));
+    }
+
+    [Fact]
+    public void A_wrong_estimate_is_quoted_and_the_answer_needs_no_unit()
+    {
+        var round = StartSizing("hotel-booking");
+        round.Say("That's 100 bookings a second.");
+
+        Assert.Contains("I heard 100 bookings a second, but", round.GoOn(), StringComparison.Ordinal);
+        round.Say("about 5");
+        Assert.True(IsCorrect(round, "bookings"));
+    }
+
+    [Theory]
+    [InlineData("url-shortener", "A code is made from the 62 characters that we allow.", "")]
+    [InlineData("url-shortener", "A long URL has 100 characters.", "")]
+    [InlineData("url-shortener", "Reads come to 10 MB/s.", "")]
+    [InlineData("url-shortener", "Redis can handle 200k reads a second.", "")]
+    [InlineData("url-shortener", "Storage per link is 1 KB.", "")]
+    [InlineData("url-shortener", "Each server gets 1,000 virtual nodes.", "")]
+    [InlineData("web-crawler", "A page has 500 KB, so 100 TB a month.", "")]
+    [InlineData("url-shortener", "Reads per second = 900k", "900k")]
+    public void Only_a_number_with_a_clear_meaning_is_doubted(string mock, string text, string doubted)
+    {
+        var outliers = EstimateOutliers.Find(new Utterance(text), StartSizing(mock).Round.Script);
+
+        Assert.Equal(doubted, string.Concat(outliers.Select(outlier => outlier.Text)));
+    }
+
+    [Fact]
+    public void The_model_sentence_of_each_estimate_is_correct() => Assert.All(PlayedRound.Bank.Mocks, mock =>
+    {
+        foreach (var point in PlayedRound.Bank.Scripts.Of(mock).Points.Where(point => !point.Numbers.IsEmpty))
+        {
+            var round = StartSizing(mock.Slug);
+            round.Hear(point.Model!);
+
+            Assert.All(point.Numbers, number => Assert.True(IsCorrect(round, number.Of), point.Model));
+        }
+    });
+
+    private static PlayedRound StartSizing(string mock)
+    {
+        var round = new PlayedRound(mock);
+        round.Skip(1);
+        return round;
+    }
+
+    private static bool IsCorrect(PlayedRound played, string name) =>
+        EstimateChecker.FindCorrect(played.Round, played.Round.Script.Numbers.Single(number => number.Of == name))
+            is not null;
+}
