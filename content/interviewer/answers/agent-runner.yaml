@@ -19,6 +19,7 @@ answers:
   growth: Design for 20,000 runs a day, and tell me what runs out first.
   scope: Start runs, keep them going, and keep them within their limits. Making the agent smarter isn't your job.
   retention: Keep a run's steps for 30 days.
+  durability: A run's finished steps must survive a crash.
 
 questions:
   - id: duration

@@ -18,6 +18,8 @@ answers:
   abuse: A rate limiter exists. Don't trust any header that comes from outside.
   availability: The gateway has to work 99.99% of the time.
   consistency: Nodes may have different routes for a while. A change may take 10 minutes.
+  failures: One of the three zones can fail, and a service that hangs must not hurt the others.
+  existing: The services, a login service, and a rate limiter exist. The gateway is new.
 
 questions:
   - id: duties
@@ -87,6 +89,12 @@ questions:
     words: [authorization, permission, roles, access control, rbac]
     asked: ["Who checks permissions?", "Does the gateway do authorization?", "Do we need roles?"]
     says: The gateway checks who's calling. Only a service knows who may see which of its objects.
+  - id: internal
+    means: whether internal calls use the gateway
+    says: The gateway is for public traffic. Leave out calls between our services.
+    words: [east west, service to service, internal traffic/calls]
+    asked:
+      - Do internal calls use the gateway?
 
 numbers:
   - of: requests

@@ -17,6 +17,7 @@ answers:
   privacy: You may look at any log, metric, or trace. Tell me which.
   availability: Right now, 75% of checkouts fail. Any target that we have is broken.
   consistency: An order and its charge have to match. Loyalty points may come a day late.
+  existing: Checkout runs on 20 app servers and an SQL database. It calls a loyalty service and a card provider.
 
 questions:
   - id: impact

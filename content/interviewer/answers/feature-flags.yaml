@@ -17,6 +17,8 @@ answers:
   privacy: Rules can name users and unreleased features, so phones and browsers must not see them.
   retention: Keep the history of all changes. We need to know who changed what.
   consistency: Servers may disagree for up to 10 seconds after a change.
+  ratio: Flags are checked about 20 times per request, and changed 1,000 times a day.
+  availability: Checking a flag always has to work. Changing one can wait out an outage.
 
 questions:
   - id: latency
@@ -86,6 +88,12 @@ questions:
     words: [library, language, sidecar, agent]
     asked: ["Can I ship an SDK?", "Which languages do the servers use?", "Do we control the servers?"]
     says: The servers are ours, so you can put a library in them. They're written in several languages.
+  - id: tenants
+    means: whether other companies use it
+    says: It's an internal service, for our own teams.
+    words: [saas, multi tenant, internal tool]
+    asked:
+      - Is it only for our own company?
 
 numbers:
   - of: checks

@@ -17,6 +17,9 @@ answers:
   abuse: Leave fraud aside today.
   availability: I have no number for you. An outage must not make us forget an open order.
   consistency: All three parties have to agree on whether an order is on. The map may be a little behind.
+  durability: We must never lose an open order.
+  duplicates: A retry must not place a second order or charge the card twice.
+  existing: The card provider and the search for nearby couriers exist. The order flow is yours.
 
 questions:
   - id: rejection
@@ -83,6 +86,12 @@ questions:
     asked: ["How long does a courier need to reach the restaurant?", "What's the travel time?",
       "How long is a courier busy with an order?"]
     says: Say a courier needs 6 minutes to get to the restaurant, and spends 25 minutes on an order in all.
+  - id: extras
+    means: whether ratings, promotions, and pricing are in scope
+    says: Leave out ratings, recommendations, promotions, and pricing.
+    words: [review, coupon, promo, surge pricing, recommend]
+    asked:
+      - Are ratings and promotions in scope?
 
 numbers:
   - of: orders

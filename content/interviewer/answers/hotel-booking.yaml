@@ -19,6 +19,9 @@ answers:
   growth: Design for 5,000 hotels. The chain grows slowly.
   scope: Search, book, change, and cancel, and keep the travel sites up to date. Leave out pricing and housekeeping.
   notifications: A guest gets a confirmation by email. It can come a little later.
+  ratio: There are 200 searches for each booking.
+  duplicates: A guest who clicks twice or retries must end up with one booking.
+  durability: We must never lose a confirmed booking.
 
 questions:
   - id: types
@@ -105,6 +108,12 @@ questions:
     asked:
       - When does the guest pay?
       - Do I have to design pricing?
+  - id: chain
+    means: whether the hotels are ours
+    says: We're one chain, and we sell only our own rooms.
+    words: [marketplace, aggregator, single/one chain]
+    asked:
+      - Do we sell only our own hotels?
 
 numbers:
   - of: bookings

@@ -19,6 +19,7 @@ answers:
   growth: Design for 50,000 hosts, and tell me what you would add for more.
   scope: Collect metrics and logs, answer queries, and fire alerts. Billing, audit logs, and traces go elsewhere.
   consistency: A graph can be a few seconds behind. A gap must not look like a zero.
+  ratio: It's mostly writes. Hosts report all the time, and people look at little of it.
 
 questions:
   - id: volume
@@ -71,7 +72,7 @@ questions:
     file: How soon must an alert fire?
     means: how soon an alert must fire
     says: An alert must fire within a minute. There are 20,000 rules, and they matter most when everything else is down.
-    words: [alert, page … soon/fast, rules]
+    words: [alert … fire/soon/fast, how fast … alert, page … soon/fast, rules]
     asked:
       - How quickly must an alert fire?
       - How many alert rules are there?
@@ -101,6 +102,12 @@ questions:
     asked:
       - Is tracing in scope?
       - Do audit logs go through this?
+  - id: signals
+    means: which kinds of metrics we collect
+    says: Operational metrics from hosts and services, such as CPU, request rates, and latencies.
+    words: [kind/type of metric, business/operational metric]
+    asked:
+      - Which types of metrics are there?
 
 numbers:
   - of: samples

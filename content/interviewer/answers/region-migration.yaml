@@ -17,6 +17,7 @@ answers:
   retention: All 20 TB have to be kept.
   consistency: People have to see what they and their colleagues have saved. The move may not lose a saved write.
   latency: I have no target, but Europeans shouldn't have to cross the ocean for every page.
+  ratio: At peak, there are 50,000 reads and 5,000 writes a second.
 
 questions:
   - id: goal

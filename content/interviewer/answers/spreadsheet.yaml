@@ -18,6 +18,8 @@ answers:
   growth: Design for 1 million open sheets, and tell me what you would add for more.
   scope: Open a sheet, edit it together, and keep its formulas right. Leave out charts and scripts.
   retention: A sheet stays until its owner deletes it. We keep its history for 30 days.
+  consistency: Everyone has to end up with the same cells and the same results.
+  failures: When its server fails, a sheet may pause for a few seconds. Saved edits must survive.
 
 questions:
   - id: item-size

@@ -19,6 +19,7 @@ answers:
   scope: Set, move, cancel, and fire timers. The work that a timer starts is the team's own.
   retention: Keep finished and canceled timers for 7 days.
   consistency: Once we've confirmed a cancel, the timer must not fire. If it's too late for that, say so.
+  failures: Timers that come due during an outage fire late. None may be skipped.
 
 questions:
   - id: latency
@@ -105,6 +106,12 @@ questions:
     asked:
       - How big is the payload?
       - How many bytes is a timer?
+  - id: priority
+    means: whether some timers are more urgent
+    says: Releasing a hold is urgent. In a spike, a reminder may be a minute late.
+    words: [priority, prioritize, urgent]
+    asked:
+      - Do timers have priorities?
 
 numbers:
   - of: new timers
