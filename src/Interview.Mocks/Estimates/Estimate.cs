@@ -11,13 +11,20 @@ namespace Interview.Mocks.Estimates;
 internal sealed record Estimate(
     StatedNumber Number, EstimateUnit Unit, Utterance Suffix, Utterance Label, Utterance Clause)
 {
+    private static readonly Phrases PerMachine = new("per/each/single server/node/shard/host/machine/instance/user");
+
+    /// <summary>Whether it's a less likely reading of the digits, such as the 500 in "4 500".</summary>
+    public bool IsAlternative => !Clause.Numbers.Contains(Number);
+
+    public bool IsPerMachine => PerMachine.AreIn(Clause.Numbers.Length == 1 ? Clause : Suffix);
+
     /// <summary>Whether it's an input to a calculation.</summary>
     public bool IsOperand { get; init; }
 
     /// <summary>Whether no noun follows it, as in "about 40k at peak".</summary>
     public bool IsBare { get; init; }
 
-    /// <summary>Whether it's about one server, one item, or a limit, and so isn't a total.</summary>
+    /// <summary>Whether its clause mentions one server, one item, or a limit, so it may not be a total.</summary>
     public bool IsQualified { get; init; }
 
     /// <summary>Whether its sentence has a rate per second, or divides by the seconds in a day.</summary>
@@ -73,7 +80,8 @@ internal sealed record Estimate(
 
         var canOmitUnit = !IsOperand && (IsBare || Names(Suffix, expected));
         return period is null
-            ? new Phrases(expected.Unit).AreIn(Suffix) || (canOmitUnit && (isAnswer || Names(Clause, expected)))
+            ? new Phrases(expected.Unit).AreIn(Suffix)
+                || (canOmitUnit && (isAnswer || IsNearRate || Names(Clause, expected)))
             : canOmitUnit && (isAnswer || (IsNearRate && period == EstimateUnit.Second));
     }
 

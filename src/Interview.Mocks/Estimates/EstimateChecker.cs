@@ -51,12 +51,13 @@ internal static class EstimateChecker
     /// <summary>Whether it may be an input, a share, another of the script's numbers, or a fact of the mock.</summary>
     public static bool HasOtherMeaning(Estimate estimate, ExpectedNumber expected, MockScript script) =>
         estimate.IsOperand
+        || estimate.IsAlternative
         || (estimate.IsQualified && !IsShare(expected))
         || script.Numbers.Any(other => estimate.ConvertTo(other) is { } value && Matches(value, other))
-        || script.StatedNumbers.Any(stated => Repeats(estimate, stated));
+        || (!expected.IsExact && script.StatedNumbers.Any(stated => Repeats(estimate, stated)));
 
     private static bool IsShare(ExpectedNumber expected) =>
-        expected.Of.Split(' ').Any(word => word is "per" or "one");
+        expected.Of.Split(' ').Any(word => word is "per" or "one" or "machine");
 
     private static bool Repeats(Estimate estimate, StatedNumber stated)
     {
@@ -89,7 +90,7 @@ internal static class EstimateChecker
                where !sentence.Numbers.IsEmpty
                from estimate in EstimateReader.Read(sentence)
                let value = estimate.ConvertTo(expected, isAnswer)
-               where value is not null
+               where value is not null && (!estimate.IsPerMachine || IsShare(expected))
                let isAbout = estimate.IsAbout(expected, round.Script)
                where isAbout ?? isSizing
                select new EstimateAttempt((line, sentence), estimate, value.Value, IsNamed: isAbout == true);

@@ -20,7 +20,7 @@ internal static partial class EstimateOutliers
 
     private static IEnumerable<(string, string)> FindFarOff(Utterance sentence, MockScript script) =>
         from estimate in EstimateReader.Read(sentence)
-        where estimate.Clause.Numbers.Contains(estimate.Number) && !estimate.IsQualified
+        where !estimate.IsQualified
         let subjects = script.Numbers.Where(expected => IsClearlyAbout(estimate, expected, script)).ToList()
         where subjects.Count > 0
             && subjects.TrueForAll(expected => IsFarOff(estimate.ConvertTo(expected)!.Value, expected))

@@ -86,15 +86,17 @@ internal static partial class EstimateReader
         @"^[\s-]*(?!(at|on|or|in|for|during|peak|average|avg|total|ish|roughly|maybe|i)\b)[a-z]", Options, 1000)]
     private static partial Regex Noun { get; }
 
-    [GeneratedRegex(@"((?<!\*)\*|[×/÷+^]|\b(x|times|(divided|multiplied) by))[\s(~]*$", Options, 1000)]
+    [GeneratedRegex(@"((?<!\*)\*|[×/÷+^]|\b(x|times|(divided|multiplied) by))[\s(~]*$|^\s?:\s?$", Options, 1000)]
     private static partial Regex OperatorBefore { get; }
 
     [GeneratedRegex(
-        @"^\s*(x|times)\b|^[a-z\s/%)]*(\*(?!\*)|[×÷^]|([/+]|\b(x|times|divided by))[\s(~]*[0-9])", Options, 1000)]
+        @"^\s*(x|times)\b|^\s?:\s?1\b|^[a-z\s/%)]*(\*(?!\*)|[×÷^]|([/+]|\b(x|times|divided by))[\s(~]*[0-9])",
+        Options,
+        1000)]
     private static partial Regex OperatorAfter { get; }
 
     [GeneratedRegex(
-        @"(/\s*|\b(a|per|each|every) )(s|sec|second)\b|[qrtw]ps\b"
+        @"(/\s*|\b(a|per|each|every) )(s|sec|second)\b|\b[qrtw]ps\b"
         + @"|(/|÷|\bby|\bover)[\s(~]*(86[, ]?[04]00|86(\.4)?k|100k|100,?000|10\^5|1e5|3,?600|24\s*[*x×/]\s*[36])",
         Options,
         1000)]
