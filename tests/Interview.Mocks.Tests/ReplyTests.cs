@@ -97,4 +97,13 @@ public sealed class ReplyTests
         Assert.NotEmpty(remarks);
         Assert.All(remarks, remark => Assert.DoesNotMatch("design|draw|Sketch|Node", remark));
     }
+
+    [Fact]
+    public void An_unrecognized_answer_is_left_for_the_review()
+    {
+        _round.Skip(2);
+        _round.GoOn();
+
+        Assert.StartsWith("I can't tell whether", _round.Say("It does the usual thing."), StringComparison.Ordinal);
+    }
 }

@@ -44,7 +44,7 @@ internal static class DeepDives
             return [further];
         }
 
-        return [new Cue(CueKind.GoOn).Say("OK."), .. StartNext(round)];
+        return [new Cue(CueKind.GoOn).Say(RoundAgenda.AdmitUncertainty(round) ?? "OK."), .. StartNext(round)];
     }
 
     /// <summary>Continues without an acknowledgment, when the interviewer has already said something else.</summary>

@@ -82,6 +82,22 @@ internal static class RoundAgenda
     public static string AdmitMissing(Round round) => round.PickLeastUsed(
         "I may have missed this. ", "Tell me if you've covered this. ", "You may have said this already. ");
 
+    /// <summary>What to say if the answer to a question about a point wasn't recognized. Otherwise null.</summary>
+    public static string? AdmitUncertainty(Round round)
+    {
+        if (FindPoint(round, round.Open?.Cue) is not { } point || RuleFindings.FindEvidence(round, point) is not null)
+        {
+            return null;
+        }
+
+        return point.Numbers.IsEmpty
+            ? round.PickLeastUsed(
+                "I can't tell whether that covers it, so check it in the review afterward.",
+                "I'm not sure that I followed. We'll leave it for the review.",
+                "That's another one for the review.")
+            : "I didn't hear all the numbers that I expected, but let's go on.";
+    }
+
     private static string Introduce(Round round, CueKind move, RubricPoint point)
     {
         var delay = move == CueKind.LastPoint
@@ -90,7 +106,7 @@ internal static class RoundAgenda
         var incorrect = point.Numbers.Select(number => EstimateChecker.FindIncorrect(round, number)).OfType<Estimate>();
         if (incorrect.FirstOrDefault() is { } estimate)
         {
-            return $"{delay}I heard {estimate.Text}, but I get a different number. ";
+            return $"{delay}I heard {estimate.Text}, but I can't match that to my numbers. ";
         }
 
         var isStuck = round.Unanswered is [.., var last] && MessagePatterns.IsStuck(last.Stated);

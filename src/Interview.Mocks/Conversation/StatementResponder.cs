@@ -12,6 +12,9 @@ internal static class StatementResponder
     /// <summary>A message with more words than this gets an "OK."</summary>
     private const int AckWordThreshold = 20;
 
+    /// <summary>A message this dense with numbers is a calculation, which needs no sentence.</summary>
+    private const int MaxWordsPerNumber = 5;
+
     private static readonly Cue SentenceRequest = new(CueKind.Talk, "keywords");
 
     private static readonly Phrases ApprovalPhrases =
@@ -23,8 +26,8 @@ internal static class StatementResponder
     public static bool IsStuck(Utterance message) =>
         MessagePatterns.IsStuck(message) || MessagePatterns.AsksToSkip(message);
 
-    public static NewMockEvent Acknowledge(Round round) =>
-        new Cue(CueKind.Ack).Say(Acks[round.GetLines(CueKind.Ack).Count() % Acks.Length]);
+    public static NewMockEvent Acknowledge(Round round) => new Cue(CueKind.Ack)
+        .Say(RoundAgenda.AdmitUncertainty(round) ?? Acks[round.GetLines(CueKind.Ack).Count() % Acks.Length]);
 
     /// <summary>Replies using the first rule that applies.</summary>
     public static NewMockEvent[] ReplyTo(Round round, Utterance message) => message switch
@@ -82,7 +85,7 @@ internal static class StatementResponder
         }
 
         return point is null
-            ? DropQuestion(round, "Then I won't make you repeat it.", "I'll take your word for it.")
+            ? DropQuestion(round, "Then I won't make you repeat it.", "Then we'll leave it at that.")
             : DropQuestion(
                 round,
                 "Sorry, then I missed it. You can point to it in the review afterward.",
@@ -92,7 +95,7 @@ internal static class StatementResponder
     /// <summary>Answers a list of keywords. It asks once for each question, and then moves on.</summary>
     private static NewMockEvent[]? AskForSentence(Round round, Utterance message)
     {
-        var isCalculation = round.Stage < round.DesignStage && !message.Numbers.IsEmpty;
+        var isCalculation = message.Length <= message.Numbers.Length * MaxWordsPerNumber;
         if (isCalculation || !Listener.IsKeywordList(message))
         {
             return null;

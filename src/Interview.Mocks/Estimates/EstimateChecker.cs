@@ -36,13 +36,16 @@ internal static class EstimateChecker
             !Matches(attempt.Value, expected) && !HasOtherMeaning(attempt.Estimate, expected, round.Script);
     }
 
-    /// <summary>The last wrong value that the candidate clearly gave for a number, unless they corrected it.</summary>
+    /// <summary>The likeliest attempt at a number that the candidate hasn't gotten right, or null.</summary>
     public static Estimate? FindIncorrect(Round round, ExpectedNumber expected) =>
         FindCorrect(round, expected) is not null
             ? null
-            : ListAttempts(round, expected).LastOrDefault(attempt => attempt.IsNamed
-                && !Matches(attempt.Value, expected)
-                && !HasOtherMeaning(attempt.Estimate, expected, round.Script))?.Estimate;
+            : ListAttempts(round, expected)
+                .Where(attempt => attempt.IsNamed || attempt.Estimate.Unit.Period == EstimateUnit.Second)
+                .OrderBy(attempt => attempt.IsNamed)
+                .Select(attempt => attempt.Estimate)
+                .LastOrDefault(estimate => estimate is { IsOperand: false, IsAlternative: false }
+                    && !MatchesAny(estimate, round.Script));
 
     public static bool Matches(double value, ExpectedNumber expected) => expected.IsExact
         ? value >= expected.From && value <= expected.To
@@ -53,8 +56,11 @@ internal static class EstimateChecker
         estimate.IsOperand
         || estimate.IsAlternative
         || (estimate.IsQualified && !IsShare(expected))
-        || script.Numbers.Any(other => estimate.ConvertTo(other) is { } value && Matches(value, other))
+        || MatchesAny(estimate, script)
         || (!expected.IsExact && script.StatedNumbers.Any(stated => Repeats(estimate, stated)));
+
+    private static bool MatchesAny(Estimate estimate, MockScript script) =>
+        script.Numbers.Any(number => estimate.ConvertTo(number) is { } value && Matches(value, number));
 
     private static bool IsShare(ExpectedNumber expected) =>
         expected.Of.Split(' ').Any(word => word is "per" or "one" or "machine");
