@@ -18,6 +18,7 @@ internal static class LintCommand
             var advice = Wording.Advice(options.Folders(arguments)[^1]);
             var isStrict = arguments.GetValue(strict);
             var faults = AnswerProof.Lint(bank).AddRange(CurveballChecks.FindFaults(bank))
+                .AddRange(SlotChecks.FindFaults(bank))
                 .AddRange(isStrict ? advice : []);
             if (options.WantsJson(arguments))
             {

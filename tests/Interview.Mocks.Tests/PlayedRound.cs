@@ -3,8 +3,6 @@ using System.Text.Json;
 using Interview.Architecture.Tests;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Rounds;
-using Interview.Mocks.Runs;
-using Interview.Playback.Stage;
 using Interview.Questions;
 
 namespace Interview.Mocks.Tests;
@@ -28,8 +26,6 @@ internal sealed class PlayedRound
     public static DateTimeOffset Start { get; } = new(2026, 3, 2, 9, 0, 0, TimeSpan.Zero);
 
     public static QuestionBank Bank => ShippedContent.Bank;
-
-    public static MockRuns Runs { get; } = new(Bank, new SituationRunCache());
 
     public MockSession Session { get; private set; }
 

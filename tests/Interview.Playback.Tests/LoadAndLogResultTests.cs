@@ -30,7 +30,7 @@ public sealed class LoadAndLogResultTests
     [InlineData("lsm-tree?rate=72", "Breaks", "× 14 writes per byte = 1,008 > 1,000")]
     [InlineData("ring?n=9", "Breaks", "1 ÷ (9 + 1) = 10%")]
     [InlineData("doc-editor?mode=version-check&last=b", "Unavailable", "rejects B's save")]
-    [InlineData("dual-write?crash=before", "Unavailable", "The sign-up fails")]
+    [InlineData("dual-write?crash=before", "Unavailable", "The request fails")]
     [InlineData("failover-loss?lag=2.5", "Breaks", "= 2,500 lost")]
     [InlineData("outbox-relay?relay=log&crash=on", "Unavailable", "duplicates")]
     [InlineData("paxos?acceptors=5", "Unavailable", "P2 is stuck")]

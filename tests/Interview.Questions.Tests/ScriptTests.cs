@@ -111,12 +111,6 @@ public sealed class ScriptTests : IDisposable
             .Select(number => number.Value));
 
     [Fact]
-    public void A_run_is_retold_in_one_pass_with_whole_words() => Assert.Equal(
-        "Alias: the buyer's aliases, tickety Customer 1.",
-        new Retelling([("ticket", "alias"), ("tickets", "aliases"), ("alias", "x"), ("Buyer A", "Customer 1")])
-            .Of("Ticket: the buyer's tickets, tickety Buyer A."));
-
-    [Fact]
     public void The_solver_solves_a_system_with_a_known_solution()
     {
         float[][] matrix = [[4], [12, 37], [-16, -43, 98]];

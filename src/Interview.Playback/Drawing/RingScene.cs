@@ -15,6 +15,9 @@ internal sealed record RingScene(
 
     public required IReadOnlyList<Server> Servers { get; init; }
 
+    /// <summary>What a dot stands for.</summary>
+    public required string Scale { get; init; }
+
     /// <summary>How keys find their server, before and after the change.</summary>
     public required IReadOnlyList<string> Rules { get; init; }
 

@@ -41,13 +41,20 @@ internal abstract class Narrator
     /// <summary>What the user selected in the picture. It comes from the URL, so it may be invalid.</summary>
     protected string Selection { get; private set; } = "";
 
-    public static Narrator Create(ScenarioStory? story, Settings settings, ScenarioRun run, string selection = "")
+    /// <summary>The slots in the result's sentence and formula, and in the picture.</summary>
+    public virtual IReadOnlyList<Slot> Slots => [];
+
+    protected RunWording Wording { get; private set; } = null!;
+
+    public static Narrator Create(
+        ScenarioStory? story, Settings settings, ScenarioRun run, string selection = "", RunWording? wording = null)
     {
         var name = run.Id.Scenario.Replace("-", "", StringComparison.Ordinal) + nameof(Narrator);
         var narrator = (Narrator)Activator.CreateInstance(TypesByName[name])!;
         narrator.Settings = settings;
         narrator.Run = run;
         narrator.Selection = selection;
+        narrator.Wording = wording ?? RunWording.Default;
         narrator.Verdict = run.Verdicts.FirstOrDefault(verdict => verdict.Invariant.Name == story?.Invariant)
             ?? run.Verdicts.FirstOrDefault(verdict => !verdict.Holds)
             ?? run.Verdicts[0];
@@ -112,6 +119,9 @@ internal abstract class Narrator
     /// <summary>A fact with its unit, as a key figure.</summary>
     protected KeyFigure CreateFigure(string label, string fact) =>
         new(label, Prose.Capitalize(FactFormatter.Format(Run.Find(fact)!)));
+
+    protected Slot GetSlot(string name, string defaultValue) =>
+        new(name, defaultValue, Wording.Slots.GetValueOrDefault(name, defaultValue));
 
     protected int GetInt(string setting) => Settings.Whole(setting);
 

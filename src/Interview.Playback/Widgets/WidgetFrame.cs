@@ -1,6 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Interview.Playback.Drawing;
 using Interview.Playback.Narrators;
 using Interview.Playback.Runs;
 using Interview.Simulation.Scenarios;
@@ -83,6 +84,28 @@ internal sealed record WidgetFrame
 
         TextSpan[] ParseSpans(string markup) =>
             [.. TextSpan.Parse(markup, widget.Controls).Select(span => span with { Text = Rename(span.Text) })];
+    }
+
+    /// <summary>Computes the frame that an interview shows, which has no figures and nothing to change.</summary>
+    public static WidgetFrame CreateReadOnly(
+        WidgetDefinition widget, Settings settings, ScenarioRun run, RunWording wording)
+    {
+        var narrator = Narrator.Create(widget.Story, settings, run, wording: wording);
+        var result = narrator.Summarize();
+        var picture = narrator.Draw(narrator.Narrate(""));
+        return new WidgetFrame
+        {
+            Query = "",
+            Outcome = result.Outcome,
+            Sentence = [.. TextSpan.Parse(result.Sentence, widget.Controls)],
+            Formula = wording.HidesFix ? [] : [.. TextSpan.Parse(result.Formula, widget.Controls)],
+            Figures = [],
+            Hint = picture is RingScene ? result.Hint : "", // Only the ring's hint is a legend.
+            Picture = JsonSerializer.SerializeToElement(picture.ToJson()),
+            Time = result.Time ?? picture.End,
+            Taps = [],
+            ChallengeHints = [],
+        };
     }
 
     public string ToJson() => JsonSerializer.Serialize(this, JsonOptions);

@@ -33,8 +33,11 @@ internal sealed record Curveball
     /// <summary>The fix that the interviewer describes if there are no options.</summary>
     public string? Way { get; init; }
 
-    /// <summary>Tells its run in the words of the mock's system.</summary>
-    public Retelling Words { get; init; } = Retelling.None;
+    /// <summary>The mock's own words for the scenario's slots, by name.</summary>
+    public IReadOnlyDictionary<string, string> Slots { get; init; } = ImmutableDictionary<string, string>.Empty;
+
+    /// <summary>The line of <c>slots</c> in the script, or null if the key is absent.</summary>
+    public int? SlotsLine { get; init; }
 }
 
 /// <summary>A question about what a curveball's run will show.</summary>

@@ -49,7 +49,7 @@ public sealed class AloneTests(Chromium chromium, AppProcess app) : BrowserTest(
         await Type("All of them get through.");
         await Expect(Page.Locator("#options")).ToBeFocusedAsync();
         await Page.Keyboard.PressAsync("1");
-        await Expect(room.Lines.Locator("scenario-stage")).ToBeInViewportAsync();
+        await Expect(room.Lines.Locator("scenario-widget")).ToBeInViewportAsync();
         await Expect(room.Say).ToBeFocusedAsync();
         await Type("I would use a token bucket.");
         await Press(Page.Locator("#options [value*='Lua']"));

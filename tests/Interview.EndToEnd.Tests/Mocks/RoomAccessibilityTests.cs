@@ -26,7 +26,7 @@ public sealed class RoomAccessibilityTests(Chromium chromium, AppProcess app) : 
         await Expect(Page.Locator("#options")).ToBeVisibleAsync();
         await Look("a prediction");
         await room.Button("I don't know").ClickAsync();
-        await Expect(room.Lines.Locator("scenario-stage")).ToBeVisibleAsync();
+        await Expect(room.Lines.Locator("scenario-widget")).ToBeVisibleAsync();
         await Look("a run");
         await room.Button("Finish").ClickAsync();
         await Expect(Page.Locator("h1")).ToHaveTextAsync("That was too short for me to say.");

@@ -4,7 +4,7 @@ export const tokens = "[name=__RequestVerificationToken]"; // each answer has it
 
 const computed = "sizing-sheet > :is(.results, [role=status])"; // by the browser
 
-const unspoken = ".mine, h2, details, scenario-stage, figure, pre, table, form, a[target], [role=tooltip], [hidden]";
+const unspoken = ".mine, h2, details, figure, pre, table, form, a[target], [role=tooltip], [hidden]";
 
 // What the interviewer says in a line of the conversation. SpokenLine.cs finds the same words.
 export function saidIn(line) {

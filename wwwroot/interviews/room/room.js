@@ -16,7 +16,7 @@ const togetherMs = 100; // changes that come within it are fetched together
 const retryMs = 3000;
 const waiting = "No connection. Reconnecting… Your work is safe.";
 const turnMostMs = 20000;
-const latestRun = "#lines > li:has(scenario-stage):has(+ .bubble:not(.mine):last-child)"; // its question stays in view
+const latestRun = "#lines > li:has(scenario-widget):has(+ .bubble:not(.mine):last-child)"; // its question stays in view
 
 const isUnavailable = (answer) => answer === null || answer.status >= 500;
 
@@ -264,7 +264,7 @@ class MockRoom extends HTMLElement {
       this.querySelector("#lines").append(...added);
       this.#layout.heard();
       this.dispatchEvent(new CustomEvent("lines", { detail: added }));
-      this.#scroll(added.find((line) => line.querySelector("scenario-stage")));
+      this.#scroll(added.find((line) => line.querySelector("scenario-widget")));
     }
 
     this.#layout.follow(page.querySelector(".room"));

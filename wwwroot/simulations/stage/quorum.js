@@ -7,7 +7,7 @@ import { box, clamp, color, hue, part, saying, text, widthOf } from "./paint.js"
  * @typedef {{ at: number, text: string, look?: keyof typeof outcomeColors }} Result
  * @typedef {{ name: string, quorum: number, result?: Result }} Client
  * @typedef {{ writer: Client, reader: Client, replicas: Replica[], standIns: Replica[] }} Picture
- * @typedef {{ w: number, h: number, isResult?: boolean }} View
+ * @typedef {{ w: number, h: number, isResult?: boolean, isReadOnly?: boolean }} View
  * @typedef {ReturnType<typeof createLayout>} Layout
  * @typedef {ReturnType<typeof listOperations>[number]} Operation
  */
@@ -20,13 +20,14 @@ const centered = { anchor: "middle" };
 const heading = { anchor: "middle", bold: true };
 
 /** @param {Picture} picture @param {View} view */
-function createLayout({ replicas, standIns }, { w, h, isResult }) {
+function createLayout({ replicas, standIns }, { w, h, isResult, isReadOnly }) {
   const isLarge = w > 500 && h > 250;
   const slots = replicas.length + Math.min(1, standIns.length);
   const pitch = Math.min(isLarge ? 170 : 104, (w - 8) / slots);
   return {
     w,
     isResult,
+    canTap: isResult && !isReadOnly,
     size: isLarge ? 15 : 13,
     radius: Math.min(pitch * 0.36, h * 0.125),
     x: (/** @type {number} */ slot) => w / 2 + (slot - replicas.length + (slots + 1) / 2) * pitch,
@@ -102,14 +103,14 @@ function describeReplica({ writtenAt = Infinity, readAt = Infinity, outages }, n
 }
 
 /** @param {Replica} replica @param {number} slot @param {number} now @param {Layout} layout */
-function drawReplica(replica, slot, now, { x, y, radius, isResult }) {
+function drawReplica(replica, slot, now, { x, y, radius, canTap }) {
   const { name, change } = replica;
   const { value, fill, ink, wasDown } = describeReplica(replica, now);
   const center = { cx: x(slot), cy: y };
   const outline = wasDown ? { stroke: color.soft, "stroke-dasharray": "4 4" } : { stroke: color.line };
   const nameSize = clamp((1.7 * radius) / widthOf(name, 1), 8, radius > 24 ? 13 : 11);
   const nameColor = value === "new" ? ink : color.soft;
-  const button = isResult && {
+  const button = canTap && {
     role: "button",
     tabindex: 0,
     "aria-label": `${name} ${value}. ${wasDown ? "Bring it back" : "Take it down"}`,

@@ -34,7 +34,7 @@ function ring({ picture, flown, tint, isOver, now, small, w, h }) {
     return line(at(inner), at(outer), stroke, (2 * Math.PI * radius * outer) / before.length + 0.3);
   };
   const [x, anchor] = small ? [cx + radius + 16, "start"] : [cx, "middle"];
-  const words = isOver ? result : [rules[Number(now > 0.5)], now > 0.5 ? "inside: before, outside: now" : "a dot is 100 keys"];
+  const words = isOver ? result : [rules[Number(now > 0.5)], now > 0.5 ? "inside: before, outside: now" : picture.scale];
   const isWasteful = isOver && before.some((_, dot) => tint(dot) === color.wrong);
   return [cx + radius, cy + radius, saying(words.join(", "),
     ["g", {}, before.map((server, dot) => arc(dot, 0.75, 0.85, server === picture.changed ? color.lit : hue(server)))],

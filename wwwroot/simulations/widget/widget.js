@@ -310,7 +310,11 @@ customElements.define("scenario-widget", class extends HTMLElement {
     queueMicrotask(() => {
       if (!signal.aborted) {
         this.toggleAttribute("data-ready", true);
-        new Widget(this, signal);
+        if ("readOnly" in this.dataset) {
+          import("./player.js").then((player) => player.start(this, signal));
+        } else {
+          new Widget(this, signal);
+        }
       }
     });
   }

@@ -6,14 +6,24 @@ namespace Interview.Playback.Narrators.Clusters;
 
 internal sealed class CounterMergeNarrator : ClusterSceneNarrator
 {
-    protected override string Stage => "Replica A | Replica B";
+    protected override string Stage => $"{NodeA} | {NodeB}";
+
+    public override IReadOnlyList<Slot> Slots => [Item, Node];
+
+    private Slot Item => GetSlot("item", "like");
+
+    private Slot Node => GetSlot("node", "replica");
+
+    private string NodeA => $"{Node.Label} A";
+
+    private string NodeB => $"{Node.Label} B";
 
     public override ScenarioResult Summarize()
     {
         var model = new CounterMergeModel(Settings);
         var shown = model.A == model.B
-            ? $"Both replicas show {Prose.FormatCount(model.A, "like")}"
-            : $"The replicas show {Prose.FormatNumber(model.A)} and {Prose.FormatNumber(model.B)} likes";
+            ? $"Both {Node.Plural} show {Item.FormatCount(model.A)}"
+            : $"The {Node.Plural} show {Prose.FormatNumber(model.A)} and {Prose.FormatNumber(model.B)} {Item.Plural}";
         return new ScenarioResult(
             GetOutcome(),
             GetOutcome() switch
@@ -41,20 +51,20 @@ internal sealed class CounterMergeNarrator : ClusterSceneNarrator
             null,
             $"A post has {Prose.FormatCount(start, "like")}, and the replicas lose contact.",
             "Both keep counting.",
-            $"Replica A, Replica B: {start}", "cut Replica A | Replica B");
+            $"{NodeA}, {NodeB}: {start}", $"cut {NodeA} | {NodeB}");
         yield return CreateStep(
             Events[1],
             $"A counts {a} more, and B counts {b} more.",
             $"The total should now be {Prose.FormatNumber(expected)}.",
-            $"Replica A: {start + a}", $"Replica B: {start + b}",
-            $"Replica A (counted {start} + {a})", $"Replica B (counted {start} + {b})");
+            $"{NodeA}: {start + a}", $"{NodeB}: {start + b}",
+            $"{NodeA} (counted {start} + {a})", $"{NodeB} (counted {start} + {b})");
         yield return CreateStep(
             Events[3],
             "They reconnect, "
             + "and exchange their counts"
             + (GetInt("repeats") == 2 ? " twice." : GetInt("repeats") > 2 ? $" {GetInt("repeats")} times." : "."),
             Rule,
-            "heal", "Replica A -> Replica B: merge", "Replica B -> Replica A: merge");
+            "heal", $"{NodeA} -> {NodeB}: merge", $"{NodeB} -> {NodeA}: merge");
         var (onA, onB) = (GetFact("value"), GetFact("value-b"));
         yield return CreateStep(
             null,
@@ -62,7 +72,7 @@ internal sealed class CounterMergeNarrator : ClusterSceneNarrator
                 ? $"Both show {Prose.FormatNumber(onA)}."
                 : $"A shows {Prose.FormatNumber(onA)}, and B shows {Prose.FormatNumber(onB)}.",
             ExplainResult(expected - onA),
-            FormatValueAction("Replica A", onA), FormatValueAction("Replica B", onB));
+            FormatValueAction(NodeA, onA), FormatValueAction(NodeB, onB));
     }
 
     private string ExplainResult(double lostLikes)

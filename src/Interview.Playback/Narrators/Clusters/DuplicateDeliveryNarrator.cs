@@ -7,7 +7,7 @@ internal sealed class DuplicateDeliveryNarrator : ClientProgramNarrator
 {
     private int _refunds;
 
-    protected override string Role => "Worker";
+    protected override string Role => Actor.Label;
 
     protected override string Stage => $"{ClientRow} / {Payer} | Done list";
 
@@ -17,7 +17,7 @@ internal sealed class DuplicateDeliveryNarrator : ClientProgramNarrator
         IsRace
             ? "Two workers get it at the same time."
             : "Worker A gets it first, and worker B after that.",
-        $"{Payer}: $0", "Done list: empty");
+        $"{Payer}: {FormatTotal(0)}", "Done list: empty");
 
     protected override string Conclusion => _refunds switch
     {
@@ -26,9 +26,25 @@ internal sealed class DuplicateDeliveryNarrator : ClientProgramNarrator
         _ => "The refund and the mark aren't one atomic step.",
     };
 
-    private string Payer => HasSetting("consumer", "external-effect") ? "Provider" : "Balance";
+    private string Payer => Store.Label;
 
     private bool IsRace => HasSetting("deliveries", "concurrent") && HasSetting("crash", "none");
+
+    public override IReadOnlyList<Slot> Slots => [Actor, Message, Subject, Done, Effect, Store];
+
+    private Slot Actor => GetSlot("actor", "worker");
+
+    private Slot Message => GetSlot("message", "message");
+
+    private Slot Subject => GetSlot("subject", "customer");
+
+    private Slot Done => GetSlot("done", "refunded");
+
+    private Slot Effect => GetSlot("effect", "refund");
+
+    private Slot Store => GetSlot("store", HasSetting("consumer", "external-effect") ? "provider" : "balance");
+
+    private string ExpectedTotal => Effect.IsDefault ? "$10" : "1";
 
     public override ScenarioResult Summarize()
     {
@@ -37,25 +53,26 @@ internal sealed class DuplicateDeliveryNarrator : ClientProgramNarrator
             IsKept && GetFact("twice") > 0 ? Outcome.Unavailable : GetOutcome(),
             refunds switch
             {
-                0 => "The message is marked as done, but the customer gets no refund.",
-                1 when GetFact("twice") > 0 => "This run refunds once, but two workers that race can refund twice.",
+                0 => $"The {Message} is marked as done, but the {Subject} is never {Done}.",
+                1 when GetFact("twice") > 0 =>
+                    $"This run has one {Effect}, but two {Actor.Plural} that race can cause two.",
                 1 when IsRace && HasSetting("consumer", "insert-first") =>
-                    "The customer is refunded once in every interleaving.",
-                1 when IsRace => "Without a crash, every interleaving refunds the customer once.",
-                1 => "In this run, the message arrives twice, and the customer gets one refund.",
-                _ when IsRace => $"The customer is refunded twice in {DescribeOrderings("twice")}.",
-                _ => "After the crash, the redelivery refunds the customer again.",
+                    $"The {Subject} is {Done} once in every interleaving.",
+                1 when IsRace => $"Without a crash, the {Subject} is {Done} once in every interleaving.",
+                1 => $"In this run, the {Message} arrives twice, and the {Subject} is {Done} once.",
+                _ when IsRace => $"The {Subject} is {Done} twice in {DescribeOrderings("twice")}.",
+                _ => $"After the crash, the {Subject} is {Done} a second time.",
             },
             refunds switch
             {
-                0 => "Worker A [crash|crashes] after the mark, before the refund",
-                1 when HasSetting("consumer", "insert-first") => "The ID and the refund [consumer|commit together]",
+                0 => $"{Role} A [crash|crashes] after the mark, before the {Effect}",
+                1 when HasSetting("consumer", "insert-first") => $"The ID and the {Effect} [consumer|commit together]",
                 1 when Events.Any(runEvent => runEvent.Mentions("does not count")) =>
-                    "The provider recognizes the [downstream-key|idempotency key]",
+                    $"The {Store} recognizes the [downstream-key|idempotency key]",
                 1 when Events.Any(runEvent => runEvent.Mentions("is false")) => "B finds A's mark, so it stops",
-                1 => "Worker A [crash|crashes] before it commits anything",
-                _ when IsRace => "Both workers [consumer|check] before either one marks it",
-                _ => "Worker A [crash|crashes] after the refund, before the mark commits",
+                1 => $"{Role} A [crash|crashes] before it commits anything",
+                _ when IsRace => $"Both {Actor.Plural} [consumer|check] before either one marks it",
+                _ => $"{Role} A [crash|crashes] after the {Effect}, before the mark commits",
             },
             new KeyFigure("Owed", "$10"),
             new KeyFigure("Refunded in this run", $"${10 * refunds}"),
@@ -81,6 +98,8 @@ internal sealed class DuplicateDeliveryNarrator : ClientProgramNarrator
         }
     }
 
+    private string FormatTotal(int count) => Effect.IsDefault ? $"${10 * count}" : Effect.FormatCount(count);
+
     private Moment NarrateProcessing(RunEvent runEvent, string who, string node)
     {
         if (runEvent.Mentions("is false") || runEvent.Mentions("does not count"))
@@ -91,12 +110,12 @@ internal sealed class DuplicateDeliveryNarrator : ClientProgramNarrator
                     $"{who} finds the message marked, and skips it.",
                     "It trusts the mark.",
                     $"Done list -> {node}: done", $"{node}: skips it",
-                    _refunds == 0 ? $"{Payer}: $0, should be $10!" : "")
+                    _refunds == 0 ? $"{Payer}: {FormatTotal(0)}, should be {ExpectedTotal}!" : "")
                 : CreateStep(
                     runEvent,
                     $"{who} calls the provider, which doesn't pay again.",
                     "The call has the same idempotency key as the first one.",
-                    $"{node} -> {Payer}: $10 + key", $"{Payer} -> {node}: already done");
+                    $"{node} -> {Payer}: {FormatTotal(1)} + key", $"{Payer} -> {node}: already done");
         }
 
         if (runEvent["effect"] is not null || runEvent.Mentions("counts effect"))
@@ -107,9 +126,9 @@ internal sealed class DuplicateDeliveryNarrator : ClientProgramNarrator
                 _refunds > 1 ? "Nothing tells it that the first refund went through."
                     : runEvent.Mentions("commits") ? "The refund and the mark are committed together."
                     : "That can't be undone.",
-                $"{node} -> {Payer}: +$10",
-                $"{Payer}: ${10 * _refunds}{(_refunds > 1 ? ", should be $10!" : "")}",
-                $"{node}: refunded",
+                $"{node} -> {Payer}: +{FormatTotal(1)}",
+                $"{Payer}: {FormatTotal(_refunds)}{(_refunds > 1 ? $", should be {ExpectedTotal}!" : "")}",
+                $"{node}: {Done}",
                 runEvent.Mentions("commits") ? "Done list: ID" : "");
         }
 

@@ -9,7 +9,7 @@ internal sealed class LastItemNarrator : ClientProgramNarrator
     private readonly HashSet<string> _served = new(StringComparer.Ordinal);
     private int _sold;
 
-    protected override string Role => "Buyer";
+    protected override string Role => Actor.Label;
 
     protected override string Stage => $"{ClientRow} / Database";
 
@@ -28,23 +28,37 @@ internal sealed class LastItemNarrator : ClientProgramNarrator
 
     private int RemainingStock => GetInt("stock") - _sold;
 
+    public override IReadOnlyList<Slot> Slots => [Actor, Item, Verb, Refusal, Failure];
+
+    private Slot Actor => GetSlot("actor", "buyer");
+
+    private Slot Item => GetSlot("item", "ticket");
+
+    private Slot Verb => GetSlot("verb", "buy");
+
+    private Slot Refusal => GetSlot("refusal", "sold out");
+
+    private Slot Failure => GetSlot("failure", "you sell more tickets than you have");
+
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
         Verdict.Invariant.Name switch
         {
-            _ when IsKept => "No interleaving oversells or gives one order two tickets.",
-            "not-oversold" => $"You sell more tickets than you have in {DescribeOrderings("oversold")}.",
-            "one-per-order" => $"A retry buys a second ticket in {DescribeOrderings("doubled")}.",
-            _ => "A buyer who got a ticket retries, and is told that it's sold out.",
+            _ when IsKept => $"No interleaving hands out {Item.WithArticle} twice, or gives one {Actor} two.",
+            "not-oversold" => $"{Failure.Label} in {DescribeOrderings("oversold")}.",
+            "one-per-order" => $"A retry {Verb.ThirdPerson} a second {Item} in {DescribeOrderings("doubled")}.",
+            _ => $"{Prose.Capitalize(Actor.WithArticle)} who got {Item.WithArticle} retries, "
+                + $"and is told that it's {Refusal}.",
         },
         Settings.Text("style") switch
         {
-            "guarded-update" => "UPDATE … SET qty = qty − 1 [style|WHERE qty ≥ 1]",
-            "for-update" => "[style|The row lock] lasts from the check to the sale",
-            "lost-reply" => "[style|Without a key], a retry looks like a new order",
+            "guarded-update" when Item.IsDefault => "UPDATE … SET qty = qty − 1 [style|WHERE qty ≥ 1]",
+            "guarded-update" => "The check and the write are [style|one atomic step]",
+            "for-update" => "[style|The row lock] lasts from the check to the write",
+            "lost-reply" => "[style|Without a key], a retry looks like a new request",
             "lost-reply-with-key" => "[style|The idempotency key] identifies the retry",
-            _ => $"[buyers|{Clients.Length} buyers] can pass the check, with "
-                + $"[stock|{Prose.FormatCount(GetInt("stock"), "ticket")}] left",
+            _ => $"[buyers|{Clients.Length} {Actor.Plural}] can pass the check, with "
+                + $"[stock|{Item.FormatCount(GetInt("stock"))}] left",
         },
         CreateFigure("Interleavings", "schedules"),
         CreateFigure("With overselling", "oversold"),
@@ -91,18 +105,18 @@ internal sealed class LastItemNarrator : ClientProgramNarrator
             (true, _) => (
                 $"{who} sends its order again, and buys a second ticket.",
                 "The database can't tell a retry from a new order.",
-                "2 tickets!"),
+                $"2 {Item.Plural}!"),
             (_, true) => (
                 $"{who} buys a ticket that's already sold.",
                 "Its check was right when it ran, and it doesn't check again.",
-                "a ticket"),
-            _ => ($"{who} buys a ticket.", $"That leaves {RemainingStock}.", "a ticket"),
+                Item.WithArticle),
+            _ => ($"{who} buys a ticket.", $"That leaves {RemainingStock}.", Item.WithArticle),
         };
         return CreateStep(
             runEvent,
             happens,
             why,
-            $"{node} -> Database: buy 1",
+            $"{node} -> Database: {Verb} 1",
             $"Database: {RemainingStock} left{MarkWrong(RemainingStock < 0)}",
             $"{node}: has {has}");
     }
@@ -114,13 +128,13 @@ internal sealed class LastItemNarrator : ClientProgramNarrator
             (true, _) => (
                 $"{who} sends its order again, and the database recognizes the key.",
                 "It returns the original response and sells nothing.",
-                "has a ticket"),
+                $"has {Item.WithArticle}"),
             (_, true) => (
                 $"{who} sends its order again, and is told that it's sold out.",
                 $"{who} already has a ticket, but the database treats the retry as a new order.",
-                "has one, told \"Sold out\"!"),
-            _ => ($"{who} finds none left.", "Its check runs after the last sale.", "\"Sold out\""),
+                $"has one, told \"{Refusal.Label}\"!"),
+            _ => ($"{who} finds none left.", "Its check runs after the last sale.", $"\"{Refusal.Label}\""),
         };
-        return CreateStep(runEvent, happens, why, $"{node} -> Database: buy 1", $"{node}: {shown}");
+        return CreateStep(runEvent, happens, why, $"{node} -> Database: {Verb} 1", $"{node}: {shown}");
     }
 }

@@ -12,19 +12,25 @@ internal sealed class LockOrderNarrator : ClientProgramNarrator
 
     protected override string FailureText => "rolled back";
 
-    protected override string Stage => "T1 | T2 / Account A | Account B";
+    protected override string Stage => $"T1 | T2 / {Row.Label} A | {Row.Label} B";
 
     protected override Moment Opening => CreateStep(
         null,
         "Two transfers start at the same time, and each needs both accounts.",
         $"T1 locks {GetFirstLock("t1")} first, and T2 locks {GetFirstLock("t2")} first.",
-        "Account A, Account B: free");
+        $"{Row.Label} A, {Row.Label} B: free");
 
     protected override string Conclusion => IsKept
         ? GetFirstLock("t1") == GetFirstLock("t2")
             ? "Both lock the accounts in the same order, so they can't deadlock."
             : "The detector breaks any deadlock, so both transfers finish."
         : "That's a deadlock: there's no error, and both hang.";
+
+    public override IReadOnlyList<Slot> Slots => [Transaction, Row];
+
+    private Slot Transaction => GetSlot("transaction", "transfer");
+
+    private Slot Row => GetSlot("row", "account");
 
     public override ScenarioResult Summarize()
     {
@@ -34,8 +40,9 @@ internal sealed class LockOrderNarrator : ClientProgramNarrator
             outcome switch
             {
                 Outcome.Breaks =>
-                    $"The transfers deadlock in {GetFact("deadlocks")} of {GetFact("executions")} interleavings.",
-                Outcome.Holds => "Both transfers lock in the same order, so they can't deadlock.",
+                    $"The {Transaction.Plural} deadlock in "
+                    + $"{GetFact("deadlocks")} of {GetFact("executions")} interleavings.",
+                Outcome.Holds => $"Both {Transaction.Plural} lock in the same order, so they can't deadlock.",
                 _ => "The detector breaks the deadlock by aborting T2, which has to retry.",
             },
             $"[t1|T1 locks {GetFirstLock("t1")} first], and [t2|T2 locks {GetFirstLock("t2")} first]",
@@ -55,7 +62,7 @@ internal sealed class LockOrderNarrator : ClientProgramNarrator
     {
         if (runEvent.Mentions(" locks "))
         {
-            var account = $"Account {char.ToUpperInvariant(runEvent.Text[^2])}";
+            var account = $"{Row.Label} {char.ToUpperInvariant(runEvent.Text[^2])}";
             _holders[account] = who;
             return
             [
@@ -82,7 +89,8 @@ internal sealed class LockOrderNarrator : ClientProgramNarrator
                     : "It holds its locks until the very end.",
                 [
                     .. held.Select(account => $"{account} => {who}:"), $"{JoinNames(held)}: free",
-                    $"{who} => Account A:", $"{who} => Account B:", $"{who}: {(isUndone ? "rolled back" : "done")}",
+                    $"{who} => {Row.Label} A:", $"{who} => {Row.Label} B:",
+                    $"{who}: {(isUndone ? "rolled back" : "done")}",
                 ]),
         ];
     }

@@ -7,21 +7,31 @@ internal sealed class LostUpdateNarrator : ClientProgramNarrator
     private int _counter;
     private int _saved;
 
-    protected override string Role => "Client";
+    protected override string Role => Actor.Label;
 
     protected override string FailureText => "rejected";
 
-    protected override string Stage => $"{ClientRow} / Database";
+    protected override string Stage => $"{ClientRow} / {Store.Label}";
 
     protected override Moment Opening => CreateStep(
         null,
         $"The counter is 0, and {Clients.Length} clients each want to add 1.",
         "They run at the same time, so their steps can interleave.",
-        "Database: 0");
+        $"{Store.Label}: 0");
 
     protected override string Conclusion => IsKept
         ? "Every saved update is in the counter, however the steps interleave."
         : $"Updates get lost in {DescribeOrderings("wrong")}.";
+
+    public override IReadOnlyList<Slot> Slots => [Actor, Item, Total, Store];
+
+    private Slot Actor => GetSlot("actor", "client");
+
+    private Slot Item => GetSlot("item", "update");
+
+    private Slot Total => GetSlot("total", "counter");
+
+    private Slot Store => GetSlot("store", "database");
 
     public override ScenarioResult Summarize()
     {
@@ -30,9 +40,9 @@ internal sealed class LostUpdateNarrator : ClientProgramNarrator
             outcome,
             outcome switch
             {
-                Outcome.Breaks => $"A saved update is lost in {DescribeOrderings("wrong")}.",
-                Outcome.Holds => $"The counter ends at [clients|{Clients.Length}] in every interleaving.",
-                _ => $"No update is lost, but {DescribeOrderings("refused")} reject a write.",
+                Outcome.Breaks => $"A saved {Item} is lost in {DescribeOrderings("wrong")}.",
+                Outcome.Holds => $"The {Total} ends at [clients|{Clients.Length}] in every interleaving.",
+                _ => $"No {Item} is lost, but {DescribeOrderings("refused")} reject a write.",
             },
             Settings.Text("style") switch
             {
@@ -41,7 +51,7 @@ internal sealed class LostUpdateNarrator : ClientProgramNarrator
                 "row-lock" => "[style|The row lock] lasts from the read to the write",
                 "postgresql-repeatable-read" => "[style|PostgreSQL] aborts a stale write with error 40001",
                 "mysql-repeatable-read" => "[style|MySQL] lets a write from a stale snapshot through",
-                _ => "A write lands [style|between another client's read and write]",
+                _ => $"A write lands [style|between another {Actor}'s read and write]",
             },
             CreateFigure("Interleavings", "schedules"),
             CreateFigure("Average final count", "mean"),
@@ -55,11 +65,11 @@ internal sealed class LostUpdateNarrator : ClientProgramNarrator
                 : NarrateRead(runEvent, who, node),
         ];
 
-    private static Moment NarrateRejection(RunEvent runEvent, string who, string node) => CreateStep(
+    private Moment NarrateRejection(RunEvent runEvent, string who, string node) => CreateStep(
         runEvent,
         $"The database rejects {who}'s write.",
         $"The row has changed since {who} read it, so {who} gets an error and has to retry.",
-        $"{node} -> Database: write", $"Database -> {node}: error", $"{node}: rejected");
+        $"{node} -> {Store.Label}: write", $"{Store.Label} -> {node}: error", $"{node}: rejected");
 
     private Moment NarrateRead(RunEvent runEvent, string who, string node) => CreateStep(
         runEvent,
@@ -67,7 +77,7 @@ internal sealed class LostUpdateNarrator : ClientProgramNarrator
         runEvent.Mentions("locks")
             ? "It also locks the row, so no other client can change it."
             : "From now on, it works with a copy.",
-        $"Database -> {node}: {_counter}", $"{node}: has {_counter}");
+        $"{Store.Label} -> {node}: {_counter}", $"{node}: has {_counter}");
 
     private Moment NarrateWrite(RunEvent runEvent, string who, string node)
     {
@@ -87,8 +97,8 @@ internal sealed class LostUpdateNarrator : ClientProgramNarrator
             runEvent,
             happens,
             why,
-            $"{node} -> Database: {(isAtomic ? "add 1" : $"write {_counter}")}",
-            $"Database: {_counter}{(_counter < _saved ? $", should be {_saved}!" : "")}",
+            $"{node} -> {Store.Label}: {(isAtomic ? "add 1" : $"write {_counter}")}",
+            $"{Store.Label}: {_counter}{(_counter < _saved ? $", should be {_saved}!" : "")}",
             isAtomic ? $"{node}: saved" : $"{node}: read {_counter - 1}, saved {_counter}");
     }
 }

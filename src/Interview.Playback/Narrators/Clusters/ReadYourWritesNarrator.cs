@@ -12,7 +12,15 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
 
     protected override string[] Hues => ["old", "new"];
 
-    protected override string Stage => "Browser / Leader | R1 (replica) | R2 (replica)";
+    protected override string Stage => $"{Client.Label} / Leader | R1 (replica) | R2 (replica)";
+
+    public override IReadOnlyList<Slot> Slots => [Client, Request, Stale];
+
+    private Slot Client => GetSlot("client", "browser");
+
+    private Slot Request => GetSlot("request", "reload");
+
+    private Slot Stale => GetSlot("stale", "your old profile");
 
     public override ScenarioResult Summarize()
     {
@@ -23,9 +31,11 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
             GetOutcome(hasFailedOperation: hasGap),
             (IsKept, hasGap) switch
             {
-                (false, _) => $"You see your old profile on {GetFact("stale-reads")} of {Reads} reloads after saving.",
-                (_, true) => $"These {Reads} reloads show your change, but one at second {model.Window} wouldn't.",
-                _ => $"All {Reads} reloads show the change that you saved.",
+                (false, _) =>
+                    $"You see {Stale} on {GetFact("stale-reads")} of {Reads} {Request.Plural} after saving.",
+                (_, true) =>
+                    $"These {Reads} {Request.Plural} show your change, but one at second {model.Window} wouldn't.",
+                _ => $"All {Reads} {Request.Plural} show the change that you saved.",
             },
             Settings.Text("strategy") switch
             {
@@ -51,7 +61,9 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
     protected override StepScene DrawSteps(Situation situation) => CreateScene(situation) with
     {
         Tally = new Tally(
-            (int)GetFact("stale-reads"), $"One reload per second: {GetFact("stale-reads")} stale", situation.Deciding)
+            (int)GetFact("stale-reads"),
+            $"One {Request} per second: {GetFact("stale-reads")} stale",
+            situation.Deciding)
         {
             Count = Reads,
             FirstWrong = IsKept ? 0 : (int)GetFact("first-stale"),
@@ -69,7 +81,8 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
             lag == 0
                 ? "The replicas get a copy instantly."
                 : $"A copy takes {Prose.FormatTime(lag)} to reach the replicas.",
-            "Browser -> Leader: new", "Leader: new", "Leader -> Browser: ok", "Browser: saved");
+            $"{Client.Label} -> Leader: new", "Leader: new",
+            $"Leader -> {Client.Label}: ok", $"{Client.Label}: saved");
         var reads = GetEvents(TraceEventKind.Receive, "client").Where(runEvent => runEvent.Mentions("sees")).ToArray();
         var narrated = reads.Where(
             (runEvent, index) => index == 0
@@ -111,8 +124,8 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
             (read.Seconds == 0 ? "You reload right away, " : $"At second {read.Seconds}, you reload, ")
             + $"and {(server == "Leader" ? "the leader" : server)} shows the {value} profile.",
             why,
-            isCopied ? "Leader -> R1, R2: new" : "", isCopied ? "R1, R2: new" : "", $"Browser -> {server}: read",
-            $"{server} -> Browser: {value}", $"Browser: sees {value}{MarkWrong(value == "old")}");
+            isCopied ? "Leader -> R1, R2: new" : "", isCopied ? "R1, R2: new" : "", $"{Client.Label} -> {server}: read",
+            $"{server} -> {Client.Label}: {value}", $"{Client.Label}: sees {value}{MarkWrong(value == "old")}");
     }
 
     private string Rule => Settings.Text("strategy") switch

@@ -10,22 +10,28 @@ internal sealed class VersionCheckNarrator : ClientProgramNarrator
 
     private int _version;
 
-    protected override string Role => "Service";
+    protected override string Role => Actor.Label;
 
     protected override string[] Hues => ["version 0", "version 1", "version 2", "version 3", "version 4"];
 
-    protected override string Stage => $"{JoinRow(Letters.Select(GetNode))} / Database";
+    protected override string Stage => $"{JoinRow(Letters.Select(GetNode))} / {Store.Label}";
 
     protected override Moment Opening => CreateStep(
         null,
         $"{GetInt("writers")} services want to change the same record.",
         "Each save includes the version it's based on."
         + (GetInt("writers") > Clients.Length ? $" You see {Clients.Length} of the services." : ""),
-        "Database: version 0");
+        $"{Store.Label}: version 0");
 
     protected override string Conclusion => "No change is overwritten, but a service that doesn't retry loses its own.";
 
     private string[] Letters => [.. Clients.Select((_, index) => $"{(char)('A' + index)}")];
+
+    public override IReadOnlyList<Slot> Slots => [Actor, Store];
+
+    private Slot Actor => GetSlot("actor", "service");
+
+    private Slot Store => GetSlot("store", "database");
 
     public override ScenarioResult Summarize()
     {
@@ -37,7 +43,7 @@ internal sealed class VersionCheckNarrator : ClientProgramNarrator
             return new ScenarioResult(
                 GetOutcome(),
                 $"Nothing is overwritten, but this run saves only {saved} of [writers|{writers}] changes.",
-                "A stale version is rejected, and [arrival|no service retries]",
+                $"A stale version is rejected, and [arrival|no {Actor} retries]",
                 new KeyFigure("Saved", $"{saved} of {writers}"),
                 new KeyFigure("Attempts", $"{writers}"),
                 new KeyFigure("Rejected", $"{writers - saved}"));
@@ -54,7 +60,7 @@ internal sealed class VersionCheckNarrator : ClientProgramNarrator
                     + Prose.FormatCount(GetFact("attempts"), "attempt"),
                 (_, "blind") => "A retry [resend|with the old version] can't succeed",
                 _ => $"One winner per round: [retries|{Prose.FormatCount(GetFact("rounds"), "round")}] "
-                    + $"< [writers|{writers} services]",
+                    + $"< [writers|{writers} {Actor.Plural}]",
             },
             new KeyFigure("Saved", $"{GetFact("successes")} of {writers}"),
             new KeyFigure("Attempts", FormatTotal("attempts")),
@@ -72,18 +78,18 @@ internal sealed class VersionCheckNarrator : ClientProgramNarrator
                 runEvent,
                 $"{who} saves, and the record is at version {++_version}.",
                 "The version hadn't changed since its read.",
-                $"{node} -> Database: save", $"Database: version {_version}", $"{node}: saved")
+                $"{node} -> {Store.Label}: save", $"{Store.Label}: version {_version}", $"{node}: saved")
         : runEvent.Mentions("changes no row")
             ? CreateStep(
                 runEvent,
                 $"{who} tries to save, and is rejected.",
                 "The version has changed since it read the record.",
-                $"{node} -> Database: save", $"{node}: not saved!")
+                $"{node} -> {Store.Label}: save", $"{node}: not saved!")
         : CreateStep(
             runEvent,
             $"{who} reads version {_version}.",
             "If several services read this version, only the first to save succeeds.",
-            $"Database -> {node}: version {_version}", $"{node}: has version {_version}"),
+            $"{Store.Label} -> {node}: version {_version}", $"{node}: has version {_version}"),
     ];
 
     /// <summary>All clients read at the same time and save at the same time, so each round has one winner.</summary>
@@ -104,7 +110,7 @@ internal sealed class VersionCheckNarrator : ClientProgramNarrator
                 $"In round {round + 1}, {Letters[round]} saves version {round + 1}, "
                 + $"and {Prose.FormatCount(losers, "other is", "others are")} rejected.",
                 $"All of them had read version {round}, and only one can be first.",
-                $"{trying} -> Database: save", $"Database: version {round + 1}", $"{trying}: rejected",
+                $"{trying} -> {Store.Label}: save", $"{Store.Label}: version {round + 1}", $"{trying}: rejected",
                 $"{GetNode(Letters[round])}: saved");
         }
 
@@ -117,7 +123,7 @@ internal sealed class VersionCheckNarrator : ClientProgramNarrator
                 $"After {Prose.FormatCount(GetFact("rounds"), "round")}, every change is saved.",
                 "Each loser reads again and retries. "
                     + $"That takes {Prose.FormatNumber(GetFact("attempts"))} attempts in all.",
-                $"{GetNode(Letters[^1])} -> Database: save", $"Database: version {saved}",
+                $"{GetNode(Letters[^1])} -> {Store.Label}: save", $"{Store.Label}: version {saved}",
                 $"{JoinNames(Letters.Select(GetNode))}: saved")
             : CreateStep(
                 null,
@@ -127,6 +133,6 @@ internal sealed class VersionCheckNarrator : ClientProgramNarrator
                     : HasSetting("resend", "blind")
                         ? "A retry that doesn't reread sends the old version, so it always fails."
                     : "Each round has one winner, and the others run out of retries.",
-                $"{lost}: not saved!", $"Database: version {saved}, {Prose.FormatNumber(failed)} not saved!");
+                $"{lost}: not saved!", $"{Store.Label}: version {saved}, {Prose.FormatNumber(failed)} not saved!");
     }
 }

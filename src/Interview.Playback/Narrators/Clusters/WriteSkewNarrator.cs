@@ -7,11 +7,11 @@ internal sealed class WriteSkewNarrator : ClientProgramNarrator
 {
     private int _left;
 
-    protected override string Role => "Doctor";
+    protected override string Role => Actor.Label;
 
-    protected override string[] Hues => ["on call"];
+    protected override string[] Hues => [Before.Text];
 
-    protected override string FailureText => "aborted, stays";
+    protected override string FailureText => $"aborted, {Failure}";
 
     protected override string Stage => $"{ClientRow} / {JoinRow(DataRows)}";
 
@@ -19,13 +19,29 @@ internal sealed class WriteSkewNarrator : ClientProgramNarrator
         null,
         $"{Clients.Length} doctors are on call, and each wants to leave.",
         "One has to stay, so each transaction first counts who's on call.",
-        $"{JoinNames(DataRows)}: on call");
+        $"{JoinNames(DataRows)}: {Before}");
 
     protected override string Conclusion => IsKept
         ? "A doctor stays on call, however the steps interleave."
         : $"That's write skew, and it happens in {DescribeOrderings("violations")}.";
 
-    private string[] DataRows => [.. Clients.Select(who => $"Row {who}")];
+    private string[] DataRows => [.. Clients.Select(who => $"{Row.Label} {who}")];
+
+    public override IReadOnlyList<Slot> Slots => [Actor, Item, Row, Before, After, Success, Failure];
+
+    private Slot Actor => GetSlot("actor", "doctor");
+
+    private Slot Item => GetSlot("item", "doctor");
+
+    private Slot Row => GetSlot("row", "row");
+
+    private Slot Before => GetSlot("before", "on call");
+
+    private Slot After => GetSlot("after", "off call");
+
+    private Slot Success => GetSlot("success", "goes home");
+
+    private Slot Failure => GetSlot("failure", "stays");
 
     public override ScenarioResult Summarize()
     {
@@ -34,16 +50,16 @@ internal sealed class WriteSkewNarrator : ClientProgramNarrator
             outcome,
             outcome switch
             {
-                Outcome.Breaks => $"No doctor is left on call in {DescribeOrderings("violations")}.",
-                Outcome.Holds => "A doctor stays on call in every interleaving, with no aborts.",
-                _ => $"A doctor always stays, but {DescribeOrderings("aborted")} abort a transaction.",
+                Outcome.Breaks => $"No {Item} is left {Before} in {DescribeOrderings("violations")}.",
+                Outcome.Holds => $"One {Item} stays {Before} in every interleaving, with no aborts.",
+                _ => $"One {Item} always stays, but {DescribeOrderings("aborted")} abort a transaction.",
             },
             Settings.Text("repair") switch
             {
                 "lock-rows" => "Each transaction [repair|locks the rows] that it counts",
                 "counter-row" => "Each transaction updates [repair|the same counter row]",
                 _ when IsKept => "[level|Serializable] also detects read-write conflicts",
-                _ => "The doctors write different rows, so no conflict is detected",
+                _ => $"The {Actor.Plural} write different rows, so no conflict is detected",
             },
             CreateFigure("Interleavings", "schedules"),
             CreateFigure("With no one on call", "violations"),
@@ -81,13 +97,13 @@ internal sealed class WriteSkewNarrator : ClientProgramNarrator
                 isLast
                     ? "Each changed only their own row, so the database saw no conflict."
                     : "That's fine, as long as a colleague stays.",
-                $"{node} -> Row {who}: off call",
-                $"{(isLast ? JoinNames(DataRows) : $"Row {who}")}: off call{MarkWrong(isLast)}",
-                $"{node}: goes home"),
+                $"{node} -> {Row.Label} {who}: {After}",
+                $"{(isLast ? JoinNames(DataRows) : $"{Row.Label} {who}")}: {After}{MarkWrong(isLast)}",
+                $"{node}: {Success}"),
         ];
     }
 
-    private static Moment NarrateStaying(RunEvent runEvent, string who, string node)
+    private Moment NarrateStaying(RunEvent runEvent, string who, string node)
     {
         if (runEvent.Mentions("refused"))
         {
@@ -95,7 +111,7 @@ internal sealed class WriteSkewNarrator : ClientProgramNarrator
                 runEvent,
                 $"The database aborts {who}'s transaction.",
                 "It conflicts with one that has committed.",
-                $"{node}: aborted, stays");
+                $"{node}: aborted, {Failure}");
         }
 
         if (runEvent.Mentions("on_call"))
@@ -104,9 +120,10 @@ internal sealed class WriteSkewNarrator : ClientProgramNarrator
                 runEvent,
                 $"{who} can't leave: the on-call counter is down to 1.",
                 "Every doctor who leaves updates that one row, so the database sees the conflict.",
-                $"{node}: stays");
+                $"{node}: {Failure}");
         }
 
-        return CreateStep(runEvent, $"{who} stays.", "The count shows that everyone else has left.", $"{node}: stays");
+        return CreateStep(
+            runEvent, $"{who} stays.", "The count shows that everyone else has left.", $"{node}: {Failure}");
     }
 }

@@ -9,7 +9,17 @@ namespace Interview.Playback.Narrators.Lanes;
 internal sealed class ArrivalOrderNarrator : LanesNarrator
 {
     protected override (string Id, string Name)[] Lanes =>
-        [("tablet", "Tablet"), ("phone", "Phone"), ("store", "Cart")];
+        [("tablet", FirstSender.Label), ("phone", SecondSender.Label), ("store", Store.Label)];
+
+    public override IReadOnlyList<Slot> Slots => [Item, Store, FirstSender, SecondSender];
+
+    private Slot Item => GetSlot("item", "change");
+
+    private Slot Store => GetSlot("store", "cart");
+
+    private Slot FirstSender => GetSlot("first-sender", "tablet");
+
+    private Slot SecondSender => GetSlot("second-sender", "phone");
 
     public override ScenarioResult Summarize()
     {
@@ -23,7 +33,7 @@ internal sealed class ArrivalOrderNarrator : LanesNarrator
         var wrongScope = GetFact("right") == 0 ? scope : $"{GetFact("wrong")} of the {orders} arrival orders";
         return new(
             GetOutcome(),
-            IsKept ? $"Your last change wins in {scope}." : $"The cart keeps an older change in {wrongScope}.",
+            IsKept ? $"The newest {Item} wins in {scope}." : $"The {Store} keeps an older {Item} in {wrongScope}.",
             Settings.Text("store") switch
             {
                 "last-arrival" => "[store|The last arrival] wins, however old it is",

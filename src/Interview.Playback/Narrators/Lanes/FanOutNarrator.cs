@@ -9,7 +9,7 @@ internal sealed class FanOutNarrator : LanesNarrator
 {
     protected override (string Id, string Name)[] Lanes =>
     [
-        ("client", "Search"),
+        ("client", Request.Label),
         .. Run.Trace.Lanes.Where(lane => lane.Id != "client" && Events.Any(runEvent => runEvent.Lane == lane.Id))
             .Select(lane => (lane.Id, lane.Id switch
         {
@@ -41,6 +41,12 @@ internal sealed class FanOutNarrator : LanesNarrator
         _ => "slow",
     };
 
+    public override IReadOnlyList<Slot> Slots => [Request, Node];
+
+    private Slot Request => GetSlot("request", "search");
+
+    private Slot Node => GetSlot("node", "server");
+
     public override ScenarioResult Summarize()
     {
         var slow = $"[slow|{Settings.Text("slow")}%]";
@@ -52,8 +58,8 @@ internal sealed class FanOutNarrator : LanesNarrator
         return new(
             GetOutcome(),
             HasSetting("hedging", "off") || IsHedgedInTime || IsKept
-                ? $"{Share} of searches have to wait for a slow server."
-                : $"{Share} of searches are slow, because the hedge comes too late.",
+                ? $"{Share} of {Request.Plural} have to wait for a slow {Node}."
+                : $"{Share} of {Request.Plural} are slow, because the hedge comes too late.",
             Spare == 0
                 ? $"1 − (1 − {call})^{width} {result}"
                 : $"P(over [spare|{Spare}] of {width} slow, at {call} each) {result}",
@@ -84,7 +90,7 @@ internal sealed class FanOutNarrator : LanesNarrator
             new Mark(
                 Math.Min(2, Lanes.Length - 1),
                 0.8 * End,
-                $"{Share} of searches are slow",
+                $"{Share} of {Request.Plural} are slow",
                 Look: IsKept ? SceneStyle.Right : SceneStyle.Wrong)
             { Known = End });
     }
@@ -105,7 +111,7 @@ internal sealed class FanOutNarrator : LanesNarrator
                 ? "Each server is slow or fast independently of the others."
                 : "If a call takes longer than 95% of all calls, the search asks a replica, too.");
         yield return CreateEnding(
-            $"{Share} of searches are slow.",
+            $"{Share} of {Request.Plural} are slow.",
             $"This one takes {Prose.FormatTime(Answer.Seconds)}. "
                 + (IsKept ? "Searches wait for a slow call rarely enough to meet the goal of at most 1%."
                     : "The goal is at most 1%, but a search is as slow as the slowest call it waits for."));

@@ -11,9 +11,21 @@ internal sealed class HeartbeatsNarrator : LanesNarrator
     private const double Year = 365 * 86_400;
 
     protected override (string Id, string Name)[] Lanes =>
-        [("live", "Node A"), ("paused", "Node B"), ("dead", "Node C")];
+        [("live", $"{Node.Label} A"), ("paused", $"{Node.Label} B"), ("dead", $"{Node.Label} C")];
 
     protected override double TimeShare => 0.4;
+
+    public override IReadOnlyList<Slot> Slots => [Node, Watcher, Paused, Cause, Failure];
+
+    private Slot Node => GetSlot("node", "node");
+
+    private Slot Watcher => GetSlot("watcher", "watcher");
+
+    private Slot Paused => GetSlot("paused", "paused");
+
+    private Slot Cause => GetSlot("cause", "frozen");
+
+    private Slot Failure => GetSlot("failure", "crash");
 
     public override ScenarioResult Summarize()
     {
@@ -24,10 +36,11 @@ internal sealed class HeartbeatsNarrator : LanesNarrator
             outcome,
             outcome switch
             {
-                Outcome.Holds => $"A crash is detected in {detection}, and false alarms are rare.",
-                Outcome.Unavailable => $"False alarms are rare, but a crash goes unnoticed for {detection}.",
-                _ when isPauseSuspected => "The watcher mistakes a paused node for a dead one.",
-                _ => $"Lost heartbeats make a healthy node look dead about every {AlarmInterval}.",
+                Outcome.Holds => $"It takes {detection} to detect {Failure.WithArticle}, and false alarms are rare.",
+                Outcome.Unavailable =>
+                    $"False alarms are rare, but {Failure.WithArticle} goes unnoticed for {detection}.",
+                _ when isPauseSuspected => $"The {Watcher} mistakes {Paused.WithArticle} {Node} for a dead one.",
+                _ => $"Lost heartbeats make a healthy {Node} look dead about every {AlarmInterval}.",
             },
             IsKept || isPauseSuspected
                 ? $"{TimeoutFormula} {(isPauseSuspected ? "≤" : ">")} [pause|{Settings.Text("pause")} s pause]"
@@ -64,7 +77,7 @@ internal sealed class HeartbeatsNarrator : LanesNarrator
             var until = FindNext(
                 beats[0],
                 runEvent => runEvent.Kind == TraceEventKind.Receive && runEvent.Cause!.Lane == id) ?? suspicion;
-            var cause = id switch { "live" => "", "paused" => "frozen", _ => "dead" };
+            var cause = id switch { "live" => "", "paused" => Cause.Text, _ => "dead" };
             if (id != "live" || beats.Any(runEvent => runEvent.Kind == TraceEventKind.Drop))
             {
                 picture.Bars.Add(new Bar(

@@ -10,12 +10,24 @@ internal sealed class LwwSkewNarrator : LanesNarrator
 {
     protected override (string Id, string Name)[] Lanes =>
         HasSetting("stamp", "one-owner")
-            ? [("A", "Server A"), ("owner", "Owner"), ("B", "Server B")]
-            : [("A", "Server A"), ("B", "Server B")];
+            ? [("A", $"{NodeA.Label} A"), ("owner", "Owner"), ("B", $"{NodeB.Label} B")]
+            : [("A", $"{NodeA.Label} A"), ("B", $"{NodeB.Label} B")];
 
     protected override double TimeShare => 0.4;
 
     private string Survivor => Run.Find("survivor")!.Value.Text;
+
+    public override IReadOnlyList<Slot> Slots => [NodeA, NodeB, Item, Success, Failure];
+
+    private Slot NodeA => GetSlot("node-a", "server");
+
+    private Slot NodeB => GetSlot("node-b", "server");
+
+    private Slot Item => GetSlot("item", "write");
+
+    private Slot Success => GetSlot("success", "wins");
+
+    private Slot Failure => GetSlot("failure", "is silently lost");
 
     public override ScenarioResult Summarize()
     {
@@ -24,7 +36,7 @@ internal sealed class LwwSkewNarrator : LanesNarrator
         var comparison = IsKept ? "<" : ">";
         return new(
             GetOutcome(),
-            IsKept ? "B writes last, and its write wins." : "B writes last, but its write is silently lost.",
+            IsKept ? $"B writes last, and its {Item} {Success}." : $"B writes last, but its {Item} {Failure}.",
             first == second
                 ? $"[skew|A: {first}] = [delay|B: {second}], and ties go to {Survivor}"
                 : $"[skew|A's stamp: {first}] {comparison} [delay|B's stamp: {second}]",
@@ -98,11 +110,11 @@ internal sealed class LwwSkewNarrator : LanesNarrator
     }
 
     /// <summary>An event omits the stamp if the write that it replaces had the same one.</summary>
-    private static string GetLabel(RunEvent write)
+    private string GetLabel(RunEvent write)
     {
         var writer = write["value"];
         return write["stamp"] is { } stamp
-            ? $"{writer}'s write, stamped {stamp}|{writer}: {stamp}|{writer}"
-            : $"{writer}'s write|{writer}";
+            ? $"{writer}'s {Item}, stamped {stamp}|{writer}: {stamp}|{writer}"
+            : $"{writer}'s {Item}|{writer}";
     }
 }

@@ -10,9 +10,17 @@ namespace Interview.Playback.Narrators.Lanes;
 internal sealed class MonotonicReadsNarrator : LanesNarrator
 {
     protected override (string Id, string Name)[] Lanes =>
-        [("A", "Replica A"), ("client", "Browser"), ("B", "Replica B")];
+        [("A", $"{Node.Label} A"), ("client", "Browser"), ("B", $"{Node.Label} B")];
 
     private RunEvent[] Reads => GetEvents(TraceEventKind.Receive, "client");
+
+    public override IReadOnlyList<Slot> Slots => [Item, Verb, Node];
+
+    private Slot Item => GetSlot("item", "view count");
+
+    private Slot Verb => GetSlot("verb", "drop");
+
+    private Slot Node => GetSlot("node", "replica");
 
     public override ScenarioResult Summarize()
     {
@@ -24,12 +32,13 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
         return new(
             GetOutcome(),
             IsKept
-                ? $"The view count doesn't drop in any of your {Reads.Length} reads."
-                : $"The view count drops in {model.Drops} of your {Reads.Length} reads.",
+                ? $"The {Item} doesn't {Verb} in any of your {Reads.Length} reads."
+                : $"The {Item} {Verb.ThirdPerson} in {model.Drops} of your {Reads.Length} reads.",
             model.Routing switch
             {
-                "sticky" => "[routing|One replica] only moves forward",
-                "max-position" => "A replica that's behind your [routing|token] forwards the read",
+                "sticky" => $"[routing|One {Node}] only moves forward",
+                "max-position" =>
+                    $"{Prose.Capitalize(Node.WithArticle)} that's behind your [routing|token] forwards the read",
                 "sticky-failover" when !isBFurtherBehind => $"You fail over to less lag: {lagB} < {lagA}",
                 _ => $"Lag {gap} {(model.CanPairDrop ? ">" : "≤")} [every|{model.Every} s between reads]",
             },

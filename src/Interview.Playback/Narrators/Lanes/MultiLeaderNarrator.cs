@@ -9,9 +9,19 @@ namespace Interview.Playback.Narrators.Lanes;
 internal sealed class MultiLeaderNarrator : LanesNarrator
 {
     protected override (string Id, string Name)[] Lanes =>
-        [("C1", "Client A"), ("west", "West"), ("east", "East"), ("C2", "Client B")];
+        [("C1", "Client A"), ("west", RegionA.Label), ("east", RegionB.Label), ("C2", "Client B")];
 
     protected override double TimeShare => 0.55;
+
+    public override IReadOnlyList<Slot> Slots => [RegionA, RegionB, ValueA, ValueB];
+
+    private Slot RegionA => GetSlot("region-a", "West");
+
+    private Slot RegionB => GetSlot("region-b", "East");
+
+    private Slot ValueA => GetSlot("value-a", "eggs");
+
+    private Slot ValueB => GetSlot("value-b", "milk");
 
     public override ScenarioResult Summarize()
     {
@@ -26,7 +36,7 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
             "merge" => (
                 $"No write is lost, but {conflicts} conflict and need a merge.",
                 $"1 − e^(−2 × {exponent}) ≈ {conflicts}"),
-            _ => ($"No writes conflict, but those from the east wait {wait}.", $"Round trip: 2 × {delay} = {wait}"),
+            _ => ($"No writes conflict, but those from {RegionB} wait {wait}.", $"Round trip: 2 × {delay} = {wait}"),
         };
         return new(
             GetOutcome(),
@@ -54,7 +64,7 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
                 GetLane(from),
                 GetX(from),
                 GetX(to),
-                value.Contains(',', StringComparison.Ordinal) ? $"{value}|both" : value,
+                GetValueLabel(value),
                 GetHue(value),
                 SceneStyle.Filled)
             {
@@ -102,14 +112,21 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
         };
     }
 
-    private static string GetCopyLabel(RunEvent sent)
+    private string GetValueLabel(string value) => value switch
+    {
+        "eggs" => ValueA.Text,
+        "milk" => ValueB.Text,
+        _ => $"{ValueA}, {ValueB}|both",
+    };
+
+    private string GetCopyLabel(RunEvent sent)
     {
         if (sent.Mentions("answers"))
         {
             return "ok";
         }
 
-        return sent.Mentions("milk") ? "milk" : "eggs";
+        return sent.Mentions("milk") ? ValueB.Text : ValueA.Text;
     }
 
     private static int GetHue(string value) => value switch { "eggs" => 5, "milk" => 4, _ => 3 };

@@ -9,7 +9,7 @@ namespace Interview.Playback.Narrators.Lanes;
 internal sealed class RowLockReadersNarrator : LanesNarrator
 {
     protected override (string Id, string Name)[] Lanes =>
-        [("T1", "T1"), ("draft", "Uncommitted"), ("store", "Row"), ("T2", "T2")];
+        [("T1", "T1"), ("draft", "Uncommitted"), ("store", Row.Label), ("T2", "T2")];
 
     protected override double TimeShare => 0.7;
 
@@ -26,10 +26,24 @@ internal sealed class RowLockReadersNarrator : LanesNarrator
 
     private bool IsRefused => double.IsNaN(GetFact("value"));
 
+    public override IReadOnlyList<Slot> Slots => [Row, Update, Value1, Value2, Value3];
+
+    private Slot Row => GetSlot("row", "row");
+
+    private Slot Update => GetSlot("update", "adds 1 to");
+
+    private Slot Value1 => GetSlot("value-1", "100");
+
+    private Slot Value2 => GetSlot("value-2", "110");
+
+    private Slot Value3 => GetSlot("value-3", "111");
+
+    private string SeenValue => FormatValue($"{GetFact("value")}");
+
     public override ScenarioResult Summarize()
     {
         var wait = Prose.FormatTime(GetFact("waits"));
-        var action = $"{(HasSetting("statement", "update") ? "adds 1 to" : "reads")} {GetFact("value")}";
+        var action = $"{(HasSetting("statement", "update") ? Update.Text : "reads")} {SeenValue}";
         var start = $"[reader|{GetInt("reader")} s]";
         var (sentence, formula) = this switch
         {
@@ -43,7 +57,7 @@ internal sealed class RowLockReadersNarrator : LanesNarrator
                 $"T2 {action}, the last committed value, without waiting.",
                 HasSetting("statement", "select")
                     ? "A plain [statement|SELECT] takes no row lock"
-                    : $"The row isn't locked at {start}"),
+                    : $"The {Row} isn't locked at {start}"),
         };
         return new(
             GetOutcome(hasFailedOperation: IsRefused || Wait is not null),
@@ -76,15 +90,18 @@ internal sealed class RowLockReadersNarrator : LanesNarrator
         return lanes.Picture;
     }
 
+    private string FormatValue(string value) => Slots.FirstOrDefault(slot => slot.Default == value)?.Text ?? value;
+
     protected override void Fill(LanesScene picture)
     {
         var changes = ListValues("store", "x").ToArray();
         picture.Bars.Add(new Bar(0, GetX(Lock), GetX(Commit), "holds the lock|lock", Hue: 5));
-        picture.Bars.Add(new Bar(1, GetX(Write), GetX(Commit), $"{Write.Numbers[0]}", Hue: 1, SceneStyle.Believed));
-        picture.Bars.Add(new Bar(2, Begin, GetX(changes[0].From), "100", Look: SceneStyle.Filled));
+        picture.Bars.Add(
+            new Bar(1, GetX(Write), GetX(Commit), FormatValue($"{Write.Numbers[0]}"), Hue: 1, SceneStyle.Believed));
+        picture.Bars.Add(new Bar(2, Begin, GetX(changes[0].From), Value1.Text, Look: SceneStyle.Filled));
         picture.Bars.AddRange(
-            changes.Select((change, index) =>
-                new Bar(2, GetX(change.From), GetX(change.To), change.Value, index + 1, SceneStyle.Filled)));
+            changes.Select((change, index) => new Bar(
+                2, GetX(change.From), GetX(change.To), FormatValue(change.Value), index + 1, SceneStyle.Filled)));
         picture.Arrows.Add(new Arrow(0, 1, GetX(Write.Cause), GetX(Write)));
         picture.Arrows.Add(new Arrow(1, 2, GetX(Commit.Cause), GetX(Commit), "commit"));
         picture.Arrows.Add(CreateArrow(Answer));
@@ -96,7 +113,7 @@ internal sealed class RowLockReadersNarrator : LanesNarrator
         picture.Marks.Add(new Mark(
             3,
             GetX(Answer),
-            IsRefused ? "error" : $"{GetFact("value")}",
+            IsRefused ? "error" : SeenValue,
             Wait is null ? "no wait" : "",
             IsRefused || Wait is not null ? SceneStyle.Faint : SceneStyle.Right));
     }

@@ -21,6 +21,25 @@ internal sealed class SagaNarrator : LanesNarrator
 
     private RunEvent? Email => Events.FirstOrDefault(runEvent => runEvent["acted"] == "yes");
 
+    public override IReadOnlyList<Slot> Slots => [Item, Verb, Done, Refusal, Notice, Claim, Leak, .. Steps];
+
+    private Slot Item => GetSlot("item", "trip");
+
+    private Slot Verb => GetSlot("verb", "book");
+
+    private Slot Done => GetSlot("done", "booked");
+
+    private Slot Refusal => GetSlot("refusal", "none left");
+
+    private Slot Notice => GetSlot("notice", "email");
+
+    private Slot Claim => GetSlot("claim", "your flight is booked");
+
+    private Slot Leak => GetSlot("leak", "confirmed the flight");
+
+    private Slot[] Steps =>
+        [.. Bookings.Take(GetInt("n")).Select((booking, index) => GetSlot($"step-{index + 1}", booking))];
+
     public override ScenarioResult Summarize()
     {
         var cancellations = GetFact("compensations");
@@ -28,17 +47,19 @@ internal sealed class SagaNarrator : LanesNarrator
         var failure = $"[k|Step {GetInt("k")}] fails";
         var (sentence, formula) = GetInt("k") switch
         {
-            0 => ("The whole trip is booked.", $"All [n|{GetInt("n")} steps] commit, so there's nothing to undo"),
-            1 => ("The trip fails before anything is booked.", $"{failure}, so there's nothing to undo"),
+            0 => (
+                $"The whole {Item} is {Done}.",
+                $"All [n|{GetInt("n")} steps] commit, so there's nothing to undo"),
+            1 => ($"The {Item} fails before anything is {Done}.", $"{failure}, so there's nothing to undo"),
             _ when !Holds("all-or-nothing") => (
-                "A cancellation can fail, and leave the trip partly booked.",
+                $"A cancellation can fail, and leave the {Item} partly {Done}.",
                 $"[retry|No retries]: (1 − {Settings.Text("q")})^[k|{cancellations}] "
                     + $"{Equation.FormatPercent(cleanChance)} fully undone"),
             _ when !IsKept => (
-                "The trip is canceled, but an email already confirmed the flight.",
+                $"The {Item} is canceled, but {Notice.WithArticle} already {Leak}.",
                 $"{failure}, and step 1 was [pending|not marked pending]"),
             _ => (
-                "The trip fails, and is canceled without misleading anyone.",
+                $"The {Item} fails, and is canceled without misleading anyone.",
                 $"{failure} → {Prose.FormatCount(cancellations, "compensating transaction")}"),
         };
         return new(
@@ -84,7 +105,7 @@ internal sealed class SagaNarrator : LanesNarrator
 
         if (Failure is not null)
         {
-            picture.Marks.Add(new Mark(GetLane(Failure), GetX(Failure), "none left", Look: SceneStyle.Faint));
+            picture.Marks.Add(new Mark(GetLane(Failure), GetX(Failure), Refusal.Text, Look: SceneStyle.Faint));
         }
 
         // The trace of a long saga omits the steps in the middle.
@@ -94,19 +115,19 @@ internal sealed class SagaNarrator : LanesNarrator
         FillEmail(picture);
     }
 
-    private static string GetServiceName(string laneId) => laneId switch
+    private string GetServiceName(string laneId) => laneId switch
     {
-        "O" => "Trip service",
-        "R" => "Email service",
-        _ => Bookings[laneId[1] - '1'],
+        "O" => $"{Item.Label} service",
+        "R" => $"{Notice.Label} service",
+        _ => Steps[laneId[1] - '1'].Label,
     };
 
-    private static string GetArrowLabel(RunEvent message) => message switch
+    private string GetArrowLabel(RunEvent message) => message switch
     {
         { Lane: "R" } => "",
         _ when message.Mentions("compensate") => "cancel",
         _ when message.Mentions("final") => "confirm",
-        _ => "book",
+        _ => Verb.Text,
     };
 
     private void FillEmail(LanesScene picture)
@@ -115,7 +136,7 @@ internal sealed class SagaNarrator : LanesNarrator
         {
             var undone = ListValues("T1", "effect").FirstOrDefault(value => value.Value == "undone").From;
             picture.Bars.Add(new Bar(
-                GetLane(Email), GetX(Email), End, "email: \"Your flight is booked\"|email sent", Hue: 1));
+                GetLane(Email), GetX(Email), End, $"{Notice}: \"{Claim.Label}\"|{Notice} sent", Hue: 1));
             if (undone is not null)
             {
                 picture.Zones.Add(
@@ -175,9 +196,9 @@ internal sealed class SagaNarrator : LanesNarrator
 
     private string GetLowercaseName(string lane) => char.ToLowerInvariant(GetName(lane)[0]) + GetName(lane)[1..];
 
-    private static Bar StyleBooking(Bar bar) => bar.Text switch
+    private Bar StyleBooking(Bar bar) => bar.Text switch
     {
-        "done" => bar with { Text = "booked", Look = SceneStyle.Filled },
+        "done" => bar with { Text = Done.Text, Look = SceneStyle.Filled },
         "undone" => bar with { Text = "canceled|✕", Look = SceneStyle.Faint },
         _ => bar with { Look = SceneStyle.Believed, Hue = 1 },
     };

@@ -13,7 +13,7 @@ internal sealed class TwoPhaseCommitNarrator : LanesNarrator
     protected override (string Id, string Name)[] Lanes =>
         [
             .. Run.Trace.Lanes.Select(lane =>
-                (lane.Id, lane.Id[0] == 'C' ? $"Coordinator {lane.Id[1..]}".Trim() : Databases[lane.Id[1] - '1'])),
+                (lane.Id, lane.Id[0] == 'C' ? $"Coordinator {lane.Id[1..]}".Trim() : Slots[lane.Id[1] - '1'].Label)),
         ];
 
     protected override double TimeShare => 0.4;
@@ -22,6 +22,9 @@ internal sealed class TwoPhaseCommitNarrator : LanesNarrator
 
     private IEnumerable<(string Value, RunEvent From, RunEvent? To)> Phases =>
         Lanes.Where(lane => lane.Id[0] == 'P').SelectMany(lane => ListValues(lane.Id, "phase"));
+
+    public override IReadOnlyList<Slot> Slots =>
+        [.. Databases.Take(GetInt("n")).Select((name, index) => GetSlot($"store-{index + 1}", name))];
 
     public override ScenarioResult Summarize()
     {

@@ -27,6 +27,18 @@ internal sealed class LeaseAndFenceNarrator : Narrator
 
     private double Lateness => GetFact("a-writes") - GetFact("lease-ends");
 
+    public override IReadOnlyList<Slot> Slots => [Actor, Item, Store];
+
+    private Slot Actor => GetSlot("actor", "worker");
+
+    private Slot Item => GetSlot("item", "data");
+
+    private Slot Store => GetSlot("store", "storage");
+
+    private string StoreInSentence => Store.IsDefault ? Store.Text : $"the {Store}";
+
+    private LeaseLabels Labels => new(Actor.Label, Store.Label, Item.Text, ShowsTokens: !Wording.HidesFix);
+
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
         DescribeOutcome(),
@@ -38,10 +50,11 @@ internal sealed class LeaseAndFenceNarrator : Narrator
         Hint = "A longer TTL outlasts more pauses, but slows failover.",
     };
 
-    public override StageScene Draw(Situation situation) => new LeaseSceneBuilder(Story, Timeline, GetTime).Build();
+    public override StageScene Draw(Situation situation) =>
+        new LeaseSceneBuilder(Story, Timeline, GetTime, Labels).Build();
 
     public override StageScene DrawSteered(SteeredRun run, Situation steps) =>
-        new LeaseSceneBuilder(Story, RunEvent.CreateAll(run.Raw), run.GetSceneTime).Build();
+        new LeaseSceneBuilder(Story, RunEvent.CreateAll(run.Raw), run.GetSceneTime, Labels).Build();
 
     public override double GetTime(int number) => Timeline[number].Seconds + (number * EventDuration);
 
@@ -60,11 +73,12 @@ internal sealed class LeaseAndFenceNarrator : Narrator
 
     private string DescribeOutcome() => Story switch
     {
-        { StepOfA.Applied: false } => "Storage rejects A's late write: token 33 is older than 34.",
+        { StepOfA.Applied: false } =>
+            $"{Prose.Capitalize(StoreInSentence)} rejects A's late write: token 33 is older than 34.",
         { Lost: null } => "A writes while it still holds the lease, so nothing is lost.",
-        { Lost: "B" } => "A writes after its lease has expired and overwrites B's data.",
-        { Fences: true } => "A's write gets in before storage sees token 34, and is lost.",
-        _ => "A writes after B has read, so B overwrites data it never saw.",
+        { Lost: "B" } => $"A writes after its lease has expired and overwrites B's {Item}.",
+        { Fences: true } => $"A's write gets in before {StoreInSentence} sees token 34, and is lost.",
+        _ => "A writes after B has read, so B overwrites a write it never saw.",
     };
 
     private string FormatWriteTime()

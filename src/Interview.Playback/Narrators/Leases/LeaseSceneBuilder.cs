@@ -6,7 +6,8 @@ using static Interview.Playback.Narrators.Leases.LeaseScene;
 namespace Interview.Playback.Narrators.Leases;
 
 /// <summary>Draws a trace of the lease scenario, whether or not it was steered.</summary>
-internal sealed class LeaseSceneBuilder(LeaseStory story, IReadOnlyList<RunEvent> events, Func<int, double> getTime)
+internal sealed class LeaseSceneBuilder(
+    LeaseStory story, IReadOnlyList<RunEvent> events, Func<int, double> getTime, LeaseLabels labels)
 {
     private const int LockLane = 0;
     private const int WorkerALane = 1;
@@ -28,7 +29,7 @@ internal sealed class LeaseSceneBuilder(LeaseStory story, IReadOnlyList<RunEvent
         var requests = events.Where(runEvent => runEvent is { Lane: "storage", Cause: { } request }
             && (runEvent.Kind == TraceEventKind.Drop || !request.Mentions("shows")));
         return new LeaseScene(
-            ["Lock service", "Worker A", "Storage", "Worker B"],
+            ["Lock service", $"{labels.Worker} A", labels.Store, $"{labels.Worker} B"],
             Duration,
             [.. events.Select(GetInstant).Distinct()],
             [.. ListBarsForA(), .. ListBarsForB(), .. ListStoredData()],
@@ -44,8 +45,9 @@ internal sealed class LeaseSceneBuilder(LeaseStory story, IReadOnlyList<RunEvent
 
     private static Style GetStyle(string worker) => worker == "A" ? Style.WorkerA : Style.WorkerB;
 
-    private static string[] ListLeaseLabels(string worker, long token) =>
-        [$"{worker}'s lease, token {token}", $"{worker}, token {token}", $"{worker}: {token}", worker];
+    private string[] ListLeaseLabels(string worker, long token) => labels.ShowsTokens
+        ? [$"{worker}'s lease, token {token}", $"{worker}, token {token}", $"{worker}: {token}", worker]
+        : [$"{worker}'s lease", worker];
 
     private Instant GetInstant(RunEvent runEvent) => new(getTime(runEvent.Number), runEvent.Seconds);
 
@@ -97,9 +99,10 @@ internal sealed class LeaseSceneBuilder(LeaseStory story, IReadOnlyList<RunEvent
         foreach (var (index, write) in writes.Index())
         {
             var worker = write.Cause!.Lane;
+            var label = $"{worker}'s {labels.Data}";
             var next = writes.ElementAtOrDefault(index + 1);
             yield return new Bar(
-                StorageLane, GetInstant(write), next?.Seconds ?? Duration, GetStyle(worker), $"{worker}'s data", worker)
+                StorageLane, GetInstant(write), next?.Seconds ?? Duration, GetStyle(worker), label, worker)
             {
                 LostAt = hasLoss && next is not null ? getTime(next.Number) : null,
             };

@@ -9,10 +9,16 @@ internal sealed class BacklogNarrator : Narrator
 {
     private BacklogCurve Queue => field ??= BacklogCurve.Of(Settings);
 
+    public override IReadOnlyList<Slot> Slots => [Item, Unit];
+
+    private Slot Item => GetSlot("item", "order");
+
+    private Slot Unit => GetSlot("unit", "order");
+
     public override StageScene Draw(Situation situation) => new LoadScene(
         "s",
         new Panel(
-            "Orders in the queue",
+            $"{Unit.PluralLabel} in the queue",
             new Curve(
                 CurveKind.Amount,
                 "waiting",
@@ -20,7 +26,7 @@ internal sealed class BacklogNarrator : Narrator
             { IsSloped = true },
             new Curve(CurveKind.Limit, $"= {GetInt("target")} s wait", [[0, GetInt("target") * GetInt("capacity")]])),
         new Panel(
-            "Orders per second",
+            $"{Unit.PluralLabel} per second",
             new Curve(CurveKind.Capacity, "can be handled", [[0, GetInt("capacity")]]) { Hue = 1 },
             new Curve(
                 CurveKind.Demand, "arrive", [[-1, 0], [1e-6, GetInt("rate")], [GetInt("burst"), GetInt("later")]])
@@ -39,12 +45,13 @@ internal sealed class BacklogNarrator : Narrator
         {
             double.NaN => "The backlog never stops growing",
             0 => "No backlog builds up",
-            _ => $"Orders wait up to {Prose.FormatTime(wait)}",
+            _ => $"{Item.PluralLabel} wait up to {Prose.FormatTime(wait)}",
         };
         var limit = IsKept || double.IsNaN(wait) ? "" : $", over the {GetInt("target")}-second target";
+        var refusal = refuses ? $", {(IsKept ? "but" : "and")} some {Item.Plural} are turned away" : "";
         return new(
             GetOutcome(refuses),
-            $"{waiting}{limit}{(refuses ? $", {(IsKept ? "but" : "and")} some orders are turned away" : "")}.",
+            $"{waiting}{limit}{refusal}.",
             FormatWait(wait),
             new("Peak backlog", double.IsNaN(wait) ? "Keeps growing" : Prose.FormatCount(GetFact("peak"), "order")),
             wait == 0 && GetInt("rate") < GetInt("capacity")

@@ -22,16 +22,22 @@ internal sealed class CircuitBreakerNarrator : Narrator
     private IEnumerable<BreakerStay> SampledPeriods =>
         OpenPeriods.Chunk((OpenPeriods.Length / MaxPeriods) + 1).Select(periods => periods[^1]);
 
+    public override IReadOnlyList<Slot> Slots => [Client, Service];
+
+    private Slot Client => GetSlot("client", "app");
+
+    private Slot Service => GetSlot("service", "service");
+
     public override StageScene Draw(Situation situation) => new LoadScene(
         "s",
-        new Panel($"Calls to a service that's down for {Prose.FormatTime(Outage)}", CreateCurves()))
+        new Panel($"Calls to {Service.WithArticle} that's down for {Prose.FormatTime(Outage)}", CreateCurves()))
     {
         End = Timeline.EndSeconds,
         Parts =
         [
-            new Subsystem("App", new PartState(0, $"{Prose.FormatCount(GetInt("rate"), "call")} a second")),
+            new Subsystem(Client.Label, new PartState(0, $"{Prose.FormatCount(GetInt("rate"), "call")} a second")),
             .. HasSetting("breaker", "none") ? [] : (Subsystem[])[new Subsystem("Breaker", [.. BreakerStates])],
-            new Subsystem("Service", [.. ServiceStates]),
+            new Subsystem(Service.Label, [.. ServiceStates]),
         ],
         Trials = [.. SampledPeriods.Select(stay => new Trial(stay.ToSeconds, "trial call", stay == OpenPeriods[^1]))],
     };
@@ -101,11 +107,12 @@ internal sealed class CircuitBreakerNarrator : Narrator
         var failed = Prose.FormatCount(Timeline.Failed, "call hits", "calls hit");
         var sentence = this switch
         {
-            { Outage: 0 } => "The service stays up, and no call fails.",
-            { OpenPeriods.Length: > 0 } => $"{failed} the failing service, and the breaker rejects "
+            { Outage: 0 } => $"The {Service} stays up, and no call fails.",
+            { OpenPeriods.Length: > 0 } => $"{failed} the failing {Service}, and the breaker rejects "
                 + $"{Prose.FormatNumber(Timeline.Refused)} before it closes.",
-            _ when HasSetting("breaker", "none") => $"With no breaker, {failed} the failing service.",
-            _ => $"The breaker stays closed, so {failed} the failing service.",
+            _ when Wording.HidesFix => $"{failed} the failing {Service}.",
+            _ when HasSetting("breaker", "none") => $"With no breaker, {failed} the failing {Service}.",
+            _ => $"The breaker stays closed, so {failed} the failing {Service}.",
         };
         var probes = GetFact("failed-probes");
         var formula = OpenPeriods.Length > 0

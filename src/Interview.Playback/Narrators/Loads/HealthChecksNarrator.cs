@@ -15,6 +15,10 @@ internal sealed class HealthChecksNarrator : Narrator
 
     private double Allowed => GetDouble("objective") / 100 * GetInt("rate") * Hour;
 
+    public override IReadOnlyList<Slot> Slots => [Balancer];
+
+    private Slot Balancer => GetSlot("balancer", "load balancer");
+
     public override StageScene Draw(Situation situation) => new LoadScene(
         "s",
         new Panel(
@@ -31,7 +35,7 @@ internal sealed class HealthChecksNarrator : Narrator
         [
             new Subsystem("Users", new PartState(0, $"{Prose.FormatNumber(GetInt("rate"))} a second")),
             new Subsystem(
-                "Load balancer",
+                Balancer.Label,
                 new PartState(-Detection, "S1 is healthy"),
                 new PartState(0, "thinks S1 is healthy", SceneStyle.Paused),
                 new PartState(Detection, "took S1 out", SceneStyle.Right)),

@@ -19,10 +19,16 @@ internal sealed class RateLimitNarrator : Narrator
     /// <summary>A bucket keeps refilling, so its worst minute goes on after the two bursts.</summary>
     private double End => GetFact("bound-minute") > GetFact("boundary") ? Before + 60 : After + 6;
 
+    public override IReadOnlyList<Slot> Slots => [Client, Request];
+
+    private Slot Client => GetSlot("client", "client");
+
+    private Slot Request => GetSlot("request", "request");
+
     public override StageScene Draw(Situation situation) => new LoadScene(
         "s",
         new Panel(
-            "Requests that got through in the last 60 seconds",
+            $"{Request.PluralLabel} that got through in the last 60 seconds",
             new Curve(
                 CurveKind.Amount,
                 "got through",
@@ -47,7 +53,7 @@ internal sealed class RateLimitNarrator : Narrator
         Parts =
         [
             new Subsystem(
-                "Client",
+                Client.Label,
                 new PartState(0, "waits"),
                 new PartState(Before, "a burst at 0:59", SceneStyle.Paused),
                 new PartState(After - Tick, "another at 1:00", SceneStyle.Paused),
@@ -89,9 +95,10 @@ internal sealed class RateLimitNarrator : Narrator
         var rejectsEarly = FirstBurst < Model.Limit;
         var sentence = (IsKept, rejectsEarly) switch
         {
-            (false, _) => $"With a limit of {limit}, a client can get {admitted} requests through in a minute.",
+            (false, _) => $"With a limit of {limit}, {Client.WithArticle} can get "
+                + $"{admitted} {Request.Plural} through in a minute.",
             (_, true) => $"At most {admitted} get through in a minute, but a burst is cut off after {FirstBurst}.",
-            _ => $"At most {admitted} requests get through in any 60 seconds.",
+            _ => $"At most {admitted} {Request.Plural} get through in any 60 seconds.",
         };
         return new(
             GetOutcome(rejectsEarly),

@@ -12,10 +12,18 @@ internal sealed class ReconnectStormNarrator : Narrator
 
     private ReconnectStormModel Storm => field ??= new ReconnectStormModel(Settings);
 
+    public override IReadOnlyList<Slot> Slots => [Client, Request, Service];
+
+    private Slot Client => GetSlot("client", "phone");
+
+    private Slot Request => GetSlot("request", "login");
+
+    private Slot Service => GetSlot("service", "login service");
+
     public override StageScene Draw(Situation situation) => new LoadScene(
         "s",
         new Panel(
-            "Logins per second",
+            $"{Request.PluralLabel} per second",
             new Curve(
                 CurveKind.Served, "get in", SampleEachSecond(second => ListRoundsAt(second).Sum(GetAdmissionRate))),
             new Curve(CurveKind.Capacity, "could be handled", [[Restart, Storm.Capacity]]),
@@ -26,7 +34,7 @@ internal sealed class ReconnectStormNarrator : Narrator
         Parts =
         [
             new Subsystem(
-                "Phones",
+                Client.PluralLabel,
                 [
                     new PartState(Restart - 1, $"{Prose.FormatNumber(Storm.Clients)} online"),
                     .. SampleEachSecond(CountRemaining).Select(point => point[1] == 0
@@ -34,7 +42,7 @@ internal sealed class ReconnectStormNarrator : Narrator
                         : new PartState(point[0], $"{Prose.FormatNumber(point[1])} {WaitingLabel}", SceneStyle.Paused)),
                 ]),
             new Subsystem(
-                "Login service",
+                Service.Label,
                 [.. SampleEachSecond(second => ListRoundsAt(second).Sum(GetAttemptRate)).Select(GetLoginState)]),
         ],
     };
@@ -43,22 +51,22 @@ internal sealed class ReconnectStormNarrator : Narrator
 
     public override ScenarioResult Summarize()
     {
-        var phones = Settings.Highlight("clients", " phones");
+        var phones = Settings.Highlight("clients", $" {Client.Plural}");
         var sentence = Storm.OfflineSeconds switch
         {
-            null => "The phones keep crowding each other out, and the storm never ends.",
-            _ when Storm.IsDrained => "The phones move before the restart, and each is back in a second.",
+            null => $"The {Client.Plural} keep crowding each other out, and the storm never ends.",
+            _ when Storm.IsDrained => $"The {Client.Plural} move before the restart, and each is back in a second.",
             int seconds when !IsKept =>
-                $"The last phone is back after {Prose.FormatTime(seconds)}, missing the one-minute goal.",
-            int seconds => $"The last phone is back after {Prose.FormatTime(seconds)}, "
-                + (Storm.KeepsUp ? "and no login is rejected." : "and logins fail along the way."),
+                $"The last {Client} is back after {Prose.FormatTime(seconds)}, missing the one-minute goal.",
+            int seconds => $"The last {Client} is back after {Prose.FormatTime(seconds)}, "
+                + (Storm.KeepsUp ? $"and no {Request} is rejected." : $"and {Request.Plural} fail along the way."),
         };
         return new(
             GetOutcome(),
             sentence,
             $"{phones} ÷ {(Storm.IsSpread ? Settings.Highlight("wait", " s") : $"{Storm.FirstMinute[0].Seconds} s")} "
                 + $"{Equation.FormatComparison(GetAttemptRate(Storm.FirstMinute[0]), Storm.Capacity)} "
-                + Settings.Highlight("capacity", " logins/s"),
+                + Settings.Highlight("capacity", $" {Request.Plural}/s"),
             new("Tries in 60 s", Prose.FormatNumber(Storm.Attempts)),
             new("Offline after 60 s", Prose.FormatNumber(Storm.IsDrained ? 0 : CountRemaining(Minute))),
             new("Restart delayed by", Prose.FormatTime(Storm.DelaySeconds)))
@@ -110,7 +118,7 @@ internal sealed class ReconnectStormNarrator : Narrator
     private PartState GetLoginState(double[] tries) =>
         tries[1] == 0 ? new(tries[0], "idle", Way: SceneStyle.Faint)
         : tries[1] <= Storm.Capacity ? new(tries[0], "lets all in", SceneStyle.Right)
-        : new(tries[0], "busy turning phones away", SceneStyle.Wrong, SceneStyle.Wrong);
+        : new(tries[0], $"busy turning {Client.Plural} away", SceneStyle.Wrong, SceneStyle.Wrong);
 
     private double CountRemaining(double second) => Math.Round(
         Storm.Clients - Storm.FirstMinute.Sum(round =>

@@ -9,6 +9,12 @@ internal sealed class RetryStormNarrator : Narrator
 {
     private RetryStormCurve Storm => field ??= RetryStormCurve.Of(Settings);
 
+    public override IReadOnlyList<Slot> Slots => [Client, Service];
+
+    private Slot Client => GetSlot("client", "client");
+
+    private Slot Service => GetSlot("service", "server");
+
     public override StageScene Draw(Situation situation) => new LoadScene(
         "s",
         new Panel(
@@ -18,14 +24,14 @@ internal sealed class RetryStormNarrator : Narrator
             new Curve(CurveKind.Demand, "arrive", GetPoints(step => (double)step.Offered))))
     {
         End = Storm.Steps.Length,
-        Phases = [new Phase(RetryStormCurve.DipFrom, RetryStormCurve.DipUntil, "the server is slow|slow")],
+        Phases = [new Phase(RetryStormCurve.DipFrom, RetryStormCurve.DipUntil, $"the {Service} is slow|slow")],
         Parts =
         [
             new Subsystem(
-                "Clients",
+                Client.PluralLabel,
                 [.. GetPoints(step => Math.Round((double)step.Offered - Storm.Load)).Select(GetClientState)]),
             new Subsystem(
-                "Server", [.. Storm.Steps.Select(GetServerState).Where((_, index) => HasStateChanged(index))]),
+                Service.Label, [.. Storm.Steps.Select(GetServerState).Where((_, index) => HasStateChanged(index))]),
         ],
     };
 
@@ -34,9 +40,9 @@ internal sealed class RetryStormNarrator : Narrator
         var failed = Storm.Steps.Sum(step => Storm.Load - step.Goodput);
         var sentence = (IsKept, failed) switch
         {
-            (false, _) => "The slowdown ends, but retries keep the server overloaded.",
-            (_, 0) => "Even the slow server keeps up, so no request fails.",
-            _ => "Requests fail during the slowdown, and then the server recovers.",
+            (false, _) => $"The slowdown ends, but retries keep the {Service} overloaded.",
+            (_, 0) => $"Even the slow {Service} keeps up, so no request fails.",
+            _ => $"Requests fail during the slowdown, and then the {Service} recovers.",
         };
         var step = Storm.Steps[failed == 0 ? RetryStormCurve.DipFrom : RetryStormCurve.DipUntil];
         var isShedding = HasSetting("shedding") && step.Offered > step.Capacity;

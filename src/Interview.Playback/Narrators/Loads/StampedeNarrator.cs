@@ -14,6 +14,18 @@ internal sealed class StampedeNarrator : Narrator
     /// <summary>Without a lock, each request that misses adds a computation.</summary>
     private bool IsUnprotected => HasSetting("policy", "none");
 
+    public override IReadOnlyList<Slot> Slots => [Item, Store, Request, Verb, Cause];
+
+    private Slot Item => GetSlot("item", "page");
+
+    private Slot Store => GetSlot("store", "database");
+
+    private Slot Request => GetSlot("request", "query");
+
+    private Slot Verb => GetSlot("verb", "compute");
+
+    private Slot Cause => GetSlot("cause", "expired");
+
     public override StageScene DrawSteered(SteeredRun run, Situation steps)
     {
         var events = RunEvent.CreateAll(run.Raw);
@@ -22,7 +34,7 @@ internal sealed class StampedeNarrator : Narrator
         {
             "expired" => new PartState(GetStep(change), "expired", SceneStyle.Paused),
             "fresh" => Filled with { From = GetStep(change) },
-            _ => new PartState(GetStep(change), "has the page"),
+            _ => new PartState(GetStep(change), $"has the {Item}"),
         });
         var example = (LoadScene)Draw(steps);
         var curves = example.Panels[0].Curves;
@@ -33,8 +45,8 @@ internal sealed class StampedeNarrator : Narrator
             Parts =
             [
                 example.Parts[0],
-                new Subsystem("Cache", [new PartState(0, "has the page"), .. cache]),
-                new Subsystem("Database", new PartState(0, "computes {0} at once")),
+                new Subsystem("Cache", [new PartState(0, $"has the {Item}"), .. cache]),
+                new Subsystem(Store.Label, new PartState(0, "computes {0} at once")),
             ],
         };
 
@@ -53,7 +65,7 @@ internal sealed class StampedeNarrator : Narrator
         return new LoadScene(
             "ms",
             new Panel(
-                "Pages that the database computes at the same time",
+                $"{Item.PluralLabel} that the {Store} {Verb.ThirdPerson} at the same time",
                 new Curve(CurveKind.Amount, "at once", computed) { IsSloped = true },
                 new Curve(CurveKind.Limit, "is its limit", [[0, GetInt("store")]])))
         {
@@ -62,32 +74,35 @@ internal sealed class StampedeNarrator : Narrator
             Parts =
             [
                 new Subsystem("Clients", new PartState(0, $"{Prose.FormatNumber(GetInt("rate"))} a second")),
+                new Subsystem("Cache", Initial, Expired, Filled),
                 new Subsystem(
-                    "Cache", new PartState(-RecomputeTime, "has the page", SceneStyle.Right), Expired, Filled),
-                new Subsystem(
-                    "Database",
+                    Store.Label,
                     new PartState(-RecomputeTime, "idle", Way: SceneStyle.Faint),
-                    new PartState(0, "computes {0}", Way: IsKept ? null : SceneStyle.Wrong),
+                    new PartState(0, $"{Verb.ThirdPerson} {{0}}", Way: IsKept ? null : SceneStyle.Wrong),
                     new PartState(
                         RecomputeTime, "peaked at {0}", IsKept ? null : SceneStyle.Wrong, SceneStyle.Faint)),
             ],
         };
     }
 
+    private PartState Initial => Cause.IsDefault
+        ? new(-RecomputeTime, $"has the {Item}", SceneStyle.Right)
+        : new(-RecomputeTime, Cause.Text);
+
     private PartState Expired => Settings.Text("policy") switch
     {
-        "none" => new(-0.004 * RecomputeTime, "expired: all miss", IsKept ? SceneStyle.Paused : SceneStyle.Wrong),
-        "single-flight" => new(-0.004 * RecomputeTime, "expired: all wait", SceneStyle.Paused),
-        "stale-while-refresh" => new(-0.004 * RecomputeTime, "serves the old page", SceneStyle.Paused),
+        "none" => new(-0.004 * RecomputeTime, $"{Cause}: all miss", IsKept ? SceneStyle.Paused : SceneStyle.Wrong),
+        "single-flight" => new(-0.004 * RecomputeTime, $"{Cause}: all wait", SceneStyle.Paused),
+        "stale-while-refresh" => new(-0.004 * RecomputeTime, $"serves the old {Item}", SceneStyle.Paused),
         _ => new(0, "refreshes it early", SceneStyle.Right),
     };
 
-    private PartState Filled => new(RecomputeTime, "has the new page", SceneStyle.Right);
+    private PartState Filled => new(RecomputeTime, $"has the new {Item}", SceneStyle.Right);
 
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
-        $"The database has to run {(double.IsInteger(Load) ? "" : "about ")}"
-            + $"{Prose.FormatCount(Load, "query", "queries at once")}, "
+        $"The {Store} has to run {(double.IsInteger(Load) ? "" : "about ")}"
+            + $"{Prose.FormatCount(Load, Request.Text, $"{Request.Plural} at once")}, "
             + (GetOutcome() == Outcome.Unavailable
                 ? "and wastes work on duplicates."
                 : $"{(IsKept ? "within" : "over")} its limit of {Prose.FormatNumber(GetInt("store"))}."),
@@ -135,10 +150,10 @@ internal sealed class StampedeNarrator : Narrator
 
     private string FormatLoad()
     {
-        var queries = Prose.FormatCount(GetFact("recomputes"), "query", "queries");
+        var queries = Request.FormatCount(GetFact("recomputes"));
         if (GetInt("keys") > 1)
         {
-            var pages = Prose.FormatCount(Load / GetFact("recomputes"), "page");
+            var pages = Item.FormatCount(Load / GetFact("recomputes"));
             return $"[jitter|{pages} {(GetInt("jitter") > 0 ? "at the peak (p99)" : "at once")}] × [policy|{queries}] "
                 + Equation.FormatResult(Load);
         }
@@ -147,8 +162,9 @@ internal sealed class StampedeNarrator : Narrator
         return Settings.Text("policy") switch
         {
             "none" => $"{Settings.Highlight("rate", "/s")} × {Settings.Highlight("recompute", " ms")} {sign} {queries}",
-            "single-flight" => "[policy|One request recomputes], and any others wait",
-            "stale-while-refresh" => "[policy|One request recomputes], and users get the old page",
+            "single-flight" => $"[policy|One request {Verb.ThirdPerson} the {Item}], and any others wait",
+            "stale-while-refresh" =>
+                $"[policy|One request {Verb.ThirdPerson} the {Item}], and the rest get the old one",
             _ => $"With {Settings.Highlight("remaining", " ms")} left, "
                 + $"{Prose.FormatChance(GetFact("refresh-chance"))} of requests [policy|refresh early]",
         };

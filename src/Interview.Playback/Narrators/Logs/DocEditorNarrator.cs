@@ -15,6 +15,10 @@ internal sealed class DocEditorNarrator : LogsNarrator
 
     private string Intended => Run.Find("intended")!.Value.Text;
 
+    public override IReadOnlyList<Slot> Slots => [Item];
+
+    private Slot Item => GetSlot("item", "text");
+
     public override IEnumerable<string>? ListSteeredCells(StateChange change) =>
         change.Variable == "text" ? SplitLetters(change.Value) : null;
 
@@ -24,7 +28,7 @@ internal sealed class DocEditorNarrator : LogsNarrator
         var sentence = (IsKept, HasServer) switch
         {
             _ when GetFact("refused") > 0 => $"The server rejects {last}'s save, so {last} has to redo the edit.",
-            (true, _) => "Both edits survive, and both authors see the same text.",
+            (true, _) => $"Both edits survive, and both authors see the same {Item}.",
             (_, true) => $"{last}'s save silently wipes out the other author's edit.",
             _ => "An edit lands in the wrong place, and the two copies diverge.",
         };

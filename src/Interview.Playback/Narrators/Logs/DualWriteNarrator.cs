@@ -7,19 +7,29 @@ namespace Interview.Playback.Narrators.Logs;
 
 internal sealed class DualWriteNarrator : LogsNarrator
 {
-    protected override string[] Hues => ["user", "event", "email"];
+    protected override string[] Hues => [Item.Text, "event", Effect.Text];
 
     protected override string Stage =>
-        $"User service{(HasRelay ? " | Relay" : "")} / Database | Broker | Email service";
+        $"{Producer.Label}{(HasRelay ? " | Relay" : "")} / Database | Broker | {Consumer.Label}";
 
     private bool HasRelay => HasSetting("order", "outbox") || HasSetting("order", "cdc");
+
+    public override IReadOnlyList<Slot> Slots => [Producer, Item, Consumer, Effect];
+
+    private Slot Producer => GetSlot("producer", "user service");
+
+    private Slot Item => GetSlot("item", "user");
+
+    private Slot Consumer => GetSlot("consumer", "email service");
+
+    private Slot Effect => GetSlot("effect", "email");
 
     public override IEnumerable<string>? ListSteeredCells(StateChange change) => change switch
     {
         ("row", "none") => [],
-        ("row", _) => HasSetting("order", "outbox") ? ["user", "event"] : ["user"],
+        ("row", _) => HasSetting("order", "outbox") ? [Item.Text, "event"] : [Item.Text],
         ("events", _) => Enumerable.Repeat("event", ParseCount(change.Value)),
-        ("emails", _) => Enumerable.Repeat("email", ParseCount(change.Value)),
+        ("emails", _) => Enumerable.Repeat(Effect.Text, ParseCount(change.Value)),
         _ => null,
     };
 
@@ -45,8 +55,8 @@ internal sealed class DualWriteNarrator : LogsNarrator
             null,
             "A new user signs up.",
             "The service has to save the user, and get an event to the broker.",
-            "User service: signs up a user",
-            "Email service: no email"),
+            $"{Producer.Label}: saves {Item.WithArticle}",
+            $"{Consumer.Label}: no {Effect}"),
         .. Events.Select(NarrateEvent).OfType<Moment>(),
         NarrateEnding(GetFact("row") > 0, (int)GetFact("effects")),
     ];
@@ -61,8 +71,8 @@ internal sealed class DualWriteNarrator : LogsNarrator
             HasSetting("order", "cdc")
                 ? "That's committed, so it's in the database's log, which a relay reads."
                 : "That's committed.",
-            "User service -> Database: user",
-            FormatCells("Database", HasSetting("order", "outbox") ? ["user", "event"] : ["user"])),
+            $"{Producer.Label} -> Database: {Item}",
+            FormatCells("Database", HasSetting("order", "outbox") ? [Item.Text, "event"] : [Item.Text])),
         { Lane: "broker", Kind: TraceEventKind.Receive } => CreateStep(
             runEvent,
             $"The {runEvent.Cause!.Lane} publishes the event.",
@@ -87,33 +97,35 @@ internal sealed class DualWriteNarrator : LogsNarrator
     {
         (false, 0) => CreateStep(
             null,
-            "The sign-up fails: there's no user, and no email.",
-            "Nothing was written, so the user can try again.",
-            "Database: no user",
+            $"The request fails: there's no {Item}, and no {Effect}.",
+            "Nothing was written, so it's safe to try again.",
+            $"Database: no {Item}",
             "Broker: no event"),
         (false, _) => CreateStep(
             null,
-            "The email goes out to a user who was never saved.",
+            $"There's {Effect.WithArticle} for {Item.WithArticle} that was never saved.",
             "No transaction covers both the broker and the database.",
-            FormatCells("Email service", ["email"]), FormatCells("Database", ["_user!"], "missing!")),
+            FormatCells(Consumer.Label, [Effect.Text]), FormatCells("Database", [$"_{Item}!"], "missing!")),
         (_, 0) => CreateStep(
             null,
-            "The user is saved, but the event is lost, so no email goes out.",
+            $"The {Item} is saved, but the event is lost, so there's no {Effect}.",
             "No transaction covers both the database and the broker.",
             FormatCells("Broker", ["_event!"], "missing!")),
         (_, 1) => CreateStep(
             null,
-            "The user gets one welcome email.",
+            $"The {Item} is saved, and there's exactly one {Effect}.",
             GetFact("deliveries") > 1 ? "The event arrives twice, and is deduplicated by ID."
-                : HasRelay ? "One commit covers both the user and the event."
+                : HasRelay ? $"One commit covers both the {Item} and the event."
                 : "This time, no crash came between the two writes.",
-            "Broker -> Email service: event", FormatCells("Email service", ["email"])),
+            $"Broker -> {Consumer.Label}: event",
+            FormatCells(Consumer.Label, [Effect.Text])),
         _ => CreateStep(
             null,
-            "The user gets two welcome emails.",
+            $"The {Item} is saved once, but there are two {Effect.Plural}.",
             "The relay publishes twice, and nothing deduplicates.",
-            "Broker -> Email service: event", FormatCells("Email service", ["email", "email!"], "twice!")),
+            $"Broker -> {Consumer.Label}: event",
+            FormatCells(Consumer.Label, [Effect.Text, $"{Effect}!"], "twice!")),
     };
 
-    private static string GetNode(string lane) => lane == "relay" ? "Relay" : "User service";
+    private string GetNode(string lane) => lane == "relay" ? "Relay" : Producer.Label;
 }

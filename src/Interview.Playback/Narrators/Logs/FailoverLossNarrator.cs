@@ -15,21 +15,25 @@ internal sealed class FailoverLossNarrator : LogsNarrator
             .Select(runEvent => runEvent.GetNumber("last write")),
     ];
 
+    public override IReadOnlyList<Slot> Slots => [Item];
+
+    private Slot Item => GetSlot("item", "write");
+
     public override IEnumerable<string>? ListSteeredCells(StateChange change) =>
         change.Variable == "last write" ? CreateNames("", ParseCount(change.Value)) : null;
 
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
         IsKept
-            ? "The new leader has every confirmed write."
-            : $"The failover loses {Prose.FormatCount(GetFact("lost"), "write")} that the leader had confirmed"
+            ? $"The new leader has every confirmed {Item}."
+            : $"The failover loses {Item.FormatCount(GetFact("lost"))} that the leader had confirmed"
                 + (double.IsInteger(GetFact("lost")) ? "." : ", on average."),
         Settings.Text("mode") switch
         {
-            "majority-log" => "A [mode|majority] won't elect a replica that lacks such a write",
+            "majority-log" => $"A [mode|majority] won't elect a replica that lacks such {Item.WithArticle}",
             not "async" when HasSetting("promoted", "acknowledging") =>
                 "The leader [mode|waited] for the replica that [promoted|takes over]",
-            _ => $"{Settings.Highlight("rate", " writes/s")} × {Settings.Highlight("lag", " s")} of lag "
+            _ => $"{Settings.Highlight("rate", $" {Item.Plural}/s")} × {Settings.Highlight("lag", " s")} of lag "
                 + $"{Equation.FormatResult(GetFact("lost"))} lost",
         },
         CreateFigure("Lost", "lost"),
@@ -78,14 +82,14 @@ internal sealed class FailoverLossNarrator : LogsNarrator
                 "Every saved write is there.",
                 $"{leader.Lane} "
                     + $"{(HasSetting("mode", "async") ? "happened to be caught up" : "had every confirmed write")}.",
-                $"Client -> {leader.Lane}: {Writes[^1]}?", $"Client: write {Writes[^1]} is there")
+                $"Client -> {leader.Lane}: {Writes[^1]}?", $"Client: {Item} {Writes[^1]} is there")
             : CreateStep(
                 null,
                 $"{Prose.FormatCount(GetFact("lost"), "saved write is", "saved writes are")} gone.",
                 $"{leader.Lane} was {Prose.FormatTime(GetFact("behind"))} behind, "
                     + $"at {Prose.FormatNumber(GetInt("rate"))} a second.",
                 FormatCells(leader.Lane, [.. BuildCells(GetLastWrite(leader.Lane)), .. missing], "gone!"),
-                $"Client: write {Writes[^1]} is gone!");
+                $"Client: {Item} {Writes[^1]} is gone!");
     }
 
     private double GetLastWrite(string replica)

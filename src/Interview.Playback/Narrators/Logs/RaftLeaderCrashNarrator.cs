@@ -8,20 +8,28 @@ internal sealed class RaftLeaderCrashNarrator : LogsNarrator
 {
     private static readonly string[] Servers = CreateNames("S", 5);
 
-    protected override string Stage => "Client / S1 (leader) | S2 | S3 | S4 | S5";
+    protected override string Stage => $"{Client.Label} / S1 (leader) | S2 | S3 | S4 | S5";
 
     private string Command => HasSetting("serial") ? "#1" : "+1";
+
+    public override IReadOnlyList<Slot> Slots => [Client, Item, Verb];
+
+    private Slot Client => GetSlot("client", "client");
+
+    private Slot Item => GetSlot("item", "command");
+
+    private Slot Verb => GetSlot("verb", "add");
 
     public override ScenarioResult Summarize()
     {
         var fate = Run.Find("fate")!.Value.Text;
         var sentence = fate switch
         {
-            "gone" => "The command is lost with the leader, so only the retry runs.",
-            _ when GetFact("acknowledged") > 0 => "The client has its answer, and the command runs once.",
-            _ when IsKept => "The client retries, and its serial number prevents a second run.",
-            "kept" => "The command survives the crash, so the retry runs it twice.",
-            _ => "Depending on who's elected, the retry runs the command twice.",
+            "gone" => $"The {Item} is lost with the leader, so only the retry runs.",
+            _ when GetFact("acknowledged") > 0 => $"The {Client} has its answer, and the {Item} runs once.",
+            _ when IsKept => $"The {Client} retries, and its serial number prevents a second run.",
+            "kept" => $"The {Item} survives the crash, so the retry runs it twice.",
+            _ => $"Depending on who's elected, the retry runs the {Item} twice.",
         };
         var copies = $"[copies|{Prose.FormatCount(GetInt("copies"), "copy", "copies")}]";
         return new(
@@ -52,9 +60,9 @@ internal sealed class RaftLeaderCrashNarrator : LogsNarrator
                 ? "S1 has committed it, and the client has its answer."
                 : "The client gets no answer, and can't tell whether its command has survived.",
             [
-                "Client -> S1: add 1",
+                $"{Client.Label} -> S1: {Verb} 1",
                 .. BuildLogActions(crash),
-                $"Client: {(isAnswered ? "got 1" : "no answer")}",
+                $"{Client.Label}: {(isAnswered ? "got 1" : "no answer")}",
                 "S1 down",
             ]);
         yield return CreateStep(
@@ -68,7 +76,7 @@ internal sealed class RaftLeaderCrashNarrator : LogsNarrator
                 null,
                 "The command has run once.",
                 "The client has its answer, so it doesn't ask again.",
-                "Client: got 1")
+                $"{Client.Label}: got 1")
             : NarrateRetry(leader);
     }
 
@@ -80,8 +88,8 @@ internal sealed class RaftLeaderCrashNarrator : LogsNarrator
             ? "The first one was lost with S1, so only the retry runs."
             : "Both entries have the same serial number, so only the first one runs.",
         [
-            $"Client -> {leader.Lane}: add 1", .. BuildLogActions(Events[^1]),
-            IsKept ? "Client: got 1" : "Client: got 2, not 1!",
+            $"{Client.Label} -> {leader.Lane}: {Verb} 1", .. BuildLogActions(Events[^1]),
+            IsKept ? $"{Client.Label}: got 1" : $"{Client.Label}: got 2, not 1!",
         ]);
 
     /// <summary>The logs, without their common first entry.</summary>

@@ -13,6 +13,14 @@ internal sealed class HotKeyNarrator : Narrator
 
     private HotKeyModel Model => field ??= HotKeyModel.Of(Settings);
 
+    public override IReadOnlyList<Slot> Slots => [Item, Request, Node];
+
+    private Slot Item => GetSlot("item", "key");
+
+    private Slot Request => GetSlot("request", "request");
+
+    private Slot Node => GetSlot("node", "shard");
+
     public override double GetTime(int number) => number < Events.Count - 1 ? 1 : End;
 
     public override StageScene Draw(Situation situation)
@@ -26,13 +34,13 @@ internal sealed class HotKeyNarrator : Narrator
                 new BarSegment(100 * loads.OfOthers(shard)),
                 new BarSegment(100 * loads.OfHotKey(shard)) { From = 1, To = End, Hue = 5 }) with
             {
-                Name = shard == loads.Hottest ? [$"Shard {shard + 1}"] : null,
+                Name = shard == loads.Hottest ? [$"{Node.Label} {shard + 1}"] : null,
                 Label = shard == loads.Hottest ? FormatShare("hottest-share") : null,
             });
         return new BarsScene(
-            $"Load on {Prose.FormatCount(Model.Shards, "shard")}. Yellow: the hot key",
+            $"Load on {Node.FormatCount(Model.Shards)}. Yellow: the hot {Item}",
             100 * Math.Min(1, Model.Capacity),
-            $"a shard can take {Prose.FormatPercent(Math.Min(1, Model.Capacity))}",
+            $"{Node.WithArticle} can take {Prose.FormatPercent(Math.Min(1, Model.Capacity))}",
             [.. columns.Select(column => column with { Parts = [.. column.Parts.Where(part => part.Value > 0)] })])
         {
             End = End,
@@ -41,11 +49,11 @@ internal sealed class HotKeyNarrator : Narrator
 
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
-        $"The busiest shard gets {FormatShare("hottest-share")} of all requests, "
+        $"The busiest {Node} gets {FormatShare("hottest-share")} of all {Request.Plural}, "
             + (IsKept ? "and keeps up." : "and is overloaded."),
-        $"[5|{Prose.FormatPercent(Model.Loads.OfHotKey(Model.Loads.Hottest))} hot key] + "
-            + $"[0|{Prose.FormatPercent(Model.Loads.OfOthers(Model.Loads.Hottest))} other keys] {(IsKept ? '≤' : '>')} "
-            + $"[headroom|{Prose.FormatPercent(Math.Min(1, Model.Capacity))} capacity]",
+        $"[5|{Prose.FormatPercent(Model.Loads.OfHotKey(Model.Loads.Hottest))} hot {Item}] + "
+            + $"[0|{Prose.FormatPercent(Model.Loads.OfOthers(Model.Loads.Hottest))} other {Item.Plural}] "
+            + $"{(IsKept ? '≤' : '>')} [headroom|{Prose.FormatPercent(Math.Min(1, Model.Capacity))} capacity]",
         new("Hot key's traffic", FormatShare("top-share")),
         new("Reading it takes", Prose.FormatCount(GetFact("gathers"), "lookup")),
         new("Busiest vs. average", $"{Prose.FormatNumber(GetFact("times-fair"))}×"));

@@ -38,8 +38,14 @@ internal sealed class RingNarrator : Narrator
         HashingExpectation.MovedAtLeast(Placement.NodesBefore, Placement.NodesAfter).Value.ToDouble();
 
     private string Imbalance => EndsUneven
-        ? $"one server ends up with {Prose.FormatNumber(GetFact("imbalance-after"))}× its share"
-        : $"one server started with {Prose.FormatNumber(GetFact("imbalance"))}× its share";
+        ? $"one {Node} ends up with {Prose.FormatNumber(GetFact("imbalance-after"))}× its share"
+        : $"one {Node} started with {Prose.FormatNumber(GetFact("imbalance"))}× its share";
+
+    public override IReadOnlyList<Slot> Slots => [Item, Node];
+
+    private Slot Item => GetSlot("item", "key");
+
+    private Slot Node => GetSlot("node", "server");
 
     public override double GetTime(int number) => number == 0 ? 1 : number < Events.Count - 1 ? 3 : End;
 
@@ -62,6 +68,7 @@ internal sealed class RingNarrator : Narrator
         return new RingScene(before, after, [.. first.Union(moving)], Placement.Changed)
         {
             End = End,
+            Scale = $"a dot is {Item.FormatCount(KeysPerDot)}",
             Servers =
             [
                 .. had.Select((keys, server) =>
@@ -82,13 +89,14 @@ internal sealed class RingNarrator : Narrator
     {
         var detail = (GetFact("needless") > 0, IsUneven) switch
         {
-            (true, _) => $"{Prose.FormatNumber(GetFact("needless"))} of them needlessly, between unchanged servers",
+            (true, _) =>
+                $"{Prose.FormatNumber(GetFact("needless"))} of them needlessly, between unchanged {Node.Plural}",
             (_, true) => $"but {Imbalance}",
             _ => $"all {(Placement.Adds ? "to" : "from")} {ChangedServer}, and the load stays balanced",
         };
         return new(
             GetOutcome(),
-            $"{Prose.FormatNumber(Moved)} of {Prose.FormatNumber(RingPlacement.Keys)} keys move, {detail}.",
+            $"{Prose.FormatNumber(Moved)} of {Prose.FormatNumber(RingPlacement.Keys)} {Item.Plural} move, {detail}.",
             $"Ideal: 1 ÷ {(Placement.Adds ? $"({Settings.Highlight("n")} + 1)" : Settings.Highlight("n"))} "
                 + $"{Equation.FormatResult(100 * IdealShare)}% move. Here: [scheme|{FormatShare(Moved)}]",
             new("Source servers", Prose.FormatNumber(GetFact("donors"))),
@@ -97,7 +105,7 @@ internal sealed class RingNarrator : Narrator
         {
             Hint = GetFact("needless") > 0
                 ? "Inner ring: before. Outer: after. Red: moved needlessly."
-                : "Colors are servers. Inner ring: before. Outer: after.",
+                : $"Colors are {Node.Plural}. Inner ring: before. Outer: after.",
         };
     }
 
@@ -143,7 +151,7 @@ internal sealed class RingNarrator : Narrator
         "mod" => $"hash mod {servers}",
         "ring" => Prose.FormatCount(servers * GetInt("v"), "point"),
         "slots" => $"{Prose.FormatNumber(HashSlot.Count)} slots",
-        _ => $"{servers} servers",
+        _ => $"{servers} {Node.Plural}",
     };
 
     private int[] CountKeys(IEnumerable<int> owners) => [.. RingPlacement.Counts([.. owners], Placement.Changed + 1)];

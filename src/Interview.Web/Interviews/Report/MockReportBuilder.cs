@@ -13,7 +13,7 @@ namespace Interview.Web.Interviews.Report;
 
 /// <summary>Builds a mock interview's report.</summary>
 internal sealed class MockReportBuilder(
-    MockSessions sessions, QuestionBank bank, RubricWeights weights, MockRuns runs, TimeProvider time)
+    MockSessions sessions, QuestionBank bank, RubricWeights weights, LegacyFixRuns runs, TimeProvider time)
 {
     /// <summary>The report of an interview; null if there is none, or for a coding round.</summary>
     /// <param name="session">The interview, as the reader may see it.</param>

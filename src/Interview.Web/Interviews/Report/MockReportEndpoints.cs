@@ -16,8 +16,8 @@ namespace Interview.Web.Interviews.Report;
 internal static class MockReportEndpoints
 {
     public static IServiceCollection AddMockReports(this IServiceCollection services) =>
-        services.AddPerBank<RubricWeights>().AddPerBank<MockRuns>().AddPerBank<MockReportBuilder>()
-            .AddPerBank<InterviewerTurnRunner>()
+        services.AddPerBank<RubricWeights>().AddPerBank<LegacyFixRuns>().AddPerBank<MockReportBuilder>()
+            .AddPerBank<InterviewerTurnRunner>().AddPerBank<RunWidgetFactory>()
             .AddPerBank<RoundReviewEditor>()
             .AddHostedService<SnapshotBackfillService>();
 

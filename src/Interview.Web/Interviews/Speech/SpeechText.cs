@@ -17,7 +17,7 @@ internal static class SpeechText
     private const int MaxLength = 1500;
 
     private const string ExcludedSelector =
-        ".mine, h2, details, scenario-stage, figure, pre, table, form, a[target], [role=tooltip], [hidden]";
+        ".mine, h2, details, figure, pre, table, form, a[target], [role=tooltip], [hidden]";
 
     /// <summary>The text as room/parts.js extracts it. Empty if the line isn't the interviewer's.</summary>
     public static async Task<string> Render(

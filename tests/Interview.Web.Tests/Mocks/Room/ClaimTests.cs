@@ -22,7 +22,7 @@ public sealed class ClaimTests(App app) : IClassFixture<App>
             var answer = await Answer(claim, claim.Breaks);
 
             Assert.Contains(claim.Says, answer.TextContent, StringComparison.Ordinal);
-            Assert.True(answer.QuerySelector("scenario-stage") is not null, $"{claim.Id}: {answer.TextContent}");
+            Assert.True(answer.QuerySelector("scenario-widget") is not null, $"{claim.Id}: {answer.TextContent}");
         }
     }
 
@@ -34,7 +34,7 @@ public sealed class ClaimTests(App app) : IClassFixture<App>
             var answer = await Answer(claim, claim.Holds);
 
             Assert.Contains("break it", answer.TextContent, StringComparison.Ordinal);
-            Assert.True(answer.QuerySelector("scenario-stage") is null, $"{claim.Id}: {answer.TextContent}");
+            Assert.True(answer.QuerySelector("scenario-widget") is null, $"{claim.Id}: {answer.TextContent}");
         }
     }
 

@@ -154,7 +154,7 @@ public sealed class RoomTests(App app) : IClassFixture<App>
         Assert.Single(Interruptions(await _browser.Act(room, "interrupt")));
         await _browser.Act(room, "say", ("text", "Both get through."));
         var shown = await _browser.Act(room, "option", ("place", "4.0"), ("option", "200"));
-        Assert.NotNull(shown.QuerySelector("#lines scenario-stage"));
+        Assert.NotNull(shown.QuerySelector("#lines scenario-widget"));
         Assert.Single(Interruptions(await _browser.Act(room, "interrupt")));
     }
 

@@ -70,7 +70,7 @@ public sealed class SpeechTests : IClassFixture<SpeechTests.SpeakingApp>
         await _browser.Act(room, "answer", ("place", "4.0"));
         var page = await _browser.Act(room, "option", ("place", "4.0"), ("option", "200"));
         var lines = page.QuerySelectorAll("#lines > li").ToLookup(line => line.Matches(".mine"));
-        Assert.NotNull(page.QuerySelector("#lines scenario-stage"));
+        Assert.NotNull(page.QuerySelector("#lines scenario-widget"));
 
         var spoken = "";
         foreach (var line in lines[false])
@@ -82,7 +82,7 @@ public sealed class SpeechTests : IClassFixture<SpeechTests.SpeakingApp>
         Assert.StartsWith("mouth as alloy: ", spoken, StringComparison.Ordinal);
         Assert.Contains("minutes. Limit each API key to 100 requests", spoken, StringComparison.Ordinal);
         Assert.Contains("Ten at once is enough.", spoken, StringComparison.Ordinal);
-        Assert.DoesNotContain("Open this run", spoken, StringComparison.Ordinal);
+        Assert.DoesNotContain(page.QuerySelector(".widget-sentence")!.TextContent, spoken, StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.NotFound, await Status(Hear(room, lines[true].Single().Id!["line-".Length..])));
         Assert.Equal(HttpStatusCode.NotFound, await Status(Hear(room, "999")));
         Assert.Equal(HttpStatusCode.NotFound, await Status(Hear(await _app.CreateClient().StartMock(), "1")));

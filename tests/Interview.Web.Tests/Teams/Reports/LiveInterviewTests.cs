@@ -69,7 +69,7 @@ public sealed class LiveInterviewTests(TeamApp app) : IClassFixture<TeamApp>
         await interview.Act(interviewer, "answer", ("place", place));
 
         var page = await interview.Candidate.Page(interview.Room);
-        Assert.NotNull(page.QuerySelector("#lines scenario-stage"));
+        Assert.NotNull(page.QuerySelector("#lines scenario-widget"));
         Assert.DoesNotContain(answer, page.Body!.TextContent, StringComparison.Ordinal);
         Assert.Contains(answer, (await interviewer.Page(interview.Room)).LastLine(), StringComparison.Ordinal);
     }

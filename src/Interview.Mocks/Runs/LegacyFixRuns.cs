@@ -1,0 +1,43 @@
+using System.Globalization;
+using Interview.Mocks.Conversation;
+using Interview.Mocks.Rounds;
+using Interview.Playback.Stage;
+using Interview.Questions;
+using Interview.Questions.Mocks;
+
+namespace Interview.Mocks.Runs;
+
+/// <summary>Finds and judges the fixes in rounds from data format 3, which had no fix options.</summary>
+internal sealed class LegacyFixRuns(QuestionBank bank, SituationRunCache runs)
+{
+    /// <summary>The run of the fix that the interviewer tried in a line, or null if it tried none.</summary>
+    public (int Curveball, string Run)? FindFixRun(MockInterview mock, Cue cue) =>
+        cue is { Move: CueKind.Holds, Subjects: [_, var fix] }
+        && int.TryParse(fix, CultureInfo.InvariantCulture, out var index)
+        && bank.Scripts.Of(mock).Curveballs.ElementAtOrDefault(cue.Number)?.LegacyFixes
+            .ElementAtOrDefault(index)?.Run is { } run
+            ? (cue.Number, run)
+            : null;
+
+    /// <summary>Whether the candidate fixed what a curveball broke, or null if there was nothing to fix.</summary>
+    public bool? IsFixed(MockInterview mock, MockSession session, MockPlace place) =>
+        session.Has(MockEventKind.Answered, place)
+            && CurveballFixAttempt.Of(mock, place) is { } broken
+            && !SatisfiesInvariant(broken)
+            ? CurveballFixAttempt.ListAttempts(mock, session, place).Any(SatisfiesInvariant)
+                || session.Events.Any(mockEvent =>
+                    mockEvent.Kind == MockEventKind.Remarked
+                        && FindFixRun(mock, Cue.Parse(mockEvent.Text).Cue)?.Curveball == place.Number)
+            : null;
+
+    private bool SatisfiesInvariant(CurveballFixAttempt repair)
+    {
+        if (RunUrlParser.Parse(repair.Run) is not (var scenario, var settings))
+        {
+            return false;
+        }
+
+        var story = bank.Stories.FirstOrDefault(story => story.Slug == scenario.Id);
+        return StagedRun.Of(scenario, story, settings, runs.GetRun(scenario, settings)).Situation.IsKept == true;
+    }
+}

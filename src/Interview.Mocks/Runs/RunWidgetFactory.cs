@@ -1,0 +1,48 @@
+using Interview.Playback.Narrators;
+using Interview.Playback.Stage;
+using Interview.Playback.Widgets;
+using Interview.Questions;
+using Interview.Questions.Mocks;
+using Interview.Questions.Scripts;
+
+namespace Interview.Mocks.Runs;
+
+/// <summary>Creates the widgets that show runs in a round's conversation.</summary>
+internal sealed class RunWidgetFactory(QuestionBank bank, SituationRunCache runs)
+{
+    /// <summary>Returns null if there's no such scenario.</summary>
+    /// <param name="address">The scenario and its settings, such as <c>hot-key?k=10</c>.</param>
+    /// <param name="mock">The mock, or null for a counterexample to a claim.</param>
+    /// <param name="curveball">The index of the curveball that the run, or its fix, belongs to.</param>
+    public WidgetModel? Create(string address, MockInterview? mock, int? curveball)
+    {
+        if (mock is null || curveball is not { } index)
+        {
+            return Create(address, new Curveball(), isFix: false);
+        }
+
+        var script = bank.Scripts.Of(mock).Curveballs.ElementAtOrDefault(index) ?? new Curveball();
+        return Create(address, script, isFix: address != mock.Stages[^1].Prompts.ElementAtOrDefault(index)?.Run);
+    }
+
+    private WidgetModel? Create(string address, Curveball curveball, bool isFix)
+    {
+        if (RunUrlParser.Parse(address) is not (var scenario, var settings))
+        {
+            return null;
+        }
+
+        var widget = new WidgetDefinition(scenario, bank.Stories.FirstOrDefault(story => story.Slug == scenario.Id));
+        var wording = new RunWording(curveball.Slots, HidesFix: !isFix);
+        var frame = WidgetFrame.CreateReadOnly(widget, settings, runs.GetRun(scenario, settings), wording);
+
+        // Whether a safe but degraded run is acceptable depends on the mock's requirements.
+        var isFailure = !isFix || curveball.Options.Any(option => option.Run == address && !option.Holds);
+        if (isFailure && frame.Outcome == Outcome.Unavailable)
+        {
+            frame = frame with { Outcome = Outcome.Breaks };
+        }
+
+        return new WidgetModel(widget, settings, frame, presets: []);
+    }
+}

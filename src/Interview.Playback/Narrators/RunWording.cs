@@ -1,0 +1,11 @@
+using System.Collections.Immutable;
+
+namespace Interview.Playback.Narrators;
+
+/// <summary>How a run is worded in an interview.</summary>
+/// <param name="Slots">The value of each <see cref="Slot"/>, by name. Any other slot keeps its default.</param>
+/// <param name="HidesFix">Whether to leave out anything that hints at the fix.</param>
+internal sealed record RunWording(IReadOnlyDictionary<string, string> Slots, bool HidesFix)
+{
+    public static RunWording Default { get; } = new(ImmutableDictionary<string, string>.Empty, HidesFix: false);
+}

@@ -1,0 +1,85 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Interview.Architecture.Tests;
+using Interview.Mocks.Runs;
+using Interview.Playback.Narrators;
+using Interview.Playback.Stage;
+using Interview.Playback.Widgets;
+using Interview.Questions.Mocks;
+using Interview.Questions.Scripts;
+
+namespace Interview.Mocks.Tests;
+
+/// <summary>What the room shows for the shipped curveballs and their fixes.</summary>
+public sealed class CurveballRunTests
+{
+    /// <summary>Defaults that runs also use in their general sense, as in "B writes last".</summary>
+    private static readonly string[] GeneralTerms = ["write", "wins", "row", "stays"];
+
+    private static readonly RunWidgetFactory Widgets = new(ShippedContent.Bank, new SituationRunCache());
+
+    private static IEnumerable<ShippedCurveball> Curveballs =>
+        from mock in ShippedContent.Bank.Mocks
+        from script in ShippedContent.Bank.Scripts.Of(mock).Curveballs.Index()
+        select new ShippedCurveball(mock, script.Index, script.Item);
+
+    [Fact]
+    public void Every_curveball_fills_exactly_its_slots() => Assert.All(Curveballs, curveball =>
+        Assert.Equivalent(curveball.Slots.Select(slot => slot.Name), curveball.Script.Slots.Keys, strict: true));
+
+    [Fact]
+    public void No_run_shows_a_default_that_its_mock_replaced() => Assert.All(Curveballs, curveball =>
+    {
+        var ownWords = string.Join('\n', curveball.Script.Slots.Values.Concat(GeneralTerms));
+        var runs = curveball.Fixes.Select(fix => fix.Run).Append(curveball.Prompt.Run);
+        var text = string.Join('\n', runs.Select(curveball.CreateFrame).Select(GetText));
+
+        Assert.DoesNotContain(curveball.Slots, slot => !Mentions(ownWords, slot) && Mentions(text, slot));
+    });
+
+    [Fact]
+    public void A_curveball_fails_without_naming_a_fix() => Assert.All(Curveballs, curveball =>
+    {
+        var frame = curveball.CreateFrame(curveball.Prompt.Run);
+
+        Assert.Equal(Outcome.Breaks, frame.Outcome);
+        Assert.DoesNotMatch(
+            @"(?i)idempoten|fenc|token \d|breaker|outbox|jitter|hedg|\bpending|serial|atomic|sticky", GetText(frame));
+    });
+
+    [Fact]
+    public void Only_the_wrong_fixes_are_shown_as_failing() => Assert.All(Curveballs, curveball => Assert.All(
+        curveball.Fixes, fix => Assert.Equal(fix.Holds, curveball.CreateFrame(fix.Run).Outcome != Outcome.Breaks)));
+
+    private static bool Mentions(string text, Slot slot) =>
+        Regex.IsMatch(text, $@"\b(?:{slot.Text}|{slot.Plural})\b", RegexOptions.IgnoreCase, Regex.InfiniteMatchTimeout);
+
+    private static string GetText(WidgetFrame frame) => string.Join(
+        '\n',
+        frame.Sentence.Concat(frame.Formula).Select(span => span.Text)
+            .Append(frame.Hint)
+            .Concat(ListLabels(frame.Picture)));
+
+    private static IEnumerable<string> ListLabels(JsonElement json) => json.ValueKind switch
+    {
+        JsonValueKind.String => [json.GetString()!],
+        JsonValueKind.Array => json.EnumerateArray().SelectMany(ListLabels),
+        JsonValueKind.Object => json.EnumerateObject()
+            .Where(property => property.Name is not ("kind" or "look"))
+            .SelectMany(property => ListLabels(property.Value)),
+        _ => [],
+    };
+
+    private sealed record ShippedCurveball(MockInterview Mock, int Index, Curveball Script)
+    {
+        public MockPrompt Prompt => Mock.Stages[^1].Prompts[Index];
+
+        public IEnumerable<Slot> Slots => SlotChecks.ListSlots(Prompt, Script);
+
+        public IEnumerable<FixOption> Fixes => Script.Options.Where(option => option.Run is not null);
+
+        public WidgetFrame CreateFrame(string? run) => Widgets.Create(run!, Mock, Index)!.Frame;
+
+        public override string ToString() => $"{Mock.Slug}: {Prompt.Question}";
+    }
+}

@@ -1,0 +1,110 @@
+// @ts-check
+// Plays a read-only widget's picture when it first comes into view, and stops at the result.
+import { clamp, mix, paint } from "../stage/paint.js";
+import { find, findAll } from "./view.js";
+
+const stepDurationMs = 1800;
+const timelineDurationMs = 7000;
+let playerCount = 0;
+
+const prefersReducedMotion = () => document.documentElement.dataset.motion === "reduced"
+  || matchMedia("(prefers-reduced-motion: reduce)").matches;
+
+class Player {
+  #id = `player${playerCount++}`;
+  #button = document.createElement("button");
+  #svg;
+  #painter;
+  /** @type {{ picture: { begin: number, steps?: unknown[] }, time: number }} */
+  #frame;
+  #animation = 0;
+
+  /**
+   * @param {HTMLElement} root
+   * @param {{ draw: Function }} painter
+   */
+  constructor(root, painter) {
+    this.#frame = JSON.parse(root.dataset.frame ?? "");
+    this.#svg = find(root, ".widget-picture svg");
+    this.#painter = painter;
+    this.#button.type = "button";
+    this.#button.addEventListener("click", () => (this.#animation ? this.showResult() : this.play()));
+    find(root, ".widget-actions").replaceChildren(this.#button);
+    this.showResult();
+  }
+
+  play() {
+    const { picture, time } = this.#frame;
+    const durationMs = picture.steps ? stepDurationMs * (time - picture.begin) : timelineDurationMs;
+    const startedAt = performance.now();
+    const advance = () => {
+      const progress = clamp((performance.now() - startedAt) / durationMs);
+      if (progress < 1) {
+        this.#animation = requestAnimationFrame(advance);
+        this.#draw(mix(picture.begin, time, progress));
+      } else {
+        this.showResult();
+      }
+    };
+    cancelAnimationFrame(this.#animation);
+    this.#button.textContent = "Skip to the result";
+    advance();
+  }
+
+  showResult() {
+    cancelAnimationFrame(this.#animation);
+    this.#animation = 0;
+    this.#button.textContent = "Replay";
+    this.redraw();
+  }
+
+  redraw() {
+    if (this.#animation) {
+      return;
+    }
+
+    this.#draw(this.#frame.time);
+    const parts = new Set(findAll(this.#svg, "[data-says]").map(({ dataset }) => dataset.says).filter(Boolean));
+    this.#svg.setAttribute("aria-label", ["Picture of the result", ...parts].join(". "));
+  }
+
+  /** @param {number} time */
+  #draw(time) {
+    const { width: w, height: h } = this.#svg.getBoundingClientRect();
+    if (w < 100) {
+      return;
+    }
+
+    const view = { w, h, small: w < 640, since: time, id: this.#id, isResult: !this.#animation, isReadOnly: true };
+    this.#svg.setAttribute("viewBox", `0 0 ${w} ${h}`);
+    paint(this.#svg, this.#painter.draw(this.#frame.picture, time, view));
+  }
+}
+
+/**
+ * @param {HTMLElement} root
+ * @param {AbortSignal} signal Aborts when the element is removed, or the server renders it again.
+ */
+export async function start(root, signal) {
+  const painter = await import(root.dataset.painterSrc ?? "").catch(() => {
+    find(root, ".widget-status").textContent = "The picture didn't load. Try reloading the page.";
+  });
+  if (!painter || signal.aborted) {
+    return;
+  }
+
+  const player = new Player(root, painter);
+  const size = new ResizeObserver(() => player.redraw());
+  const visibility = new IntersectionObserver((entries) => {
+    if (entries.at(-1)?.isIntersecting && !prefersReducedMotion()) {
+      visibility.disconnect();
+      player.play();
+    }
+  });
+  for (const observer of [size, visibility]) {
+    observer.observe(find(root, ".widget-picture"));
+    signal.addEventListener("abort", () => observer.disconnect());
+  }
+
+  signal.addEventListener("abort", () => player.showResult());
+}
