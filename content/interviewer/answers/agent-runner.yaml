@@ -314,16 +314,7 @@ curveballs:
         outcome: fails
         settings: consumer=external-effect
         why: "It's the same run as before: our rollback can't undo a refund in another system."
-    words:
-      One message, one refund: One decision, one refund
-      One message was delivered twice, and its effect was applied 2 times: >-
-        One step was run twice, and the order was refunded 2 times
-      message: step
-      delivery: attempt
-      thread: worker
-      effect: refund
-      a payment provider: the customer's system
-      the provider: the customer's system
+    slots: { actor: worker, message: task, subject: order, done: refunded, effect: refund, store: provider }
 
   - curveball: A worker hangs for a minute. Another takes over the run, and then the first one wakes up.
     needs: [lease, lock, heartbeat, claim, timeout, take over, another/new worker, temporal]
@@ -359,12 +350,7 @@ curveballs:
         outcome: fails
         settings: ttl=10
         why: The takeover comes sooner, and the old worker still overwrites it.
-    words:
-      Only the lock holder can write: Only the lease holder can write
-      lock service: lease service
-      locks: leases
-      client: worker
-      value: decision
+    slots: { actor: worker, item: decision, store: database }
 
   - curveball: The provider slows down, and every run retries.
     cause: [retries … multiply/triple/amplify/add, three times … load/calls/traffic, retry storm, metastable,
@@ -397,9 +383,7 @@ curveballs:
         outcome: fails
         settings: layers=2
         why: "Retries in two layers multiply: up to nine attempts for each call."
-    words:
-      clients: runs
-      server: provider
+    slots: { client: run, service: provider }
 
   - curveball: A run has two subagents, and money for one more call. Both check the budget.
     needs: [budget, spend, subagent, cost/token limit/cap]
@@ -432,29 +416,4 @@ curveballs:
         outcome: fails
         settings: style=check-then-decrement
         why: A plain read locks nothing, so it's the same race as before.
-    words:
-      One order, one ticket: A run stays within its budget
-      Buyer A: Subagent A
-      Buyer B: Subagent B
-      One ticket is left, and two buyers want it: There's money for one call, and two subagents want it
-      checks the stock, then buys: checks the budget, then spends
-      A buys it: A spends it
-      A buys the ticket: A reserves the money
-      B buys the same ticket: B spends the same money
-      Now it's sold out: Now it's used up
-      sold out: no budget
-      Two orders, one ticket: Two calls, money for one
-      You got it: Go ahead
-      takes a ticket: takes a call from the budget
-      ticket: call
-      buyer: subagent
-      buyers: subagents
-      stock: budget
-      buy: spend
-      order: call
-      an item: a call
-      item: call
-      items: calls
-      sell more than there were: overspend
-      Never are more items sold than there were: The budget is never overspent
-      sold: spent
+    slots: { actor: subagent, item: credit, verb: take, refusal: over budget, failure: the run goes over its budget }

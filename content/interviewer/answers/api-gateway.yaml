@@ -266,18 +266,7 @@ curveballs:
       - fix: Drain connections before an instance is removed
         outcome: fails
         why: Draining helps with a planned shutdown. A crash gives no notice.
-    words:
-      Load balancer: Gateway
-      the load balancer: the gateway
-      the balancer: the gateway
-      balancer: gateway
-      load balancer: load balancer
-      "99.9% of requests": "99.9% of this service's requests"
-      a server: an instance
-      server: instance
-      servers: instances
-      Now clients retry: Now the gateway retries
-      The client retries: The gateway retries
+    slots: { balancer: gateway }
 
   - curveball: A service is slow for ten seconds. The apps retry, and so does the gateway.
     cause: [retries … multiply/amplify/triple/overload, retry storm, retries … keep … down/overloaded, metastable,
@@ -323,8 +312,7 @@ curveballs:
       - fix: Hedge slow requests to a second instance
         outcome: fails
         why: All instances are overloaded, and hedging adds to their load.
-    words:
-      server: service
+    slots: { client: app, service: service }
 
   - curveball: The cached public key expires on a busy node.
     cause: [all/every … miss/misses … same/once/database/login, thundering herd, cache stampede,
@@ -365,25 +353,7 @@ curveballs:
         outcome: fails
         settings: ttl=25
         why: That only moves the miss. The same 500 requests find no key.
-    words:
-      The cache protects the database: The cache protects the login service
-      The value of the key expires: The cached public key expires
-      When a page expires: When the key expires
-      store: login service
-      database: service
-      value: key
-      values: requests
-      With all keys: In all
-      "1 value": 1 request
-      the first miss compute: the first miss fetch it
-      the one that computes: the one that fetches it
-      compute: serve
-      computes: serves
-      each computes it too: each fetches it too
-      computes it: fetches it
-      computed: fetched
-      recomputation: fetch
-      recomputations: fetches
+    slots: { item: key, store: login service, request: lookup, verb: load, cause: expired }
 
   - curveball: A service is down for a minute, and the gateway keeps calling it.
     cause: [keep/keeps calling/hammering/sending, nothing stops, every call/request … still … fails/goes/reaches,
@@ -417,6 +387,4 @@ curveballs:
         outcome: fails
         settings: breaker=none
         why: Calls that fail instantly never fill a bulkhead, so the run is the same.
-    words:
-      caller: gateway
-      dependency: service
+    slots: { client: gateway, service: service }

@@ -269,8 +269,7 @@ curveballs:
       - fix: Queue the excess calls in order on each server
         outcome: fails
         why: Calls time out in the queue, and the server works on ones that the app has given up on.
-    words:
-      clients: apps
+    slots: { client: app, service: server }
 
   - curveball: A customer's checkout timed out, and was sent again. She was charged twice.
     cause: [crash/dies/died/stopped … before … record/commit/ack/mark, provider … doesn't/can't know,
@@ -306,31 +305,7 @@ curveballs:
         outcome: fails
         settings: consumer=mark-then-effect
         why: A crash in between leaves a paid order that was never charged.
-    words:
-      thread: worker
-      shared variables and locks: database
-      sets mark = 1: marks the payment as done
-      mark 1: marked done
-      "asks: begin read-committed; update mark = 1 when mark = 0": >-
-        asks to mark the payment as done, unless it already is
-      transaction (read-committed) and: transaction and
-      mark = 0 is false: the mark is already there
-      sets effect = 1: charges the card
-      counts effect: charges the card
-      "asks: commit": asks to commit
-      its effect was applied: the card was charged
-      the effect is applied: the card is charged
-      The effect of the message is applied: The card is charged
-      effect: charge
-      "check, refund, mark as done": check, charge, mark as done
-      then refund: then charge
-      "One message, one refund": One order, one charge
-      refund through a payment provider: charge through a payment provider
-      message ID: order ID
-      "first, in one transaction": first, and charge a balance in our own database
-      One message was delivered: One request was delivered
-      counts effect and crashes: charges the card, and crashes before it commits
-      does not count effect a second time: sends the same key, and the card isn't charged again
+    slots: { actor: server, message: checkout, subject: customer, done: charged, effect: charge, store: provider }
 
   - curveball: We moved the call to after the commit. Now a crash loses the points.
     cause: [crash/dies … between/before … publish/send/event/message, two writes/systems … not atomic, dual write,
@@ -366,20 +341,7 @@ curveballs:
         outcome: fails
         settings: order=db-then-broker
         why: The hook and its retries die with the process, so the run is the same.
-    words:
-      "One user, one welcome email": Every order earns its points
-      User service: Checkout
-      Email service: Loyalty service
-      A new user signs up: A customer places an order
-      so there's no email: so there are no points
-      The user gets one welcome email: The customer gets the points once
-      sends the welcome email: handles the event
-      welcome email: points
-      user: order
-      users: orders
-      "0 emails": 0 handled
-      "1 email": 1 handled
-      emails 1: handled 1
+    slots: { producer: checkout, item: order, consumer: loyalty service, effect: reward }
 
   - curveball: Next week, the loyalty service is down for a minute. The worker keeps calling.
     cause: [keep/keeps calling/hammering/sending, nothing stops, every call/request … still … fails/goes/reaches,
@@ -414,6 +376,4 @@ curveballs:
         outcome: fails
         settings: breaker=none
         why: The worker calls with the next entry right away, so the run is the same.
-    words:
-      caller: worker
-      dependency: loyalty service
+    slots: { client: worker, service: loyalty service }

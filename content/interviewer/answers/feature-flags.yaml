@@ -258,21 +258,7 @@ curveballs:
         outcome: fails
         settings: capacity=3000
         why: Rejecting 20,000 attempts a second still takes all of their capacity.
-    words:
-      You can restart a server anytime: You can restart the relays anytime
-      The chat server restarts: The relays restart
-      The server restarts: The relay restarts
-      The server leaves: The relay leaves
-      chat server: relays
-      Server: Streams
-      Login: Handshake
-      login service: relay tier
-      log in: connect
-      logins: handshakes
-      the server sends them away: the relay sends them away
-      while the server is still up: while the relay is still up
-      phone: server
-      phones: servers
+    slots: { client: server, request: connection, service: relay tier }
 
   - curveball: A user reloads the page, and the new feature comes and goes.
     cause: [one server … behind/older/yet, servers … different versions/rules, different servers … version/update,
@@ -305,11 +291,7 @@ curveballs:
         outcome: fails
         settings: routing=alternate
         why: Each page agrees with itself, but reloads alternate just as before.
-    words:
-      The count never goes down: The rules never go back
-      count: version
-      replica: server
-      client: user
+    slots: { item: flag's version, verb: go backward | goes backward, node: server }
 
   - curveball: We set a flag to 10%, to 50%, and then off. Some servers still have it on.
     cause: [out of order, overtake/overtook, older/old … arrives/arrived … later/last/after, last arrival wins,
@@ -341,14 +323,7 @@ curveballs:
       - fix: Have relays resend each change until it's acknowledged
         outcome: fails
         why: Nothing was lost, and resending makes late arrivals more likely.
-    words:
-      "You set the quantity to 1 on your tablet, then to 2 and 3 on your phone": >-
-        Change 1 (a tenth of users) goes through one relay, and 2 (half) and 3 (off) through another
-      Tablet: Relay A
-      Phone: Relay B
-      cart: server
-      your phone still says 3: the flag database says 3
-      quantity: rule
+    slots: { item: flag value, store: server, first-sender: old relay, second-sender: new relay }
 
   - curveball: We turn a feature off. The flag database fails over, and it's on again.
     cause: [replica/standby/copy/virginia … behind/lag, asynchronous/async replication, not/hadn't … replicated/copied,
@@ -381,7 +356,4 @@ curveballs:
         outcome: fails
         settings: mode=async
         why: Even the most current one can be 2 seconds behind, so the run is the same.
-    words:
-      write: change
-      writes: changes
-      client: script
+    slots: { item: change }

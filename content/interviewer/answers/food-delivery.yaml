@@ -270,20 +270,7 @@ curveballs:
       - fix: Replay failed events from a dead-letter queue
         outcome: fails
         why: The event never reached any queue, so there's nothing to replay.
-    words:
-      "One user, one welcome email": Every order reaches its restaurant
-      User service: Order service
-      Email service: Restaurant
-      A new user signs up: A customer places an order
-      so there's no email: so the restaurant never hears of the order
-      The user gets one welcome email: The restaurant gets the order once
-      sends the welcome email: handles the event
-      welcome email: notice
-      user: order
-      users: orders
-      "0 emails": 0 handled
-      "1 email": 1 handled
-      emails 1: handled 1
+    slots: { producer: order service, item: order, consumer: restaurant, effect: meal }
 
   - curveball: The app says 'delivered', and then 'picked up' again.
     cause: [out of order, overtake/overtook, older/old … arrives/arrived … later/last/after, last arrival wins,
@@ -316,20 +303,7 @@ curveballs:
         outcome: fails
         settings: store=last-arrival
         why: That makes duplicates harmless. A late update still wins, so the run is the same.
-    words:
-      Your last change counts: The app shows the newest state
-      "You set the quantity to 1 on your tablet, then to 2 and 3 on your phone": >-
-        One worker sends state 1, accepted. Another sends 2, picked up, and 3, delivered
-      Tablet: Worker A
-      Phone: Worker B
-      cart: app
-      your phone still says 3: the database says 3
-      quantity: state
-      the order is right: the sequence is right
-      possible orders: possible sequences
-      arrival orders: sequences
-      whatever the order: whatever the sequence
-      You make the same three changes: The workers send the same three updates
+    slots: { item: status, store: app, first-sender: server A, second-sender: server B }
 
   - curveball: A worker charges the card, and dies before it records that.
     cause: [crash/dies/died/stopped … before … record/commit/ack/mark, provider … doesn't/can't know,
@@ -362,31 +336,7 @@ curveballs:
         outcome: fails
         settings: consumer=external-effect
         why: The attempts don't overlap. The next worker gets the lock, and charges just as before.
-    words:
-      thread: worker
-      shared variables and locks: database
-      sets mark = 1: marks the payment as done
-      mark 1: marked done
-      "asks: begin read-committed; update mark = 1 when mark = 0": >-
-        asks to mark the payment as done, unless it already is
-      transaction (read-committed) and: transaction and
-      mark = 0 is false: the mark is already there
-      sets effect = 1: charges the card
-      counts effect: charges the card
-      "asks: commit": asks to commit
-      its effect was applied: the card was charged
-      the effect is applied: the card is charged
-      The effect of the message is applied: The card is charged
-      effect: charge
-      "check, refund, mark as done": check, charge, mark as done
-      then refund: then charge
-      "One message, one refund": One order, one charge
-      refund through a payment provider: charge through a payment provider
-      message ID: order ID
-      "first, in one transaction": first, and charge a balance in our own database
-      One message was delivered: One request was delivered
-      counts effect and crashes: charges the card, and crashes before it commits
-      does not count effect a second time: sends the same key, and the card isn't charged again
+    slots: { actor: worker, message: message, subject: card, done: charged, effect: charge, store: provider }
 
   - curveball: At halftime, 300 orders a second come in. The workers can pass on 200.
     cause: [more … than … workers/consumers, arrive/come … faster than, queue/backlog … grows/builds/piles,
@@ -428,10 +378,4 @@ curveballs:
       - fix: Serve the newest orders in the queue first
         outcome: fails
         why: A third of the orders, with money already held, wait until the rush is over.
-    words:
-      No order waits longer than 10 seconds: No order waits longer than 30 seconds
-      a message: an order
-      message: order
-      messages: orders
-      producers: customers
-      worked off: passed on
+    slots: { item: order, unit: order }

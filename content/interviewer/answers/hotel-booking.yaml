@@ -310,21 +310,7 @@ curveballs:
         outcome: fails
         settings: style=check-then-decrement
         why: Both can pass that check, too. It's the same race as before.
-    words:
-      One order, one ticket: One room, one guest
-      Buyer A: Guest A
-      Buyer B: Guest B
-      buyer: guest
-      buyers: guests
-      ticket: room
-      order: booking
-      orders: bookings
-      buys: books
-      buy: book
-      stock: count
-      an item: a room
-      item: room
-      items: rooms
+    slots: { actor: guest, item: room, verb: book, refusal: sold out, failure: both guests get the last room }
 
   - curveball: One guest moves from Friday to Saturday, and another from Saturday to Friday.
     needs: [transaction, lock, for update, conditional update]
@@ -362,24 +348,7 @@ curveballs:
       - fix: Cancel and commit, then book the new night
         outcome: fails
         why: There's no deadlock, but if the new night is full, the guest has lost the old booking.
-    words:
-      Account A: Friday
-      Account B: Saturday
-      from A to B: from Friday to Saturday
-      from B to A: from Saturday to Friday
-      the account it takes the money from: the night that it gives up
-      whichever way the money goes: whichever way the guest moves
-      the money: the booking
-      transfer: change
-      transfers: changes
-      accounts: nights
-      has A: has Friday
-      has B: has Saturday
-      waits for a lock: waits for a lock
-      waits for A: waits for Friday
-      waits for B: waits for Saturday
-      A, then B: Friday, then Saturday
-      B, then A: Saturday, then Friday
+    slots: { transaction: date change, row: night }
 
   - curveball: We save a booking, and crash before we tell the travel sites.
     needs: [travel site, channel, ota, partner, third party, outbox]
@@ -413,19 +382,7 @@ curveballs:
         outcome: fails
         settings: order=broker-then-db
         why: A crash in between tells the sites about a booking that doesn't exist.
-    words:
-      One user, one welcome email: The sites hear of every booking
-      User service: Booking service
-      email service: channel service
-      A new user signs up: A guest books a room
-      The user gets one welcome email: The sites get the new count
-      welcome email: new count
-      so there's no email: so the sites keep the old count
-      user: booking
-      users: bookings
-      email: update
-      emails: updates
-      consumer: channel service
+    slots: { producer: booking API, item: booking, consumer: travel sites, effect: update }
 
   - curveball: We send a site 2, 1, and 0 rooms left. The updates arrive in any order.
     needs: [travel site, channel, ota, partner, third party, outbox]
@@ -461,20 +418,4 @@ curveballs:
       - fix: Send decrements, and retry until they're acknowledged
         outcome: fails
         why: Order no longer matters, but a retry subtracts twice.
-    words:
-      Your last change counts: The site has the newest count
-      Tablet: Sender A
-      Phone: Sender B
-      cart: site
-      You set the quantity to 1 on your tablet, then to 2 and 3 on your phone: >-
-        One sender has update 1, with two rooms left. Another has updates 2 and 3, with one room and none
-      the 1: update 1
-      the 2: update 2
-      the 3: update 3
-      goes back to 2: goes back to update 2
-      It ends up at 3: It ends up with update 3
-      your phone still says 3: the hotel is sold out
-      2, should be 3: update 2, should be 3
-      quantity: count
-      You make the same three changes: You send the same three updates
-      change: update
+    slots: { item: update, store: travel site, first-sender: sender A, second-sender: sender B }

@@ -317,16 +317,7 @@ curveballs:
         outcome: fails
         why: A partition goes to one consumer of a group, so the new ones sit idle.
     price: [lose/lost/miss/missing … lines/logs, incomplete, gap, dropped … needed]
-    words:
-      No order waits longer than 10 seconds: No batch waits longer than it may
-      message: batch
-      messages: batches
-      orders: batches
-      producers: agents
-      producer: agent
-      workers: log writers
-      worked off: stored
-      work off: store
+    slots: { item: batch, unit: batch }
   - curveball: We partition by metric name, and every service reports the same request metric.
     needs: [shard, partition, hash]
     cause: [same/one shard/partition, hot key/shard/partition, skew, skewed, one metric … most/bigger/popular]
@@ -361,13 +352,7 @@ curveballs:
         outcome: fails
         why: A ring evens out how many names a shard owns. It doesn't split a name.
     price: [query/queries/read … all/many/every shards/shard, fan out, scatter gather, merge … results]
-    words:
-      A client asks for: An agent sends a sample of
-      clients: agents
-      requests: samples
-      request: sample
-      serves: stores
-      serve: store
+    slots: { item: metric, request: sample, node: shard }
   - curveball: The gateway slows down for a moment, and every agent tries again.
     needs: [agent, push, collector, gateway, retry]
     cause: [retries … multiply/triple/amplify/add, three times … load/calls/traffic, retry storm, metastable,
@@ -409,11 +394,7 @@ curveballs:
         outcome: fails
         why: Batches time out in that queue, and the gateway works on them after the agents have given up.
     price: [some … fail/wait/rejected, gap, finish/arrive … later, take longer, delay, slower]
-    words:
-      clients: agents
-      server: gateway
-      requests: batches
-      request: batch
+    slots: { client: agent, service: gateway }
   - curveball: Let's send increments. An ingester adds one, and crashes before it notes that.
     needs: [queue, kafka, kinesis, stream]
     cause: [crash/crashes … before/between, delivered/replayed/sent … again/twice, not/isn't idempotent, at least once,
@@ -448,15 +429,4 @@ curveballs:
         settings: consumer=check-effect-mark
         why: "Atomic isn't idempotent. The run is the same: the redelivery increments again."
     price: [reset, restart, store/keep/remember … ids, compute … rate/difference, extra write/table]
-    words:
-      One message, one refund: One batch counts once
-      message: batch
-      thread: ingester
-      effect: count
-      the effect is applied: the batch is counted
-      its effect was applied: it was counted
-      The effect of the message is applied: The batch is counted
-      refund through a payment provider: count in another system
-      refund: count
-      a worker: an ingester
-      the provider: the other system
+    slots: { actor: ingester, message: message, subject: batch, done: counted, effect: increment, store: sum }

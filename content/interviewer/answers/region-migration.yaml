@@ -257,8 +257,7 @@ curveballs:
         why: The write didn't wait for any of them, so they can all be behind.
     price: [cross … ocean, round trip, "90 ms", reads … slower, more load … primary/leader/virginia,
       carry … token/position]
-    words:
-      profile: task
+    slots: { client: browser, request: reload, stale: a board without your task }
   - curveball: Skip the pause. Let both regions take writes during the move.
     cause: [last write/writer wins, both … same row/task/record, concurrent writes … conflict/overwrite,
       later timestamp, neither … knows/sees]
@@ -291,15 +290,7 @@ curveballs:
         settings: policy=lww
         why: Each region checks its own copy, so both checks pass, and the run is the same.
     price: [round trip, "90 ms", writes … slower/longer, fail … link/home … down, app/application … merge/resolve]
-    words:
-      West: Virginia
-      East: Frankfurt
-      the west: Virginia
-      the east: Frankfurt
-      eggs: urgent
-      milk: blocked
-      A shopping list can simply have two entries: A task can simply have two labels
-      the key's home: the customer's home
+    slots: { region-a: Virginia, region-b: Frankfurt, value-a: edit A, value-b: edit B }
   - curveball: Frankfurt goes dark at peak, a week after the move.
     cause: [replica/standby/copy/virginia … behind/lag, asynchronous/async replication, not/hadn't … replicated/copied,
       confirmed/acknowledged … before … replica/copied]
@@ -337,8 +328,7 @@ curveballs:
         outcome: fails
         why: Customers have kept working, so the old changes would overwrite newer ones.
     price: [round trip, writes/changes … slower/longer, higher/more latency, stall/block … link/replica/down]
-    words:
-      Saved writes survive a crash: Saved writes survive the loss of a region
+    slots: { item: write }
   - curveball: After a failover, all European customers arrive at a cold cache.
     cause: [all/every … miss/misses … same/once/database/login, thundering herd, cache stampede,
       each/every request … fetches/loads/asks]
@@ -377,19 +367,4 @@ curveballs:
         why: Together they handle 100 queries, and this one board causes 200.
     price: [others/rest … wait, recovery/failover … longer, that one … hangs/fails/dies,
       requests … slower]
-    words:
-      The value of the key expires: The board isn't in the cache
-      value expired: board missing
-      "1 key expires": 1 board is missing
-      for one expiry: for one missing entry
-      When a page expires: When a board is missing
-      the others get the old one: the others get an old copy, if there is one
-      With all keys: In all
-      value: board
-      values: boards
-      store: shard
-      compute: load
-      computes: loads
-      computed: loaded
-      recomputation: query
-      recomputations: queries
+    slots: { item: board, store: shard, request: query, verb: load, cause: cold }

@@ -301,19 +301,7 @@ curveballs:
         why: The edits name different rows, so neither waits, and the run is the same.
     price: [tombstone, keep … deleted, id … every/each row, lookup, mapping, rule … pair, complex, complicated,
       more memory]
-    words:
-      Both authors have the same text: Both people have the same rows, shown here as letters
-      authors: people
-      its author: its author
-      author: person
-      whole text: whole sheet
-      same text: same rows
-      new text: new rows
-      text: rows
-      letter: row
-      letters: rows
-      character: row
-      document: sheet
+    slots: { item: sheet }
   - curveball: The newest timestamp wins a cell, and one laptop's clock is five minutes fast.
     needs: [timestamp, clock, lww, last write/writer/edit wins]
     cause: [clock … fast/ahead/skew/wrong/off, clocks … differ/disagree/drift, older/earlier/lower timestamp,
@@ -352,13 +340,7 @@ curveballs:
         why: "A tiebreaker never applies: the stamps are 280 seconds apart."
     price: [through … server/owner, round trip, offline/reconnect/late … overwrite/replace/wins, single point,
       bottleneck]
-    words:
-      replica: browser
-      owner of the key: sheet's server
-      the key's owner: the sheet's server
-      the server's clock: the laptop's clock
-      owner: server
-      key: cell
+    slots: { node-a: laptop, node-b: laptop, item: edit, success: wins, failure: is silently lost }
   - curveball: We calculate on a pool of workers. Three results for one total come back in any order.
     needs: [worker, pool, background, async, asynchronously, calculator, queue]
     cause: [out of order, old/older/stale … overwrite/overwrites/last/later, overtake/overtakes/overtaken,
@@ -392,18 +374,7 @@ curveballs:
         why: The old result can still get the lock last, so the run is the same.
     price: [store/keep/track … version/revision, versions/numbers … one place, work … wasted/thrown,
       caller/site/they … support/number/send, extra column/field/check, slower]
-    words:
-      Your last change counts: The newest result counts
-      Tablet: Worker A
-      Phone: Worker B
-      cart: cell
-      You set the quantity to 1 on your tablet, then to 2 and 3 on your phone: >-
-        One worker computes a total of 1. After more edits, another computes 2 and then 3
-      your phone still says 3: the inputs add up to 3
-      quantity: total
-      updates: results
-      You make the same three changes: The workers send the same three results
-      change: result
+    slots: { item: result, store: cell, first-sender: worker A, second-sender: worker B }
   - curveball: A huge paste freezes a server for 15 seconds, and its sheet moves to another.
     needs: [lease, lock, owner, leader, single writer, one/single server/process, sheet server]
     cause: [lease/lock … expired/expires/ended/over, still thinks/believes,
@@ -441,15 +412,4 @@ curveballs:
         why: The lease was handed over correctly. The log never looks at it, so the run is the same.
     price: [storage/database/store/log … check/support/compare, check … every/each write, conditional write,
       work/call … wasted/thrown/lost, reconnect, resend]
-    words:
-      Only the lock holder can write: Only the lease holder can write
-      lock service: lease service
-      locks: leases
-      client: server
-      value: edit
-      worker: server
-      workers: servers
-      file: sheet
-      and a lock lets: and a lock lets
-      lock: lease
-      data: edit
+    slots: { actor: server, item: edit, store: log }

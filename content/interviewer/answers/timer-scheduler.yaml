@@ -313,25 +313,7 @@ curveballs:
         why: A crashed process runs no finally block, so the run is the same.
     price: [extra/another/more table/process/component/write, duplicates, twice, at least once, delay,
       run/operate … relay]
-    words:
-      One user, one welcome email: A due timer fires
-      User service: Poller
-      email service: sender
-      A new user signs up: A timer is due
-      the service: the poller
-      saves the user and the event: saves the mark and the event
-      saves the user: marks the timer
-      inserts the user: marks the timer
-      creates users: marks timers
-      new user: fired
-      The user gets one welcome email: The team gets its callback
-      welcome email: callback
-      user: mark
-      users: marks
-      email: callback
-      emails: callbacks
-      broker: queue
-      consumer: sender
+    slots: { producer: poller, item: status, consumer: sender, effect: callback }
   - curveball: A sender calls the endpoint, and dies before it tells the queue.
     needs: [queue, kafka, sqs, broker]
     cause: [crash/crashed/dies/died … before/between/after, doesn't/can't/not know … went/happened/succeeded/ran,
@@ -371,15 +353,7 @@ curveballs:
         why: The sender dies before it logs the call, so the next one calls again.
     price: [receiver/provider/system/they … support/honor/remember/store, store/keep/remember … keys/ids,
       keys/ids … expire, extra lookup/table/write]
-    words:
-      One message, one refund: One firing, one renewal
-      message: firing
-      thread: sender
-      effect: renewal
-      refund through a payment provider: call the team's endpoint
-      refund: renew
-      worker: sender
-      provider: endpoint
+    slots: { actor: sender, message: task, subject: subscription, done: renewed, effect: renewal, store: endpoint }
   - curveball: A meeting is set, and moved twice. The three requests arrive in any order.
     cause: [out of order, old/older/stale … overwrite/overwrites/last/later, overtake/overtakes/overtaken,
       last … arrive … wins, reordered, wrong order]
@@ -411,14 +385,7 @@ curveballs:
         why: Serializable promises some order, not the caller's, so the run is the same.
     price: [store/keep/track … version/revision, versions/numbers … one place, work … wasted/thrown,
       caller/site/they … support/number/send, extra column/field/check, slower]
-    words:
-      Tablet: Server A
-      Phone: Server B
-      cart: timer
-      You set the quantity to 1 on your tablet, then to 2 and 3 on your phone: >-
-        You set the timer to 1 p.m. through one server, then to 2 and 3 p.m. through another
-      your phone still says 3: your calendar still says 3
-      quantity: time
+    slots: { item: due time, store: timer, first-sender: caller A, second-sender: caller B }
   - curveball: A shard's leader dies, and its replica is 2 seconds behind.
     needs: [replica, replication, replicate, follower, standby, leader, primary, majority, quorum]
     cause: [asynchronous, async, replica … behind/lag/yet, confirmed/acknowledged before … replicated/copied,
@@ -458,8 +425,4 @@ curveballs:
         settings: mode=async
         why: It can't find rows that it never got, so the run is the same.
     price: [slower, latency, round trip, write … waits, three nodes/replicas]
-    words:
-      Saved writes survive a crash: Confirmed timers survive a crash
-      acknowledged writes: confirmed timers
-      writes a second: timers a second
-      client: API
+    slots: { item: timer }
