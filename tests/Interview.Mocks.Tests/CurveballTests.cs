@@ -21,9 +21,9 @@ public sealed class CurveballTests
     }
 
     [Theory]
-    [InlineData("Select the alias", "I ran it, and it fails.", "Here's one that works. Make the alias")]
-    [InlineData("Upsert", "That doesn't fix it. I haven't run it", "Here's one that works.")]
-    [InlineData("None of these", "I can't run your own fix", "Here's one that works.")]
+    [InlineData("Select the alias", "I ran it, and it fails.", "Here's my fix. Make the alias")]
+    [InlineData("Upsert", "That doesn't fix it. I haven't run it", "Here's my fix.")]
+    [InlineData("None of these", "I can't run your own fix", "Here's my fix.")]
     [InlineData("Make the alias", "I ran it, and it holds.", "What does that cost us?")]
     public void The_chosen_fix_decides_and_the_typed_words_do_not(string option, string outcome, string reply)
     {

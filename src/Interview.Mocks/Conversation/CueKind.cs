@@ -60,7 +60,7 @@ internal enum CueKind
     /// <summary>Up to data format 3, accepted a typed fix. A second number names the fix that ran.</summary>
     Holds,
 
-    /// <summary>Describes a fix that works. A second number names its option.</summary>
+    /// <summary>Describes a fix, if the script has no options to choose from.</summary>
     Way,
 
     // Questions.

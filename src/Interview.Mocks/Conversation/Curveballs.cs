@@ -82,17 +82,10 @@ internal static class Curveballs
             return [new Cue(CueKind.Wait).Say()];
         }
 
-        if (choice.Option is { Holds: true })
-        {
-            return [AskAboutPrice(round, choice.Curveball)];
-        }
-
-        var suggestion = round.Script.Curveballs[choice.Curveball].Options.Index()
-            .Where(option => option.Item.Holds)
-            .Select(option => new Cue(CueKind.Way, $"{choice.Curveball}+{option.Index}").Say(
-                $"Here's one that works. {option.Item.Text}. {option.Item.Why}"
-                + (option.Item.Run is null ? " The simulator can't model it, so I haven't run it." : "")));
-        return [.. suggestion.Take(1), AskAboutPrice(round, choice.Curveball)];
+        var working = round.Script.Curveballs[choice.Curveball].Options.FirstOrDefault(option => option.Holds);
+        return choice.Option is { Holds: true } || working is null
+            ? [AskAboutPrice(round, choice.Curveball)]
+            : [new Cue(CueKind.Price, choice.Curveball).Say($"Here's my fix. {working.Text}. What does that cost us?")];
     }
 
     private static IEnumerable<int> ListRemaining(Round round) => Enumerable.Range(0, round.Script.Curveballs.Length)
