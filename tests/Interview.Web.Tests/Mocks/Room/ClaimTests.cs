@@ -22,7 +22,8 @@ public sealed class ClaimTests(App app) : IClassFixture<App>
             var answer = await Answer(claim, claim.Breaks);
 
             Assert.Contains(claim.Says, answer.TextContent, StringComparison.Ordinal);
-            Assert.True(answer.QuerySelector("scenario-widget") is not null, $"{claim.Id}: {answer.TextContent}");
+            var run = answer.QuerySelector("scenario-widget[data-outcome=breaks]");
+            Assert.True(run is not null, $"{claim.Id}: {answer.TextContent}");
         }
     }
 
