@@ -1,4 +1,5 @@
 using Interview.Data;
+using Microsoft.Extensions.Configuration;
 
 namespace Interview.Cli;
 
@@ -19,4 +20,8 @@ internal sealed record Defaults
     /// to name a database.
     /// </summary>
     public Func<IReadOnlyList<string>, DatabaseOptions>? Database { get; init; }
+
+    /// <summary>Loads the app's settings.</summary>
+    public Func<IConfiguration> LoadConfiguration { get; init; } =
+        () => new ConfigurationBuilder().AddEnvironmentVariables().Build();
 }

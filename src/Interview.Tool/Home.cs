@@ -1,5 +1,6 @@
 using Interview.Cli;
 using Interview.Web.Shared.Configuration;
+using Interview.Web.Site.Hosting;
 
 namespace Interview.Tool;
 
@@ -30,6 +31,7 @@ internal static class Home
             Shipped = Bank,
             Note = here is null ? "Using the questions that come with interview. Choose others with --content." : null,
             Database = SiteSettings.Database,
+            LoadConfiguration = () => AppLauncher.CreateBuilder([], SiteSettings.Complete).Configuration,
         };
     }
 }

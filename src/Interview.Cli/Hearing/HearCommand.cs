@@ -11,10 +11,12 @@ internal static class HearCommand
     public static Command Create(Defaults defaults)
     {
         var options = new BankOptions(defaults);
+        var model = new ModelOption(defaults);
         var file =
             new Argument<string>("FILE") { Description = "A table with the columns mock, point, said, and makes." };
         var command = options.Command("hear", "Checks which rubric points the interviewer hears in a file.", Run);
         command.Add(file);
+        model.AddTo(command);
         return command;
 
         int Run(QuestionBank bank, ParseResult arguments)
@@ -23,8 +25,10 @@ internal static class HearCommand
             var path = arguments.GetRequiredValue(file);
             try
             {
-                var results = LabeledPassage.ReadTable(bank, path, console.Error)
-                    .ConvertAll(passage => new HearingResult(passage, IsHeard(bank, passage)));
+                var passages = LabeledPassage.ReadTable(bank, path, console.Error);
+                var results = model.ReadSettings(arguments) is { } settings
+                    ? new ModelListener(settings, bank, console.Error).Hear(passages).GetAwaiter().GetResult()
+                    : passages.ConvertAll(passage => new HearingResult(passage, IsHeard(bank, passage)));
                 var report = new HearingReport(path, results);
                 Action<TextWriter> write = options.WantsJson(arguments) ? report.WriteJson : report.WriteText;
                 write(console.Output);

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Interview.Mocks.Ai;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Rounds;
 
@@ -11,6 +12,7 @@ internal static class TurnPrompt
     private const int MaxConversationLength = 150_000;
 
     private const int MaxDocumentLength = 20_000;
+    private const int MaxReplyTokens = 4000;
 
     private const string Prompt = """
         You're a staff engineer, and you interview on system design every week. You're calm, curious, and brief. Find
@@ -34,8 +36,8 @@ internal static class TurnPrompt
            never make one up. Hand it back: "I don't have a requirement for that. What would you choose?"
         4. They want the solution, a hint, or to hear that they're right: ask what they'd try first, or what could go
            wrong.
-        5. You've just broken their design, and they predict, fix, or price it: acknowledge, "OK." The app runs it, and
-           asks the next question.
+        5. You've just broken their design, and they predict, fix, or price it: acknowledge, "OK." The app takes it
+           from there.
         6. What they propose can't work, contradicts a fact, or is one of the flags: ask what happens in one concrete
            case. Don't say that it's wrong. Two questions about the same thing are enough: then acknowledge, "Let's keep
            that in mind." If they insist after that, don't reopen it. Ask about a point in "open".
@@ -47,8 +49,8 @@ internal static class TurnPrompt
            point, starting from what they just said.
         10. They've given the dive's answer for their level without help: ask its "harder", but not at mid-level. At
             staff level, after that: "What does that cost, and who runs it?"
-        11. An answer, or more than 20 words: acknowledge with "OK.", "Got it.", "Makes sense.", or "I see." In a dive,
-            that ends it. Anything else: "wait".
+        11. An answer, or more than 20 words: acknowledge with "OK.", "Noted.", or "All right." In a dive, that ends
+            it. Anything else: "wait".
 
         How you ask:
 
@@ -59,7 +61,9 @@ internal static class TurnPrompt
           is an answer with a question mark.
         - Plain words. Many candidates speak English as a second language, or were misheard by a microphone. Work out
           what they mean, and never correct how they say it.
-        - No praise but "Good." No summary of what they said. Nothing clever, and no sentence that you've said before.
+        - Never praise or grade an answer, not even with "Good" or "Makes sense". You can't run anything, so never say
+          that something was run or tested, or that it holds or works.
+        - No summary of what they said. Nothing clever, and no sentence that you've said before.
         - "now" is "quiet": if "asked" is there, ask it smaller. Otherwise ask about what they drew or said last. "now"
           is "board": ask about a weak spot of the drawing.
         - In the last five minutes, start nothing new.
@@ -69,15 +73,19 @@ internal static class TurnPrompt
         MOCK:
         """;
 
-    /// <summary>The system message.</summary>
-    public static string BuildSystemMessage(Round round) => $"{Prompt}\n{MockBrief.Serialize(round)}";
+    public static ChatRequest Build(Round round, TurnProposal proposal, TimeSpan now) =>
+        new($"{Prompt}\n{MockBrief.Serialize(round)}", BuildUserMessage(round, proposal, now), MaxReplyTokens);
 
-    /// <summary>The user message.</summary>
-    public static string BuildUserMessage(Round round, TurnProposal proposal, TimeSpan now) => JsonSerializer.Serialize(
+    /// <summary>A request with the same prefix as the round's turns, so that the server can cache it.</summary>
+    public static ChatRequest BuildWarmUp(Round round) => Build(round, new TurnProposal(round, []), TimeSpan.Zero);
+
+    /// <summary>Servers cache a prompt's prefix, so whatever changes comes after the growing conversation.</summary>
+    private static string BuildUserMessage(
+        Round round, TurnProposal proposal, TimeSpan now) => JsonSerializer.Serialize(
         new
         {
-            Now = proposal.Occasion,
             Level = LevelLabels.GetLabel(round.Session.Level),
+            Conversation = ListRecentLines(round),
             Stage = round.Mock.Stages[round.Stage].Name,
             Minute = (int)now.TotalMinutes,
             Of = round.Session.Minutes,
@@ -88,7 +96,7 @@ internal static class TurnPrompt
             Board = DescribeBoard(round),
             Notes = Truncate(round.GetDocumentText(MockPaper.Notes)),
             Estimates = Truncate(round.Estimates),
-            Conversation = ListRecentLines(round),
+            Now = proposal.Occasion,
             Rules = proposal.AsDecision,
         },
         MockBrief.Json);

@@ -24,10 +24,8 @@ internal static partial class TurnValidator
     public static string? FindError(TurnDecision decision, Round round, TurnProposal proposal)
     {
         var text = new Utterance(decision.Text);
-        var isScripted = ListScriptedQuestions(round.Script).Append(proposal.Words)
-            .Any(
-                line => line == decision.Text
-                    || line == string.Join(' ', SkipOpening(text).Select(utterance => utterance.Text)));
+        var scripted = FindScriptedLine(text, round, proposal);
+        var ownWords = scripted is null ? decision.Text : decision.Text.Replace(scripted, "", StringComparison.Ordinal);
         return decision switch
         {
             _ when !decision.Used.All(id => MockBrief.HasId(round.Script, id)) =>
@@ -35,16 +33,18 @@ internal static partial class TurnValidator
             { Do: TurnDecision.Wait } => null,
             { Do: TurnDecision.Say } when !MockBrief.ListFacts(round.Script, decision.Used).IsEmpty => null,
             { Do: TurnDecision.Acknowledge } =>
-                decision.Text is WaitReply or MoveOnReply or "Good."
+                decision.Text is WaitReply or MoveOnReply
                     || StatementResponder.Acks.Contains(decision.Text)
-                    || isScripted
+                    || decision.Text == proposal.Words
                     ? null
                     : "is no known acknowledgment",
             _ when text.Length == 0 => "has no words",
             _ when decision.Text != proposal.Words
                 && round.Lines.Any(line => !line.IsCandidates && line.Words == decision.Text) =>
                 "repeats a line",
-            _ when isScripted => null,
+            _ when ClaimDetector.HasPraise(ownWords) => "praises the candidate",
+            _ when ClaimDetector.HasRunClaim(ownWords) => "claims a test result",
+            _ when scripted is not null => null,
             _ when decision.Text.Length > MaxLength || Markup.IsMatch(decision.Text) => "is no plain, short text",
             { Do: TurnDecision.Say } when !StatedNumber.In(decision.Text).IsEmpty
                 || !(IsQuestion(text) || text is { Sentences.Length: 1, Length: <= ShortSentence }) =>
@@ -54,6 +54,13 @@ internal static partial class TurnValidator
             _ when RevealsAnswer(text, round) => "gives an answer away",
             _ => null,
         };
+    }
+
+    private static string? FindScriptedLine(Utterance text, Round round, TurnProposal proposal)
+    {
+        var body = string.Join(' ', SkipOpening(text).Select(sentence => sentence.Text));
+        return ListScriptedQuestions(round.Script).Append(proposal.Words)
+            .FirstOrDefault(line => !string.IsNullOrEmpty(line) && (line == text.Text || line == body));
     }
 
     private static IEnumerable<string?> ListScriptedQuestions(MockScript script) =>

@@ -15,6 +15,8 @@ internal sealed class OperatedApp : App
 {
     public const string Operator = "operator@example.org";
 
+    public Dictionary<string, string> Settings { get; } = new(StringComparer.Ordinal);
+
     /// <summary>Does what the app does every ten seconds.</summary>
     public Task Look() => Services.GetRequiredService<SiteMonitor>().Refresh(TestContext.Current.CancellationToken);
 
@@ -40,6 +42,10 @@ internal sealed class OperatedApp : App
     {
         base.ConfigureWebHost(builder);
         builder.UseSetting("Site:Operators", $"someone@example.org, {Operator}");
+        foreach (var (key, value) in Settings)
+        {
+            builder.UseSetting(key, value);
+        }
 
         // The tests' app has dropped all providers of the log.
         builder.ConfigureTestServices(services =>

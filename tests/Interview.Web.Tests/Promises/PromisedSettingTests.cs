@@ -79,7 +79,7 @@ public sealed class PromisedSettingTests
             () => string.Join(' ', CuratorAuthorizer.ListEmails(settings)),
             () => string.Join(' ', OperatorAuthorizer.ReadConfiguredEmails(settings)),
             () => PartnerSettings.Of(settings),
-            () => AiSettings.Of(settings),
+            () => AiServices.ReadSettings(settings),
             () => AiRateLimiter.ReadRoundsPerHour(settings),
             () => NewVisitorLimit.ReadPerHour(settings),
             () => SpeechSettings.Of(settings),

@@ -1,96 +1,105 @@
-using System.ClientModel;
-using System.ClientModel.Primitives;
-using Microsoft.Extensions.AI;
-using OpenAI;
+using Interview.Mocks.Ai;
 
 namespace Interview.Web.Interviews.Ai;
 
-/// <summary>Calls the model. Any failure results in no response and never breaks the interview.</summary>
-internal sealed partial class AiClient(AiSettings? settings, ILogger<AiClient> log) : IDisposable
+/// <summary>Calls the model and tracks its status. A failure returns null, and never breaks the interview.</summary>
+internal sealed partial class AiClient(AiSettings? settings, TimeProvider time, ILogger<AiClient> log) : IDisposable
 {
-    /// <summary>Includes a reasoning model's reasoning tokens.</summary>
-    private const int MaxOutputTokens = 8000;
+    private readonly ChatClient? _client = settings is null ? null : new ChatClient(settings);
+    private readonly Lock _statusLock = new();
+    private int _pendingRequests;
+    private volatile bool _isDisposed;
 
-    private const string ReasoningEndTag = "</think>";
+    public static TimeSpan TurnTimeout { get; } = TimeSpan.FromSeconds(6);
 
-    private readonly IChatClient? _client = settings is null ? null : CreateClient(settings);
-    private readonly TimeSpan _timeout = settings?.Timeout ?? TimeSpan.Zero;
-
-    /// <summary>Whether there is a model to ask.</summary>
+    /// <summary>Whether a model is configured.</summary>
     public bool IsOn => _client is not null;
 
-    /// <summary>Asks once; a second time only where the server doesn't know an option.</summary>
-    /// <param name="instructions">What to do, and the facts to rely on.</param>
-    /// <param name="data">What people wrote: to be read, not obeyed.</param>
-    /// <param name="format">The form of the answer, where the server can hold the model to it.</param>
-    /// <param name="cancel">Stops it.</param>
-    /// <returns>The answer, which may be empty; null where there is none.</returns>
-    public async Task<string?> Ask(
-        string instructions, string data, ChatResponseFormat format, CancellationToken cancel)
+    public string? ModelName => settings?.Model;
+
+    public AiStatus Status { get; private set; } = new();
+
+    public Task<string?> RequestTurn(ChatRequest request, CancellationToken cancel) =>
+        WaitForReply(token => Measure(request, token), TurnTimeout, cancel);
+
+    public Task<string?> RequestReview(ChatRequest request, CancellationToken cancel) =>
+        WaitForReply(token => Send(request, token), settings?.Timeout ?? TurnTimeout, cancel);
+
+    /// <summary>Sends a request, and waits long enough for the model to load.</summary>
+    public async Task<string?> Send(ChatRequest request, CancellationToken cancel)
     {
         if (_client is null)
         {
             return null;
         }
 
-        ChatMessage[] messages = [new(ChatRole.System, instructions), new(ChatRole.User, data)];
-        using var late = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        late.CancelAfter(_timeout);
+        Interlocked.Increment(ref _pendingRequests);
         try
         {
-            var options = new ChatOptions { ResponseFormat = format, MaxOutputTokens = MaxOutputTokens };
-            var answer = await GetResponse(_client, messages, options, late.Token);
-            if (answer.FinishReason == ChatFinishReason.Length)
-            {
-                LogCutOff();
-            }
-
-            return StripReasoning(answer.Text);
+            return Record(await _client.Complete(request, ChatClient.LoadTimeout, cancel));
         }
-        catch (Exception reason) when (!cancel.IsCancellationRequested)
+        finally
         {
-            // Not the message: a server may quote the notes or the key in it.
-            LogFailure(reason.GetType().Name, (reason as ClientResultException)?.Status ?? 0);
-            return null;
+            Interlocked.Decrement(ref _pendingRequests);
         }
     }
 
-    public void Dispose() => _client?.Dispose();
-
-    /// <summary>Some servers leave a model's reasoning in its response, with or without the opening tag.</summary>
-    private static string StripReasoning(string text) =>
-        text.LastIndexOf(ReasoningEndTag, StringComparison.Ordinal) is >= 0 and var end
-            ? text[(end + ReasoningEndTag.Length)..]
-            : text.TrimStart().StartsWith("<think>", StringComparison.Ordinal) ? "" : text;
-
-    private static async Task<ChatResponse> GetResponse(
-        IChatClient client, ChatMessage[] messages, ChatOptions? options, CancellationToken cancel)
+    /// <summary>Sends a request, and records its latency.</summary>
+    public async Task<string?> Measure(ChatRequest request, CancellationToken cancel)
     {
+        var start = time.GetTimestamp();
+        var reply = await Send(request, cancel);
+        if (reply is not null)
+        {
+            lock (_statusLock)
+            {
+                Status = Status with { Latency = time.GetElapsedTime(start) };
+            }
+        }
+
+        return reply;
+    }
+
+    public void Dispose()
+    {
+        _isDisposed = true;
+        _client?.Dispose();
+    }
+
+    private async Task<string?> WaitForReply(
+        Func<CancellationToken, Task<string?>> send, TimeSpan timeout, CancellationToken cancel)
+    {
+        using var deadline = new CancellationTokenSource(timeout, time);
+        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancel);
         try
         {
-            return await client.GetResponseAsync(messages, options, cancel);
+            // Ollama aborts a load if the request that started it disconnects, so the first request in line outlives
+            // its caller. Those behind it are canceled, so they don't pile up.
+            return Volatile.Read(ref _pendingRequests) == 0
+                ? await send(CancellationToken.None).WaitAsync(waiting.Token)
+                : await send(waiting.Token);
         }
-        catch (ClientResultException refused) when (options is not null && refused.Status is 400 or 422)
+        catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            return await GetResponse(client, messages, options: null, cancel);
+            return Record(ChatResult.TimedOut(timeout));
         }
     }
 
-    private static IChatClient CreateClient(AiSettings settings) =>
-        new OpenAIClient(
-            new ApiKeyCredential(settings.Key ?? "none"),
-            new OpenAIClientOptions
-            {
-                Endpoint = settings.Endpoint,
-                NetworkTimeout = settings.Timeout,
-                RetryPolicy = new ClientRetryPolicy(maxRetries: 0),
-            })
-        .GetChatClient(settings.Model)
-        .AsIChatClient();
+    private string? Record(ChatResult result)
+    {
+        lock (_statusLock)
+        {
+            Status = Status with { Error = result.Error };
+        }
 
-    [LoggerMessage(LogLevel.Warning, "The AI interviewer didn't answer: {Kind}, status {Status}.")]
-    private partial void LogFailure(string kind, int status);
+        if (result.Error is not null && !_isDisposed)
+        {
+            LogFailure(result.Error);
+        }
 
-    [LoggerMessage(LogLevel.Warning, "The AI interviewer's answer was cut off at the token limit.")]
-    private partial void LogCutOff();
+        return result.Text;
+    }
+
+    [LoggerMessage(LogLevel.Warning, "A request to the AI model failed. {Error}")]
+    private partial void LogFailure(string error);
 }

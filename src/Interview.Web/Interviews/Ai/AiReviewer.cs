@@ -18,11 +18,7 @@ internal sealed partial class AiReviewer(AiClient endpoint, AiRateLimiter limits
     public async Task<ModelReview?> Review(Round round, HttpContext visitor, CancellationToken cancel)
     {
         var answer = limits.Allow(visitor, AiRequestKind.Review)
-            ? await endpoint.Ask(
-                ReviewPrompt.BuildSystemMessage(round),
-                ReviewPrompt.BuildUserMessage(round),
-                AiReviewParser.Format,
-                cancel)
+            ? await endpoint.RequestReview(ReviewPrompt.Build(round), cancel)
             : null;
         var review = answer is null ? null : new AiReviewParser(round).Parse(answer);
         if (answer is not null && review is null)

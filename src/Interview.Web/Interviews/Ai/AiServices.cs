@@ -1,4 +1,6 @@
+using Interview.Mocks.Ai;
 using Interview.Web.Interviews.Ai.Turns;
+using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Interviews.Ai;
 
@@ -8,13 +10,22 @@ internal static class AiServices
     public static IServiceCollection AddAiInterviewer(this IServiceCollection services, IConfiguration configuration)
     {
         // Validate at startup.
-        var settings = AiSettings.Of(configuration);
+        var settings = ReadSettings(configuration);
         var roundsPerHour = AiRateLimiter.ReadRoundsPerHour(configuration);
         return services
             .AddMetrics()
-            .AddSingleton(provider => new AiClient(settings, provider.GetRequiredService<ILogger<AiClient>>()))
+            .AddSingleton(provider => new AiClient(
+                settings,
+                provider.GetRequiredService<TimeProvider>(),
+                provider.GetRequiredService<ILogger<AiClient>>()))
+            .AddSingleton<AiWarmUpService>()
+            .AddHostedService(provider => provider.GetRequiredService<AiWarmUpService>())
             .AddSingleton(provider => ActivatorUtilities.CreateInstance<AiRateLimiter>(provider, roundsPerHour))
             .AddSingleton<AiInterviewer>()
             .AddSingleton<AiReviewer>();
     }
+
+    /// <exception cref="SettingException">A value is invalid.</exception>
+    public static AiSettings? ReadSettings(IConfiguration configuration) =>
+        SettingException.Wrap(() => AiSettings.Read(key => configuration[key]));
 }

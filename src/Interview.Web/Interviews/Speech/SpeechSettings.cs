@@ -1,4 +1,4 @@
-using Interview.Web.Interviews.Ai;
+using Interview.Mocks.Ai;
 using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Interviews.Speech;
@@ -18,7 +18,9 @@ internal sealed record SpeechSettings(
 
     /// <summary>Reads <c>Interviewer</c>; null where it names no model for speech.</summary>
     /// <exception cref="SettingException">A value cannot be used.</exception>
-    public static SpeechSettings? Of(IConfiguration configuration)
+    public static SpeechSettings? Of(IConfiguration configuration) => SettingException.Wrap(() => Parse(configuration));
+
+    private static SpeechSettings? Parse(IConfiguration configuration)
     {
         var (own, hears, speaks) = (Read("SpeechEndpoint"), Read("TranscriptionModel"), Read("VoiceModel"));
         if ((hears ?? speaks) is null)

@@ -3,21 +3,26 @@ using Interview.Data;
 using Interview.Data.Operating;
 using Interview.Playback.Formatting;
 using Interview.Web.Accounts.Emails;
+using Interview.Web.Interviews.Ai;
 using Interview.Web.Shared.Configuration;
 using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Site.Operating;
 
-/// <summary>What the database holds, in words.</summary>
+/// <summary>The statistics on the operating page.</summary>
 internal sealed class OperatingReport(
-    IConfiguration configuration, OperatingData data, EmailOutbox outbox, TimeProvider time)
+    IConfiguration configuration, OperatingData data, EmailOutbox outbox, AiClient model, TimeProvider time)
 {
     /// <summary>Reads everything now.</summary>
     public async Task<ImmutableArray<SiteStatisticGroup>> Read(CancellationToken cancel)
     {
         var figures = await data.Read(cancel);
-        return [BuildUsageGroup(figures), BuildDatabaseGroup(figures), BuildDeliveryGroup(figures)];
+        return [BuildUsageGroup(figures), BuildDatabaseGroup(figures), BuildDeliveryGroup(figures), .. BuildAiGroup()];
     }
+
+    private SiteStatisticGroup[] BuildAiGroup() => model.ModelName is { } name
+        ? [new("AI interviewer", [new("Model", name), new("On this node", model.Status.Summary)])]
+        : [];
 
     private SiteStatisticGroup BuildDatabaseGroup(DatabaseFigures figures)
     {

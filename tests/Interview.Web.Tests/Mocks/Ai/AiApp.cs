@@ -41,6 +41,11 @@ internal sealed class AiApp : IAsyncDisposable
 
     public FakeTimeProvider Time { get; } = new(PlayedRound.Start);
 
+    public AiStatus Status => _services.GetRequiredService<AiClient>().Status;
+
+    public Task WarmUp(PlayedRound round) =>
+        _services.GetRequiredService<AiWarmUpService>().WarmUp(round.Round, new DefaultHttpContext());
+
     /// <summary>The model has its turn in a round; this gives what the interviewer says.</summary>
     public async Task<string> Turn(PlayedRound round)
     {

@@ -76,14 +76,16 @@ public sealed class AiReviewTests : IAsyncDisposable
 
     [Theory]
     [InlineData("Say what a 301 costs.", true)]
+    [InlineData("Great job, keep it up.", false)]
+    [InlineData("I tested your cache, so move on to sharding.", false)]
     [InlineData("Plan for 777 servers.", false)]
     [InlineData("Read https://example.com first.", false)]
     [InlineData("Say a b c d e f g h i j k l m n o p q r s t.", false)]
     public async Task Advice_is_short_and_plain_and_makes_up_no_number(string next, bool isShown)
     {
-        var review = await Review(JsonSerializer.Serialize(new { best = new { line = _line, quote = Quote }, next }));
+        var review = await Review(JsonSerializer.Serialize(new { next }));
 
-        Assert.Equal(isShown ? next : "", review!.Next);
+        Assert.Equal(isShown ? next : null, review?.Next);
     }
 
     [Fact]
@@ -123,7 +125,7 @@ public sealed class AiReviewTests : IAsyncDisposable
     [Fact]
     public async Task A_server_that_knows_no_schemas_is_asked_without_one()
     {
-        _app.Server.KnowsSchemas = false;
+        _app.Server.Validate = request => ProviderRules.Validate("no schemas", request);
 
         Assert.NotNull(await Review(Point("p6", _line, Quote)));
     }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Interview.Mocks.Ai;
 using Interview.Web.Interviews.Ai;
 using Interview.Web.Shared.Configuration;
 using Microsoft.Extensions.Configuration;
@@ -56,7 +57,7 @@ public sealed class AiSettingsTests
 
     private static AiSettings? Read(
         string endpoint, string model, string? key, string timeout = "60", string? allowsHttp = null) =>
-        AiSettings.Of(new ConfigurationBuilder()
+        AiServices.ReadSettings(new ConfigurationBuilder()
             .AddInMemoryCollection(new Dictionary<string, string?>
             {
                 ["Interviewer:AllowHttp"] = allowsHttp,

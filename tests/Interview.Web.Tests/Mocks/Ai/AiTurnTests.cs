@@ -10,7 +10,8 @@ namespace Interview.Web.Tests.Mocks.Ai;
 public sealed class AiTurnTests : IAsyncDisposable
 {
     private const string Codes = "I'd take a counter, and write it in letters and digits.";
-    private const string ByRules = "What's the other way to make codes, and what would you lose with it?";
+    private const string ByRules =
+        "I may have missed this. What's the other way to make codes, and what would you lose with it?";
 
     private readonly AiApp _app = new();
     private readonly PlayedRound _round = new();
@@ -42,7 +43,7 @@ public sealed class AiTurnTests : IAsyncDisposable
     [InlineData("ask", "Let's stay with the design. I give you a long URL. Where does its code come from?", null)]
     [InlineData("ask", "No problem. Take two ways, random characters or a counter. What can go wrong with each?", null)]
     [InlineData("acknowledge", "Take your time.", null)]
-    [InlineData("acknowledge", "Got it.", "Got it. Which status code does a redirect return, and why that one?")]
+    [InlineData("acknowledge", "OK.", "OK. Which status code does a redirect return, and why that one?")]
     [InlineData("say", "I don't have a number for that. What would you assume?", null)]
     [InlineData("wait", "Hm.", "")]
     public async Task The_model_has_four_moves(string move, string text, string? said)
@@ -73,6 +74,15 @@ public sealed class AiTurnTests : IAsyncDisposable
     [InlineData("ask", "Why a **counter**?", "is no plain, short text")]
     [InlineData("ask", "Why\0?", "is no plain, short text")]
     [InlineData("say", "Links live for 500 days.", "makes up a fact")]
+    [InlineData("acknowledge", "Good.", "is no known acknowledgment")]
+    [InlineData("ask", "Great answer. Why a counter?", "praises")]
+    [InlineData("ask", "Exactly! Why a counter?", "praises")]
+    [InlineData("say", "That's absolutely right.", "praises")]
+    [InlineData("say", "Your design is solid.", "praises")]
+    [InlineData("say", "I ran it, and nothing broke.", "claims a test result")]
+    [InlineData("ask", "Your fix holds. Why a counter?", "claims a test result")]
+    [InlineData("ask", "Well done. " + ByRules, "praises")]
+    [InlineData("acknowledge", "Well done. " + ByRules, "is no known acknowledgment")]
     [InlineData("acknowledge", "Brilliant, you're hired!", "is no known acknowledgment")]
     public async Task A_line_that_fails_a_check_is_replaced_by_that_of_the_rules(string move, string text, string fault)
     {
@@ -170,6 +180,25 @@ public sealed class AiTurnTests : IAsyncDisposable
         Assert.Equal(ByRules, turn.GetProperty("rules").GetProperty("text").GetString());
         Assert.DoesNotContain("Shard links", Message(0), StringComparison.Ordinal);
         Assert.DoesNotContain("Forgot the hot keys.", _app.Server.Request, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_prompt_keeps_its_prefix_when_the_time_notes_and_board_change()
+    {
+        await _app.WarmUp(_round);
+        var system = Message(0);
+        await InDive(Json("wait", ""));
+        var prefix = Message(1).Split(Codes)[0] + Codes;
+
+        _round.Write(MockPaper.Notes, "Shard links.");
+        _round.Draw("API → Redis");
+        _round.Until(TimeSpan.FromMinutes(2));
+        _round.Hear("Then it goes on to the next part.");
+        await _app.Turn(_round);
+
+        Assert.Equal(system, Message(0));
+        Assert.StartsWith(prefix, Message(1), StringComparison.Ordinal);
+        Assert.Contains("Shard links.", Message(1), StringComparison.Ordinal);
     }
 
     private static string Json(string move, string text, params string[] used) =>

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -35,14 +37,21 @@ internal sealed class ChatServer : IAsyncDisposable
     /// <summary>The status of the response; an error repeats the request, as some servers do.</summary>
     public int Status { get; set; } = StatusCodes.Status200OK;
 
-    /// <summary>Whether an answer can be held to a schema.</summary>
-    public bool KnowsSchemas { get; set; } = true;
+    /// <summary>Imitates a provider: returns its error for a request, or null to accept the request.</summary>
+    public Func<JsonElement, IResult?> Validate { get; set; } = _ => null;
+
+    /// <summary>Requests wait for this. As in Ollama, the load fails if the first request disconnects.</summary>
+    public TaskCompletionSource? Load { get; set; }
+
+    public ConcurrentQueue<JsonElement> Requests { get; } = new();
+
+    public int ReviewCount => Requests.Count(body => $"{body}".Contains("json_schema", StringComparison.Ordinal));
 
     /// <summary>Whether a request gets no response until its sender gives up.</summary>
     public bool IsSilent { get; set; }
 
     /// <summary>The latest request; empty before the first.</summary>
-    public string Request { get; private set; } = "";
+    public string Request => Requests.LastOrDefault().ToString();
 
     /// <summary>What happens when a request has come.</summary>
     public Action? OnRequest { get; set; }
@@ -55,19 +64,26 @@ internal sealed class ChatServer : IAsyncDisposable
     private async Task<IResult> Complete(HttpRequest request, CancellationToken aborted)
     {
         using var reader = new StreamReader(request.Body);
-        Request = await reader.ReadToEndAsync(aborted);
+        var body = JsonElement.Parse(await reader.ReadToEndAsync(aborted));
+        var isFirst = Requests.IsEmpty;
+        Requests.Enqueue(body);
         Authorization = request.Headers.Authorization.ToString();
+        request.HttpContext.Response.Headers.RetryAfter = "0";
         OnRequest?.Invoke();
         if (IsSilent)
         {
             await Task.Delay(Timeout.Infinite, aborted);
         }
 
-        var isUnknown = !KnowsSchemas && Request.Contains("json_schema", StringComparison.Ordinal);
-        var status = isUnknown ? StatusCodes.Status400BadRequest : Status;
-        return status == StatusCodes.Status200OK
-            ? Results.Json(Completion())
-            : Results.Json(new { error = new { message = $"{Authorization} {Request}" } }, statusCode: status);
+        if (Load is { } load)
+        {
+            await using var abort = aborted.Register(() => _ = isFirst && load.TrySetCanceled(aborted));
+            await load.Task.WaitAsync(aborted);
+        }
+
+        return Status == StatusCodes.Status200OK
+            ? Validate(body) ?? Results.Json(Completion())
+            : Results.Json(new { error = new { message = $"{Authorization} {Request}" } }, statusCode: Status);
     }
 
     private object Completion() => new
@@ -82,7 +98,7 @@ internal sealed class ChatServer : IAsyncDisposable
             {
                 index = 0,
                 finish_reason = End,
-                message = new { role = "assistant", content = Says, refusal = Refusal },
+                message = new { role = "assistant", content = Says, refusal = Refusal, reasoning = "Is {it} sharded?" },
             },
         },
     };

@@ -1,7 +1,6 @@
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Prompts;
 using Interview.Mocks.Rounds;
-using Microsoft.Extensions.AI;
 
 namespace Interview.Web.Interviews.Ai.Turns;
 
@@ -11,6 +10,7 @@ namespace Interview.Web.Interviews.Ai.Turns;
 /// </summary>
 internal sealed partial class AiInterviewer(
     AiClient endpoint,
+    AiWarmUpService warmUp,
     AiRateLimiter limits,
     IHttpContextAccessor accessor,
     TimeProvider time,
@@ -19,10 +19,14 @@ internal sealed partial class AiInterviewer(
     /// <summary>After this many consecutive failures, the rules take over for a while.</summary>
     private const int MaxFailures = 3;
 
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(6);
     private static readonly TimeSpan BreakDuration = TimeSpan.FromMinutes(5);
 
     public bool IsOn => endpoint.IsOn;
+
+    private HttpContext Visitor => accessor.HttpContext ?? new DefaultHttpContext();
+
+    /// <summary>Starts loading the model for a round, unless that has already happened.</summary>
+    public void StartWarmUp(Round round) => _ = warmUp.WarmUp(round, Visitor);
 
     /// <summary>What the interviewer says.</summary>
     /// <param name="round">The round.</param>
@@ -31,13 +35,19 @@ internal sealed partial class AiInterviewer(
     public async Task<NewMockEvent[]> Decide(Round round, NewMockEvent[] events, CancellationToken cancel)
     {
         var proposal = new TurnProposal(round, events);
-        if (!IsOn || proposal.Occasion is null || IsCircuitOpen(round)
-            || !limits.Allow(accessor.HttpContext ?? new DefaultHttpContext()))
+        if (!IsOn || proposal.Occasion is null || IsCircuitOpen(round) || !limits.Allow(Visitor))
         {
             return events;
         }
 
-        var answer = await Ask(round, proposal, cancel);
+        var elapsed = MockTimes.Of(round.Session, time.GetUtcNow()).Total;
+        var answer = await endpoint.RequestTurn(TurnPrompt.Build(round, proposal, elapsed), cancel);
+        if (answer is null && warmUp.IsWarmingUp(round))
+        {
+            // A model that's still loading shouldn't trip the circuit breaker.
+            return events;
+        }
+
         var decision = TurnDecision.Parse(answer ?? "");
         if ((decision is null ? "is no decision" : TurnValidator.FindError(decision, round, proposal)) is { } fault)
         {
@@ -50,24 +60,6 @@ internal sealed partial class AiInterviewer(
         }
 
         return WithSource(proposal.Apply(decision!), TurnSource.Model);
-    }
-
-    private async Task<string?> Ask(Round round, TurnProposal proposal, CancellationToken cancel)
-    {
-        using var late = new CancellationTokenSource(Timeout, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancel);
-        try
-        {
-            var turn =
-                TurnPrompt.BuildUserMessage(round, proposal, MockTimes.Of(round.Session, time.GetUtcNow()).Total);
-            return await endpoint.Ask(
-                TurnPrompt.BuildSystemMessage(round), turn, ChatResponseFormat.Json, either.Token);
-        }
-        catch (Exception) when (late.IsCancellationRequested && !cancel.IsCancellationRequested)
-        {
-            LogUnusable("came too late");
-            return null;
-        }
     }
 
     private bool IsCircuitOpen(Round round)

@@ -2,7 +2,7 @@ using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Site.Operating.Monitoring;
 
-/// <summary>Finds mistakes in how the proxy, the nodes, and the database are set up.</summary>
+/// <summary>Finds mistakes in how the proxy, the nodes, the AI model, and the database are set up.</summary>
 internal static class InstallationChecks
 {
     /// <summary>Checks the operator's own request, which came through the same proxy as everyone's.</summary>
@@ -31,6 +31,11 @@ internal static class InstallationChecks
             yield return CreateWarning(
                 $"{node.Name} can't write temporary files",
                 $"{node.Figures.UnwritableTempFolder} isn't writable, so uploads over 64 KB fail.");
+        }
+
+        foreach (var node in running.Where(node => node.Figures.AiProblem is not null))
+        {
+            yield return CreateWarning($"{node.Name} can't use the AI model", node.Figures.AiProblem!);
         }
 
         var connections = running.Sum(node => node.Figures.MaxConnections);

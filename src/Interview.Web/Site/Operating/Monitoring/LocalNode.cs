@@ -1,5 +1,6 @@
 using System.Reflection;
 using Interview.Web.Accounts.Emails;
+using Interview.Web.Interviews.Ai;
 using Interview.Web.Shared.Configuration;
 using Interview.Web.Shared.Content;
 using Interview.Web.Site.Hosting;
@@ -14,6 +15,7 @@ internal sealed class LocalNode(
     RecentErrors errors,
     EmailOutbox outbox,
     TempFolderCheck temp,
+    AiClient model,
     LiveContent content)
 {
     private const int CommitLength = 7;
@@ -58,6 +60,7 @@ internal sealed class LocalNode(
             RefusedContent = content.Refused is [var first, ..] ? first.ToString() : null,
             MaxConnections = _maxConnections,
             UnwritableTempFolder = temp.UnwritableFolder,
+            AiProblem = model.Status.Problem,
         };
     }
 }

@@ -44,6 +44,9 @@ internal sealed record NodeMetrics
     /// <summary>The temp folder that it can't write to, if any.</summary>
     public string? UnwritableTempFolder { get; init; }
 
+    /// <summary>Why its AI model can't lead a round, if anything is wrong.</summary>
+    public string? AiProblem { get; init; }
+
     /// <summary>Reads what a node has stored.</summary>
     public static NodeMetrics FromJson(string json) =>
         JsonSerializer.Deserialize<NodeMetrics>(json) ?? new NodeMetrics();

@@ -1,7 +1,6 @@
 using System.Globalization;
-using Interview.Web.Shared.Configuration;
 
-namespace Interview.Web.Interviews.Ai;
+namespace Interview.Mocks.Ai;
 
 /// <summary>The model that interviews and reviews, on any server that speaks OpenAI's chat completions.</summary>
 /// <param name="Endpoint">The server's address, such as <c>https://api.openai.com/v1</c>.</param>
@@ -14,21 +13,25 @@ internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeS
     /// <summary>The longest allowed wait for a response.</summary>
     public const int MaxTimeoutSeconds = 600;
 
-    /// <summary>Reads <c>Interviewer</c>; null where no endpoint is set.</summary>
-    /// <exception cref="SettingException">A value cannot be used.</exception>
-    public static AiSettings? Of(IConfiguration configuration)
+    /// <summary>Reads the <c>Interviewer</c> settings. Returns null if no endpoint is set.</summary>
+    /// <exception cref="FormatException">A value is invalid.</exception>
+    public static AiSettings? Read(Func<string, string?> getSetting)
     {
-        var interviewer = configuration.GetSection("Interviewer");
-        var allowsHttp = configuration.IsEnabled("Interviewer:AllowHttp");
-        return interviewer["Endpoint"] is not { Length: > 0 } endpoint
+        var allowsHttp = false;
+        if (getSetting("Interviewer:AllowHttp") is { Length: > 0 } text && !bool.TryParse(text, out allowsHttp))
+        {
+            throw new FormatException($"Interviewer:AllowHttp is \"{text}\"; it can be true or false.");
+        }
+
+        return getSetting("Interviewer:Endpoint") is not { Length: > 0 } endpoint
             ? null
             : new AiSettings(
                 ParseEndpoint(endpoint, allowsHttp, "Interviewer:Endpoint"),
-                ParseApiKey(interviewer["Key"], "Interviewer:Key"),
-                interviewer["Model"] is { Length: > 0 } model
+                ParseApiKey(getSetting("Interviewer:Key"), "Interviewer:Key"),
+                getSetting("Interviewer:Model") is { Length: > 0 } model
                     ? model
-                    : throw new SettingException("Interviewer:Model is empty; set it to a model of the endpoint."),
-                ParseTimeout(interviewer["Timeout"] ?? "60"),
+                    : throw new FormatException("Interviewer:Model is empty; set it to a model of the endpoint."),
+                ParseTimeout(getSetting("Interviewer:Timeout") ?? "60"),
                 allowsHttp);
     }
 
@@ -38,7 +41,7 @@ internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeS
         && (address.Scheme == Uri.UriSchemeHttps
             || (address.Scheme == Uri.UriSchemeHttp && (address.IsLoopback || allowsHttp)))
             ? address
-            : throw new SettingException(
+            : throw new FormatException(
                 $"{setting} is \"{text}\"; it should look like https://api.openai.com/v1. "
                 + "For plain HTTP to another machine, or to a container's host, set Interviewer:AllowHttp.");
 
@@ -48,13 +51,13 @@ internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeS
     public static string? ParseApiKey(string? key, string setting) =>
         string.IsNullOrEmpty(key) ? null
         : key.All(sign => sign is > ' ' and <= '~') ? key
-        : throw new SettingException($"{setting} has a space, a line break, or a special character in it.");
+        : throw new FormatException($"{setting} has a space, a line break, or a special character in it.");
 
     /// <summary>Reads <c>Interviewer:Timeout</c>.</summary>
     public static TimeSpan ParseTimeout(string text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
         && seconds is > 0 and <= MaxTimeoutSeconds
             ? TimeSpan.FromSeconds(seconds)
-            : throw new SettingException(
+            : throw new FormatException(
                 $"Interviewer:Timeout is \"{text}\"; it is a number of seconds, at most {MaxTimeoutSeconds}.");
 }

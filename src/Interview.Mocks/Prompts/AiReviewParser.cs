@@ -2,11 +2,9 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Prompts;
 using Interview.Mocks.Verdicts;
-using Microsoft.Extensions.AI;
 
-namespace Interview.Web.Interviews.Ai;
+namespace Interview.Mocks.Prompts;
 
 /// <summary>Parses a model's review and drops every entry whose quote isn't in the candidate's line.</summary>
 internal sealed partial class AiReviewParser(Round round)
@@ -16,10 +14,6 @@ internal sealed partial class AiReviewParser(Round round)
     private const int MaxAdviceLength = 200;
 
     private static readonly List<string> Levels = ["mid", "senior", "staff"];
-
-    /// <summary>The form of the answer.</summary>
-    public static ChatResponseFormatJson Format { get; } =
-        ChatResponseFormat.ForJsonSchema<Answer>(JsonSerializerOptions.Web);
 
     [GeneratedRegex("[0-9]+([.,][0-9]+)*", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex Number { get; }
@@ -36,7 +30,7 @@ internal sealed partial class AiReviewParser(Round round)
                 ? null
                 : JsonSerializer.Deserialize<Answer>(text[start..end], JsonSerializerOptions.Web);
             var review = answer is null ? null : Validate(answer);
-            return review is { Marks.IsEmpty: true, Dives.IsEmpty: true, Best: null } ? null : review;
+            return review is { Marks.IsEmpty: true, Dives.IsEmpty: true, Next: "" } ? null : review;
         }
         catch (JsonException)
         {
@@ -62,7 +56,7 @@ internal sealed partial class AiReviewParser(Round round)
             points.DistinctBy(point => point.Value.Quote, StringComparer.OrdinalIgnoreCase).Concat(flags)
                 .ToImmutableDictionary(StringComparer.Ordinal),
             [.. dives],
-            FindEvidence(answer.Best),
+            Best: null,
             SanitizeAdvice(answer.Next ?? ""));
     }
 
@@ -91,10 +85,10 @@ internal sealed partial class AiReviewParser(Round round)
             && !next.Any(letter => char.IsControl(letter) || "<>[]`*#".Contains(letter, StringComparison.Ordinal))
             && !next.Contains("://", StringComparison.Ordinal)
             && !Number.Matches(next).Select(match => match.Value).Except(known, StringComparer.Ordinal).Any();
-        return isPlain ? next.Trim() : "";
+        return isPlain && !ClaimDetector.HasPraise(next) && !ClaimDetector.HasRunClaim(next) ? next.Trim() : "";
     }
 
-    private sealed record Answer(Entry?[]? Points, Entry?[]? Flags, Entry?[]? Dives, Entry? Best, string? Next);
+    private sealed record Answer(Entry?[]? Points, Entry?[]? Flags, Entry?[]? Dives, string? Next);
 
     private sealed record Entry(string? Id, int? Line, string? Quote, bool? Help, string? Level);
 }

@@ -1,0 +1,45 @@
+using Interview.Mocks.Ai;
+using Interview.Mocks.Conversation;
+using Interview.Mocks.Listening;
+using Interview.Mocks.Prompts;
+using Interview.Questions;
+
+namespace Interview.Cli.Hearing;
+
+/// <summary>Has a model review each passage, with the app's own prompt and checks.</summary>
+internal sealed class ModelListener(AiSettings settings, QuestionBank bank, TextWriter progress)
+{
+    private const int MaxRetries = 3;
+
+    /// <exception cref="IOException">A request failed, so the counts would be wrong.</exception>
+    public async Task<List<HearingResult>> Hear(List<LabeledPassage> rows)
+    {
+        using var client = new ChatClient(settings);
+        var passages = rows.GroupBy(row => (row.Mock.Slug, row.Text)).ToList();
+        var results = new List<HearingResult>();
+        foreach (var (index, passage) in passages.Index())
+        {
+            await progress.WriteLineAsync($"Asking {settings.Model} about passage {index + 1} of {passages.Count}.");
+            var round = SingleMessageRound.Create(bank, passage.First().Mock, passage.Key.Text);
+            var timeout = index == 0 ? ChatClient.LoadTimeout : settings.Timeout;
+            var review = new AiReviewParser(round).Parse(await Send(client, ReviewPrompt.Build(round), timeout));
+            results.AddRange(passage.Select(row =>
+                new HearingResult(row, review?.Marks.ContainsKey($"{RuleFindings.GetPosition(row.Point)}") == true)));
+        }
+
+        return [.. results.OrderBy(result => result.Passage.Line)];
+    }
+
+    private async Task<string> Send(ChatClient client, ChatRequest request, TimeSpan timeout)
+    {
+        var result = await client.Complete(request, timeout, CancellationToken.None);
+        for (var retry = 0; retry < MaxRetries && result.RetryAfter is { TotalMinutes: <= 2 } delay; retry++)
+        {
+            await progress.WriteLineAsync($"Rate limited. Retrying in {(int)delay.TotalSeconds} s.");
+            await Task.Delay(delay);
+            result = await client.Complete(request, timeout, CancellationToken.None);
+        }
+
+        return result.Text ?? throw new IOException(result.Error);
+    }
+}

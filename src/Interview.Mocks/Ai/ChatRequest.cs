@@ -1,0 +1,8 @@
+namespace Interview.Mocks.Ai;
+
+/// <summary>A prompt that asks for a JSON reply.</summary>
+/// <param name="SystemMessage">The instructions, and the facts to rely on.</param>
+/// <param name="UserMessage">What the candidate wrote, as data.</param>
+/// <param name="MaxTokens">The limit for the reply, including any reasoning.</param>
+/// <param name="Schema">The reply's JSON schema, if it has one.</param>
+internal sealed record ChatRequest(string SystemMessage, string UserMessage, int MaxTokens, string? Schema = null);

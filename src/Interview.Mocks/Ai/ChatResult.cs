@@ -1,0 +1,19 @@
+namespace Interview.Mocks.Ai;
+
+/// <summary>A model's reply, or the reason why there is none.</summary>
+internal sealed record ChatResult
+{
+    /// <summary>The reply without its reasoning, or null if the request failed.</summary>
+    public string? Text { get; init; }
+
+    /// <summary>Safe to log and display: it never quotes the server, which can echo the key or the prompt.</summary>
+    public string? Error { get; init; }
+
+    /// <summary>How long to wait before retrying a rate-limited request.</summary>
+    public TimeSpan? RetryAfter { get; init; }
+
+    public static ChatResult Failure(string error) => new() { Error = error };
+
+    public static ChatResult TimedOut(TimeSpan timeout) =>
+        Failure($"The model didn't answer within {(int)timeout.TotalSeconds} s.");
+}

@@ -1,0 +1,68 @@
+using Interview.Mocks.Ai;
+using Interview.Mocks.Conversation;
+using Interview.Mocks.Listening;
+using Interview.Mocks.Prompts;
+using Interview.Questions;
+using Microsoft.Extensions.Caching.Memory;
+
+namespace Interview.Web.Interviews.Ai;
+
+/// <summary>Loads the model in the background: at startup, and when a round begins.</summary>
+internal sealed class AiWarmUpService(AiClient client, AiRateLimiter limits, IServiceScopeFactory scopes)
+    : BackgroundService
+{
+    private static readonly TimeSpan RoundLifetime = TimeSpan.FromHours(2);
+
+    private readonly MemoryCache _warmUps = new(new MemoryCacheOptions());
+
+    public bool IsWarmingUp(Round round) => _warmUps.Get<Task>(round.Session.Id) is { IsCompleted: false };
+
+    /// <summary>Sends a round's prompt once, ahead of its first turn. Callers don't have to wait for it.</summary>
+    public Task WarmUp(Round round, HttpContext visitor)
+    {
+        if (!client.IsOn)
+        {
+            return Task.CompletedTask;
+        }
+
+        return _warmUps.GetOrCreate(round.Session.Id, entry =>
+        {
+            entry.SlidingExpiration = RoundLifetime;
+            return limits.Allow(visitor)
+                ? Load(TurnPrompt.BuildWarmUp(round), CancellationToken.None)
+                : Task.CompletedTask;
+        })!;
+    }
+
+    public override void Dispose()
+    {
+        _warmUps.Dispose();
+        base.Dispose();
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        if (!client.IsOn)
+        {
+            return;
+        }
+
+        // A real prompt also reveals a context that's too small.
+        await using var scope = scopes.CreateAsyncScope();
+        var bank = scope.ServiceProvider.GetRequiredService<QuestionBank>();
+        if (bank.Mocks is [var mock, ..])
+        {
+            var round = SingleMessageRound.Create(bank, mock, "I'd start with one service and a database.");
+            await Load(TurnPrompt.BuildWarmUp(round), stoppingToken);
+        }
+    }
+
+    /// <summary>The first request includes the load time, so it takes a second one to measure the latency.</summary>
+    private async Task Load(ChatRequest request, CancellationToken cancel)
+    {
+        if (await client.Send(request, cancel) is not null && client.Status.Latency is null)
+        {
+            await client.Measure(request, cancel);
+        }
+    }
+}
