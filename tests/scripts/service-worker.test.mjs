@@ -34,6 +34,7 @@ function startWorker({ version = "1.0.0.0", caches = createCaches(), setTimeout 
   const listeners = {};
   const scope = {
     URL,
+    Response,
     caches,
     setTimeout,
     location: toUrl(`/service-worker.js?v=${version}`),

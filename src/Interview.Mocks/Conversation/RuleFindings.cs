@@ -35,14 +35,14 @@ internal sealed record RuleFindings(
     public static MatchedQuote? FindEvidence(Round round, RubricPoint point)
     {
         var asked = FindQuestionAbout(round, point);
+        var isCurveballOnly = round.IsLegacy && point.Stage == round.LastStage;
         var own = round.Lines.Where(line => line.IsCandidates
-            && (point.Stage != round.LastStage
-                || line.RepliesTo?.Cue!.Move is CueKind.Curveball or CueKind.Run or CueKind.Price));
+            && (!isCurveballOnly || line.RepliesTo?.Cue!.Move is CueKind.Curveball or CueKind.Run or CueKind.Price));
         var spoken = from line in own
                      where (line.Stated.Length >= MinWords || line.RepliesTo is not null)
                          && IsHeard(line.Stated)
                      select new MatchedQuote(line, ExtractQuote(point.Heard, line.Stated), IsHelped(line, asked));
-        var written = from paper in point.Stage == round.LastStage ? [] : round.Written
+        var written = from paper in isCurveballOnly ? [] : round.Written
                       from sentence in paper.Sentences
                       where sentence.Length >= MinWords && IsHeard(sentence)
                       select new MatchedQuote(Line: null, sentence.Text, asked is not null);

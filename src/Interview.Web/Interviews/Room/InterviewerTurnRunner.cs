@@ -21,8 +21,13 @@ internal sealed class InterviewerTurnRunner(
     public async Task<bool> TakeTurn(Guid user, Guid id, TimeSpan idle, CancellationToken cancel)
     {
         if (await sessions.Find(user, id, cancel) is not { IsAlone: true, IsEnded: false } session
-            || Round.Of(bank, session, await sessions.Papers(session, cancel: cancel)) is not { } round
-            || ScriptedInterviewer.TakeTurn(round, time.GetUtcNow(), idle) is not [_, ..] proposed)
+            || Round.Of(bank, session, await sessions.Papers(session, cancel: cancel)) is not { } round)
+        {
+            return false;
+        }
+
+        model.StartWarmUp(round);
+        if (ScriptedInterviewer.TakeTurn(round, time.GetUtcNow(), idle) is not [_, ..] proposed)
         {
             return false;
         }

@@ -42,6 +42,23 @@ public sealed class AiStatusPageTests(App plainApp) : IClassFixture<App>
         Assert.All(pages, html => Assert.DoesNotContain(AiApp.Key, html, StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task A_new_round_warms_up_the_model_before_the_candidate_speaks()
+    {
+        await using var server = new ChatServer();
+        await using var app = CreateApp(server);
+        using var browser = app.CreateClient();
+        await app.Services.GetRequiredService<AiWarmUpService>().ExecuteTask!;
+        var received = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        server.OnRequest = received.SetResult;
+
+        using var started = await browser.Submit(StartPage, "form.mock-setup");
+        using var polled = await browser.Submit(started.Headers.Location!.ToString(), "form.turn");
+
+        await received.Task.WaitAsync(TimeSpan.FromMinutes(1), Cancel);
+        Assert.Contains("URL shortener", server.Request, StringComparison.Ordinal);
+    }
+
     private static OperatedApp CreateApp(ChatServer server) => new()
     {
         Settings =

@@ -154,8 +154,7 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
         await using var server = new ChatServer { Status = 500 };
         await using var site = App.WithWebHostBuilder(
             host => host.UseSetting("Interviewer:Endpoint", server.Address).UseSetting("Interviewer:Model", "model"));
-        var (browser, requests) = (site.CreateClient(App.ClientOptions), 0);
-        server.OnRequest = () => requests++;
+        var browser = site.CreateClient(App.ClientOptions);
         var room = await Hold(Weak.Value, browser);
         Assert.NotNull((await browser.Page($"{room}/report")).QuerySelector(".model-note send-form"));
 
@@ -166,7 +165,7 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
         Assert.Equal(
             "The model hasn't answered, so the suggestions are rule-based.",
             Text(page.QuerySelector(".model-note p")));
-        Assert.Equal(1, requests);
+        Assert.Equal(1, server.ReviewCount);
         var line = Weak.Value.Round.Lines.First(one => one.Words == Saves).Number;
         (server.Status, server.Says) = (200, $$"""
             {"points": [{"id": "p6", "line": {{line}}, "quote": "{{Saves}}"}], "dives": [{"id": "d1", "level": "none"}]}

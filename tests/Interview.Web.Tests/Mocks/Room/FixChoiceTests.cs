@@ -39,7 +39,7 @@ public sealed class FixChoiceTests(App app) : IClassFixture<App>
     [Fact]
     public async Task With_a_partner_the_options_come_with_the_run()
     {
-        var room = await _browser.StartMock(("partner", "interviewer"));
+        var room = await _browser.StartMock(("partner", "candidate"));
         using var partner = app.CreateClient();
         using var joined = await partner.Submit(await _browser.Invitation(room), "main form");
         await partner.Act(room, "start");
