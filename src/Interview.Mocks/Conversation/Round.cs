@@ -11,13 +11,18 @@ namespace Interview.Mocks.Conversation;
 /// <summary>A design round as its interviewer knows it: the script, the conversation so far, and the papers.</summary>
 internal sealed class Round
 {
+    private readonly QuestionBank _bank;
     private readonly IReadOnlyDictionary<MockPaper, PaperText> _papers;
 
     private Round(
-        MockInterview mock, MockScript script, MockSession session, IReadOnlyDictionary<MockPaper, PaperText> papers)
+        QuestionBank bank, MockInterview mock, MockSession session, IReadOnlyDictionary<MockPaper, PaperText> papers)
     {
-        (Mock, Script, Session, _papers) = (mock, script, session, papers);
-        var transcript = new Transcript(mock, script, session);
+        _bank = bank;
+        _papers = papers;
+        Mock = mock;
+        Script = bank.Scripts.Of(mock);
+        Session = session;
+        var transcript = new Transcript(mock, Script, session);
         (Lines, Open, Dive) = (transcript.Lines, transcript.Open, transcript.Dive);
     }
 
@@ -27,7 +32,7 @@ internal sealed class Round
 
     public MockSession Session { get; }
 
-    public Listener Listener { get; } = new();
+    public Listener Listener => field ??= Listener.ForMock(_bank, Mock);
 
     /// <summary>Whether it was started in data format 3 or earlier, and so keeps that release's grading.</summary>
     public bool IsLegacy => Session.Events.Any(mockEvent => mockEvent is { Kind: MockEventKind.Started, Text: "" });
@@ -74,7 +79,7 @@ internal sealed class Round
     public static Round? Of(
         QuestionBank bank, MockSession session, IReadOnlyDictionary<MockPaper, PaperText>? papers = null) =>
         bank.FindMock(session) is { } mock
-            ? new Round(mock, bank.Scripts.Of(mock), session, papers ?? ImmutableDictionary<MockPaper, PaperText>.Empty)
+            ? new Round(bank, mock, session, papers ?? ImmutableDictionary<MockPaper, PaperText>.Empty)
             : null;
 
     public string GetDocumentText(MockPaper paper) => _papers.GetValueOrDefault(paper)?.Text ?? "";

@@ -1,26 +1,128 @@
+using System.Runtime.CompilerServices;
+using Interview.Mocks.Estimates;
+using Interview.Questions;
+using Interview.Questions.Mocks;
 using Interview.Questions.Scripts;
+using Interview.Questions.Scripts.Matching;
 
 namespace Interview.Mocks.Listening;
 
-/// <summary>Suggests which points a candidate's words make. The candidate has the last word.</summary>
+/// <summary>Suggests which points of a rubric a candidate's words make. The candidate has the last word.</summary>
+/// <remarks>It's thread-safe, and shared by all rounds of a mock.</remarks>
 internal sealed class Listener
 {
-    /// <summary>Whether a message or a line of notes seems to make a point.</summary>
-    public bool Hears(RubricPoint point, Utterance text) => Hears(point.Heard, text);
+    /// <summary>How many consecutive sentences can make a point together.</summary>
+    private const int WindowSentences = 2;
 
-    /// <summary>Whether a text affirms one of the phrases, such as those of a red flag.</summary>
-    public bool Hears(Phrases phrases, Utterance text) => !IsKeywordList(text) && phrases.AreAffirmedIn(text);
+    private static readonly ConditionalWeakTable<MockScript, Listener> ByScript = [];
 
-    /// <summary>Sorts passages by how close they are to a point, the closest first.</summary>
-    public IEnumerable<T> Rank<T>(RubricPoint point, IEnumerable<T> passages, Func<T, Utterance> getText)
+    private readonly ConditionalWeakTable<RubricPoint, PointMatcher> _matchers = [];
+    private readonly ConditionalWeakTable<Utterance, List<Sentence>> _sentences = [];
+    private readonly WordVectors _vectors;
+    private readonly WordNormalizer _normalizer;
+    private readonly List<HashSet<string>> _wordsByPoint;
+
+    public Listener(Lexicon lexicon, IEnumerable<RubricPoint> rubric)
     {
-        var stems = Stems.Of($"{point.Text} {point.Model}").Except(Stems.Empty).ToList();
-        return passages.OrderByDescending(passage => Hears(point, getText(passage)))
-            .ThenByDescending(passage => getText(passage).Stems.Intersect(stems).Count());
+        var texts = rubric.Select(point => string.Join(' ', [point.Text, point.Model, .. point.Heard.Written]))
+            .ToList();
+        _vectors = lexicon.Vectors;
+        _normalizer = new WordNormalizer(lexicon, texts);
+        _wordsByPoint = texts.ConvertAll(text => _normalizer.Normalize(text).ToHashSet(StringComparer.Ordinal));
     }
 
-    /// <summary>Splits a message or a document into passages that can be read at a glance.</summary>
-    public static IEnumerable<Utterance> SplitPassages(Utterance text) => text.Sentences;
+    public static Listener ForMock(QuestionBank bank, MockInterview mock) =>
+        ByScript.GetValue(bank.Scripts.Of(mock), script => new Listener(bank.Scripts.Lexicon, script.Points));
 
-    public static bool IsKeywordList(Utterance text) => text.Length >= 8 && !text.Stems.Any(Stems.Empty.Contains);
+    /// <summary>Whether a message or a line of notes seems to make a point.</summary>
+    public bool Hears(RubricPoint point, Utterance text) =>
+        point.Curveballs is null && Score(point, text) >= PointMatcher.Threshold;
+
+    /// <summary>Whether a text affirms one of the phrases, such as those of a red flag, word for word.</summary>
+    public bool Hears(Phrases phrases, Utterance text)
+    {
+        if (!phrases.AreIn(text))
+        {
+            return false;
+        }
+
+        var tokens = GetSentences(text).SelectMany(sentence => sentence.Tokens).ToList();
+        return new PhraseMatcher(phrases, _normalizer).FindInOrder(tokens).Any(match => PhraseMatcher.IsNegative(match)
+            ? match[0].Stance == Stance.Affirmed
+            : match.TrueForAll(token => token.Stance == Stance.Affirmed));
+    }
+
+    /// <summary>Sorts passages by how close they are to a point, the closest first.</summary>
+    /// <remarks>Word vectors find the topic but can't tell right from wrong, so they only count here.</remarks>
+    public IEnumerable<T> Rank<T>(RubricPoint point, IEnumerable<T> passages, Func<T, Utterance> getText)
+    {
+        var meaning = _vectors.Of($"{point.Text} {point.Model}".ToLowerInvariant());
+        return from passage in passages
+               let text = getText(passage)
+               let score = Score(point, text)
+               let similarity = Algebra.Dot(meaning, _vectors.Of(text.Text.ToLowerInvariant()))
+               orderby score >= PointMatcher.Threshold descending,
+                   score + ScoreSharedWords(point, text) + similarity descending
+               select passage;
+    }
+
+    /// <summary>Whether a text shares any vocabulary with a point.</summary>
+    public bool IsRelated(RubricPoint point, Utterance text) => ScoreSharedWords(point, text) > 0;
+
+    /// <summary>Splits a message or a document into passages that can be read at a glance.</summary>
+    public static IEnumerable<Utterance> SplitPassages(Utterance text) => PassageSplitter.SplitPassages(text);
+
+    public static bool IsKeywordList(Utterance text) => KeywordLists.IsMatch(text);
+
+    private double Score(RubricPoint point, Utterance text)
+    {
+        var sentences = GetSentences(text).FindAll(sentence => CanMake(point, sentence.Text));
+        var tokens = sentences.ConvertAll(sentence => sentence.Tokens);
+        var score = tokens.Select((_, first) => GetMatcher(point).Score([.. tokens.Skip(first).Take(WindowSentences)]))
+            .DefaultIfEmpty()
+            .Max();
+        var estimates = point.Numbers
+            .Count(number => sentences.Exists(sentence => EstimateChecker.Matches(sentence.Text, number)));
+        return Math.Max(score, PointMatcher.Threshold * estimates / Math.Max(1, point.Numbers.Length));
+    }
+
+    /// <summary>A point such as "Asks about bursts" takes a question, and a question makes no other point.</summary>
+    private static bool CanMake(RubricPoint point, Utterance sentence)
+    {
+        if (point.Intents.IsEmpty && !point.Text.StartsWith("Asks ", StringComparison.Ordinal))
+        {
+            return !(sentence.Text.EndsWith('?') && sentence.BeginsLikeQuestion);
+        }
+
+        return !point.Heard.Written.IsEmpty || sentence.IsQuestion;
+    }
+
+    private double ScoreSharedWords(RubricPoint point, Utterance text) => GetSentences(text)
+        .SelectMany(sentence => sentence.Tokens, (_, token) => token.Stem)
+        .Distinct(StringComparer.Ordinal)
+        .Sum(GetMatcher(point).ScoreWord);
+
+    private PointMatcher GetMatcher(RubricPoint point) =>
+        _matchers.GetValue(point, key => new PointMatcher(key, _normalizer, GetWeight));
+
+    /// <summary>Inverse document frequency: 1 for a word that only one point has, and less for common ones.</summary>
+    private double GetWeight(string stem)
+    {
+        var pointsWithWord = Math.Max(1, _wordsByPoint.Count(words => words.Contains(stem)));
+        return Math.Log(1 + ((double)_wordsByPoint.Count / pointsWithWord), 1 + _wordsByPoint.Count);
+    }
+
+    private List<Sentence> GetSentences(Utterance text) => _sentences.GetValue(text, ReadSentences);
+
+    private List<Sentence> ReadSentences(Utterance text)
+    {
+        var isList = IsKeywordList(text);
+        var sentences = PassageSplitter.SplitSentences(text)
+            .Where(sentence => sentence.Length < KeywordLists.MinWords ? !isList : !IsKeywordList(sentence))
+            .ToList();
+        var tagged = new StanceTagger(_normalizer).Tag(sentences);
+        return [.. sentences.Zip(tagged, (sentence, tokens) => new Sentence(sentence, tokens))];
+    }
+
+    private sealed record Sentence(Utterance Text, List<Token> Tokens);
 }

@@ -37,14 +37,14 @@ public sealed record ReportedStage(
 /// <param name="Candidate">Whether the candidate says that it is met; null where they did not mark it.</param>
 /// <param name="Interviewer">Whether the partner says so.</param>
 /// <param name="Evidence">The candidate's words that the partner's mark rests on; empty where it names none.</param>
-/// <param name="Found">Words by which the candidate seems to cover it; none where nothing suggests it.</param>
+/// <param name="Found">The passage in which the candidate seems to cover it, if any.</param>
 public sealed record ReportedPoint(
     MockPlace Place,
     RichText Text,
     bool? Candidate,
     bool? Interviewer,
     string Evidence,
-    ImmutableArray<string> Found)
+    string? Found)
 {
     /// <summary>The mark that counts; null where there is none.</summary>
     public bool? Counted => MockGrades.GetEffectiveGrade(Candidate, Interviewer);

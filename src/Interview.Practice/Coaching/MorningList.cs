@@ -133,10 +133,14 @@ internal sealed class MorningList
     }
 
     /// <summary>One of today's topics, or else a familiar one: with a model answer, and said longest ago.</summary>
-    private string? TopicToSay() =>
-        (_items.Find(item => item.Activity == Activity.NewTopics)?.Lessons.Select(lesson => lesson.Topic)
-            ?? _standing.Syllabus.Topics.Where(topic => _standing.HasMet(topic.Slug)))
-        .OrderByDescending(topic => topic.HasModelAnswer)
-        .ThenBy(topic => _standing.DidOn(DeedKind.Said, topic.Slug))
-        .FirstOrDefault()?.Slug;
+    private string? TopicToSay()
+    {
+        var lessons = _items.Find(item => item.Activity == Activity.NewTopics)?.Lessons ?? [];
+        return Pick(lessons.Select(lesson => lesson.Topic))
+            ?? Pick(_standing.Syllabus.Topics.Where(topic => _standing.HasMet(topic.Slug)));
+
+        string? Pick(IEnumerable<SyllabusTopic> topics) => topics.Where(topic => topic.HasModelAnswer)
+            .OrderBy(topic => _standing.DidOn(DeedKind.Said, topic.Slug))
+            .FirstOrDefault()?.Slug;
+    }
 }

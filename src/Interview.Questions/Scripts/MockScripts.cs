@@ -41,6 +41,9 @@ internal sealed class MockScripts
             StringComparer.Ordinal);
     }
 
+    public Lexicon Lexicon =>
+        field ??= new(Optional($"{Folder}/synonyms.txt", "").Text, _vectors.Value ?? WordVectors.None);
+
     /// <summary>What is wrong with the files, or doesn't agree with the mocks.</summary>
     public IEnumerable<Fault> Faults => _common.Value.Faults
         .Concat(_current.Values.SelectMany(version => version.Parsed.Value.Faults.ToImmutableArray()))

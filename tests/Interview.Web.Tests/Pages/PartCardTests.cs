@@ -54,7 +54,7 @@ public sealed class PartCardTests(PartApp app) : IClassFixture<PartApp>
         Assert.Null(page.QuerySelector(".verdict"));
         Assert.Contains("Enough replicas", page.QuerySelector(".comparison")!.TextContent, StringComparison.Ordinal);
         Assert.Equal([true, false, false], page.QuerySelectorAll(".comparison .choice").Select(
-            point => point.QuerySelector(".hint") is not null));
+            point => point.TextContent.Contains("You said:", StringComparison.Ordinal)));
         Assert.Equal("0", Value(Assert.Single(page.QuerySelectorAll(".comparison input:checked"))));
         Assert.Equal(Text, Value(page.QuerySelector("input[type=hidden][name=answer]")!));
     }

@@ -21,7 +21,7 @@ public sealed class SpeakingTests(AppWithClock app) : PlanTest(app)
     }
 
     [Fact]
-    public async Task The_words_that_speak_for_a_point_are_marked_and_the_point_is_suggested()
+    public async Task A_heard_point_is_checked_and_quotes_its_passage()
     {
         const string Page = "/speak/guide/replication/lag";
         const string Words = "I'd compare <b>log positions</b>.";
@@ -31,29 +31,23 @@ public sealed class SpeakingTests(AppWithClock app) : PlanTest(app)
 
         var page = await answer.Page();
         Assert.Equal(Words, Text(page.QuerySelector(".comparison .typed")));
-        Assert.Contains("positions", page.QuerySelectorAll(".typed mark").Select(Text));
+        Assert.Equal($"You said: “{Words}”", Text(page.QuerySelector(".comparison .hint")));
         Assert.Equal("0", Assert.Single(page.QuerySelectorAll("[name=points][checked]")).GetAttribute("value"));
     }
 
     [Fact]
-    public async Task A_word_that_was_said_is_not_marked_as_one_to_add()
+    public async Task An_unheard_point_of_a_design_shows_the_closest_words_and_a_model_sentence()
     {
-        const string Page = "/speak/design/url-shortener/sizing";
+        const string Page = "/speak/design/url-shortener/deep-dive";
 
-        using var answer = await Browser.Submit(Page, "main form", ("answer", "Writes."));
+        using var answer = await Browser.Submit(Page, "main form", ("answer", "We don't need a unique key here."));
 
         var page = await answer.Page();
         Assert.Empty(page.QuerySelectorAll("[name=points][checked]"));
-        var marked = page.QuerySelectorAll(".comparison .prose mark").Select(Text).ToList();
-        Assert.NotEmpty(marked);
-        Assert.DoesNotContain(marked, word => word.StartsWith("write", StringComparison.Ordinal));
+        var hints = page.QuerySelectorAll(".comparison .choice")[1].QuerySelectorAll(".hint").Select(Text).ToList();
+        Assert.Equal("I didn't hear this. Your closest words: “We don't need a unique key here.”", hints[0]);
+        Assert.StartsWith("One way to say it:", hints[1], StringComparison.Ordinal);
     }
-
-    [Theory]
-    [InlineData("<a href=\"amp\">a &amp; b</a>", "amp", "<a href=\"amp\">a &amp; b</a>")]
-    [InlineData("Replicas, no prereplica", "replica", "<mark data-point=\"0\">Replicas</mark>, no prereplica")]
-    public void A_mark_cuts_no_tag_no_entity_and_no_word(string html, string word, string marked) =>
-        Assert.Equal(marked, SpokenPointMatcher.HighlightHtml(html, [[word]]));
 
     [Fact]
     public async Task A_topic_with_an_open_question_shows_its_prompt_and_its_written_answer()

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
+using Interview.Mocks.Listening;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.Drills;
@@ -23,6 +24,7 @@ internal sealed partial record OpenerScript(
 {
     private const int VariantsToTry = 32;
     private const int MaxQuoteLength = 240;
+    private const int MaxSentences = 100;
 
     /// <summary>The answer as HTML; a run opens beside the page, which may be a room.</summary>
     public string Answer => Response is { } response
@@ -33,9 +35,9 @@ internal sealed partial record OpenerScript(
     public string? Response => FindResponse(Item);
 
     /// <summary>The same for the same answer, on the report and in the room.</summary>
-    public static OpenerScript Of(PaperItem item) => item.Question switch
+    public static OpenerScript Of(PaperItem item, QuestionBank bank) => item.Question switch
     {
-        OpenQuestion open => CreateForWrittenAnswer(item, open),
+        OpenQuestion open => CreateForWrittenAnswer(item, open, bank),
         DrillQuestion drill => new(item, "a drill", "Replay it, and ask", BuildDrillPrompt(drill), [drill.Explanation]),
         CodeQuestion code => new(
             item,
@@ -86,13 +88,15 @@ internal sealed partial record OpenerScript(
     /// <summary>
     /// Quotes the sentence that covers the most of the rubric, since the candidate's design depends on it.
     /// </summary>
-    private static OpenerScript CreateForWrittenAnswer(PaperItem item, OpenQuestion open)
+    private static OpenerScript CreateForWrittenAnswer(PaperItem item, OpenQuestion open, QuestionBank bank)
     {
         var text = FindResponse(item) is { } response ? open.Describe(response).Plain : "";
         var sentence = SentenceEndRegex().Split(text)
-            .MaxBy(
-                entry =>
-                    (open.Rubric.Count(point => point.MayBeIn(entry)), Math.Min(entry.Length, MaxQuoteLength)))!.Trim();
+            .Take(MaxSentences)
+            .MaxBy(entry => (
+                new AnswerListener(bank, entry).Suggest(open).Count(point => point.IsHeard),
+                Math.Min(entry.Length, MaxQuoteLength)))!
+            .Trim();
         var quote = sentence.Length > MaxQuoteLength
             ? $"{sentence[..Math.Max(sentence.LastIndexOf(' ', MaxQuoteLength), MaxQuoteLength / 2)]}…"
             : sentence;

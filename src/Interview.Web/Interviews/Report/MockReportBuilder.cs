@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Interview.Data.Mocks;
 using Interview.Mocks.Conversation;
+using Interview.Mocks.Listening;
 using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
-using Interview.Mocks.Rubrics;
 using Interview.Mocks.Runs;
 using Interview.Mocks.Verdicts;
 using Interview.Mocks.Whiteboards;
@@ -13,7 +13,7 @@ namespace Interview.Web.Interviews.Report;
 
 /// <summary>Builds a mock interview's report.</summary>
 internal sealed class MockReportBuilder(
-    MockSessions sessions, QuestionBank bank, RubricWeights weights, LegacyFixRuns runs, TimeProvider time)
+    MockSessions sessions, QuestionBank bank, LegacyFixRuns runs, TimeProvider time)
 {
     /// <summary>The report of an interview; null if there is none, or for a coding round.</summary>
     /// <param name="session">The interview, as the reader may see it.</param>
@@ -48,8 +48,7 @@ internal sealed class MockReportBuilder(
     {
         var (mock, session) = (round.Mock, round.Session);
         var times = MockTimes.Of(session, time.GetUtcNow());
-        var passages = Passage.Split(RoundGrader.CanGrade(session) ? [] : round.Written.Select(paper => paper.Text)
-            .Concat(round.Lines.Where(line => line.IsCandidates).Select(line => line.Words)));
+        var suggestions = RoundGrader.CanGrade(session) ? null : SuggestPoints(round);
         var events = GroupByStage(session.Events);
         var marks = MockGrades.Of(session.Events);
         return new InterviewReport(
@@ -74,7 +73,16 @@ internal sealed class MockReportBuilder(
             marks.GetGrade(MockRole.Candidate, place),
             marks.GetGrade(MockRole.Interviewer, place),
             marks.GetEvidence(MockRole.Interviewer, place),
-            RubricMatcher.Find(text.Plain, passages, weights));
+            suggestions?[place.Stage][place.Number] is { IsHeard: true } heard ? heard.Passage : null);
+    }
+
+    /// <summary>For each stage, what the listener suggests to the people who grade it.</summary>
+    private List<ImmutableArray<PointSuggestion>> SuggestPoints(Round round)
+    {
+        var texts = round.Written.Select(paper => paper.Text)
+            .Concat(round.Lines.Where(line => line.IsCandidates).Select(line => line.Words));
+        var listener = new AnswerListener(bank, string.Join('\n', texts));
+        return [.. round.Mock.Stages.Select((_, stage) => listener.Suggest(round.Mock, stage))];
     }
 
     private static ILookup<int, MockEvent> GroupByStage(ImmutableArray<MockEvent> events)

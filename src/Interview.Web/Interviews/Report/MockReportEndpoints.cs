@@ -1,7 +1,6 @@
 using Interview.Data.Mocks;
 using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
-using Interview.Mocks.Rubrics;
 using Interview.Mocks.Runs;
 using Interview.Questions;
 using Interview.Web.Interviews.Room;
@@ -16,7 +15,7 @@ namespace Interview.Web.Interviews.Report;
 internal static class MockReportEndpoints
 {
     public static IServiceCollection AddMockReports(this IServiceCollection services) =>
-        services.AddPerBank<RubricWeights>().AddPerBank<LegacyFixRuns>().AddPerBank<MockReportBuilder>()
+        services.AddPerBank<LegacyFixRuns>().AddPerBank<MockReportBuilder>()
             .AddPerBank<InterviewerTurnRunner>().AddPerBank<RunWidgetFactory>()
             .AddPerBank<RoundReviewEditor>()
             .AddHostedService<SnapshotBackfillService>();

@@ -1,14 +1,13 @@
 using System.Collections.Immutable;
 using Interview.Data.Sessions;
 using Interview.Data.Visitors;
-using Interview.Mocks.Rubrics;
+using Interview.Mocks.Listening;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.Open;
 using Interview.Web.Library.Answering;
 using Interview.Web.Library.Answering.Parts;
-using Interview.Web.Library.Speaking;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Drafts;
 using Interview.Web.Shared.Visitors;
@@ -42,9 +41,6 @@ public sealed partial class PracticeCard(
     /// <summary>The ways on from an answer; without them, those to other questions.</summary>
     [Parameter]
     public RenderFragment? ChildContent { get; set; }
-
-    [Inject]
-    private RubricWeights Weights { get; set; } = null!;
 
     [CascadingParameter]
     private HttpContext Context { get; set; } = null!;
@@ -150,7 +146,7 @@ public sealed partial class PracticeCard(
         if (Question is OpenQuestion open && Compared is null && open.Read(ToSubmission(_draft)).Problem is null)
         {
             _isComparing = true;
-            _points = SpokenPointMatcher.SuggestPoints(_draft, open, Weights);
+            _points = new AnswerListener(bank, _draft).FormatHeardPoints(open);
             return QuizNotice.ConfirmPoints;
         }
 

@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
-using Interview.Mocks.Rubrics;
 using Interview.Questions;
 using Interview.Questions.Stories;
 using Interview.Web.Shared.Content;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Interview.Mocks.Rubrics;
 
 namespace Interview.Web.Library.Search;
 

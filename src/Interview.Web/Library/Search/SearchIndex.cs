@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Interview.Mocks.Rubrics;
 using Lucene.Net.Documents;
 using Lucene.Net.Index;
 using Lucene.Net.Search;

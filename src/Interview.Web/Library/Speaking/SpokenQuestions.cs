@@ -29,10 +29,10 @@ internal sealed class SpokenQuestions(QuestionBank bank)
 
     public static string GetUrl(Topic topic) => $"/speak/guide/{topic.Slug}";
 
-    /// <summary>The topic's easiest question with a written model answer and rubric, or null.</summary>
-    public OpenQuestion? FindOpenQuestion(Topic topic) => bank.Questions.OfType<OpenQuestion>()
-        .Where(question => question.Topic == topic.Slug)
-        .MinBy(question => question.Level);
+    /// <summary>The topic's questions with a written model answer: easiest first, and background last.</summary>
+    public IEnumerable<OpenQuestion> ListOpenQuestions(string topic) => bank.Questions.OfType<OpenQuestion>()
+        .Where(question => question.Topic == topic)
+        .OrderBy(question => (question.IsBackground, question.Level));
 
     /// <summary>The stage that a question's id names, or null.</summary>
     public (MockInterview Mock, MockStage Stage)? FindStage(string id) =>

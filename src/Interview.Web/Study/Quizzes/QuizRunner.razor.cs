@@ -1,7 +1,7 @@
 using Interview.Data.Sessions;
-using Interview.Mocks.Rubrics;
+using Interview.Mocks.Listening;
+using Interview.Questions;
 using Interview.Web.Library.Answering;
-using Interview.Web.Library.Speaking;
 using Interview.Web.Shared.Drafts;
 using Interview.Web.Shared.Visitors;
 using Interview.Web.Study.Practice;
@@ -31,7 +31,7 @@ public sealed partial class QuizRunner : IDisposable
     [Inject] private IJSRuntime Script { get; set; } = null!;
     [Inject] private QuestionPicker Picker { get; set; } = null!;
     [Inject] private PracticeSessions Practice { get; set; } = null!;
-    [Inject] private RubricWeights Weights { get; set; } = null!;
+    [Inject] private QuestionBank Bank { get; set; } = null!;
     [Inject] private NavigationManager Navigation { get; set; } = null!;
     [Inject] private TimeProvider Time { get; set; } = null!;
 
@@ -62,7 +62,7 @@ public sealed partial class QuizRunner : IDisposable
             {
                 Slowed = StateHasChanged,
                 AskNext = sofar => Picker.AskNext(user, sofar),
-                Suggest = (text, question) => SpokenPointMatcher.SuggestPoints(text, question, Weights),
+                Suggest = (text, question) => new AnswerListener(Bank, text).FormatHeardPoints(question),
             };
             StartDeadlineTimer();
         }

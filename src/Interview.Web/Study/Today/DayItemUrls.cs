@@ -1,7 +1,6 @@
 using Interview.Mocks.Rounds;
 using Interview.Practice.Coaching;
 using Interview.Questions;
-using Interview.Questions.Kinds.Open;
 using Interview.Questions.Mocks;
 using Interview.Web.Library.Designs;
 using Interview.Web.Library.Questions;
@@ -61,11 +60,11 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
         return SpokenQuestions.GetUrl(mock, next, isShort);
     }
 
-    /// <summary>The topic's open question, or its guide if that question was answered before today.</summary>
-    private string GetSpeakingUrl(string topic, DailyPlan day) => bank.Questions.OfType<OpenQuestion>()
-        .Where(question => question.Topic == topic && !question.IsBackground && question.Level <= day.Goal.Level + 1)
-        .Where(question => !day.History.Answers.Any(answer => answer.Question == question.Id && answer.Day < day.Date))
-        .MinBy(question => question.Level) is { } open
+    /// <summary>An open question that's new as of today, or else the page with the topic's easiest one.</summary>
+    private string GetSpeakingUrl(string topic, DailyPlan day) => spoken.ListOpenQuestions(topic)
+        .Where(question => !question.IsBackground && question.Level <= day.Goal.Level + 1)
+        .FirstOrDefault(question =>
+            !day.History.Answers.Any(answer => answer.Question == question.Id && answer.Day < day.Date)) is { } open
             ? $"/questions/{open.Id}"
             : SpokenQuestions.GetUrl(bank.FindTopic(topic)!);
 }

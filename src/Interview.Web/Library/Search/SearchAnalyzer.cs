@@ -9,7 +9,7 @@ using Lucene.Net.Analysis.TokenAttributes;
 using Lucene.Net.Analysis.Util;
 using Lucene.Net.Util;
 
-namespace Interview.Mocks.Rubrics;
+namespace Interview.Web.Library.Search;
 
 /// <summary>
 /// Tokenizes English, treating a word's inflections and its British and American spellings as the same.

@@ -1,0 +1,123 @@
+using System.Collections.Immutable;
+using Interview.Mocks.Rounds;
+using Interview.Questions;
+using Interview.Questions.Mocks;
+using Interview.Questions.Scripts;
+using OpenQuestion = Interview.Questions.Kinds.Open.OpenQuestion;
+
+namespace Interview.Mocks.Listening;
+
+/// <summary>Applies the <see cref="Listener"/> to a whole answer: to an open question, or a mock's stage.</summary>
+internal sealed class AnswerListener(QuestionBank bank, string answer)
+{
+    /// <summary>More than anyone writes in an interview.</summary>
+    private const int MaxPassages = 1000;
+
+    private const int MaxQuestions = 50;
+
+    private readonly List<Utterance> _passages = [.. Listener.SplitPassages(new Utterance(answer)).Take(MaxPassages)];
+
+    /// <summary>A point can span two passages, and the next one can take it back.</summary>
+    private Utterance WholeText => field ??= new(string.Join('\n', _passages.Select(passage => passage.Text)));
+
+    private HashSet<string> Words => field ??= Stems.Words(answer).ToHashSet(StringComparer.Ordinal);
+
+    /// <summary>One suggestion for each point of the question's rubric.</summary>
+    public ImmutableArray<PointSuggestion> Suggest(OpenQuestion question)
+    {
+        var rubric = question.Rubric.Select(point => point.Text.Plain);
+        var stages = from mock in bank.Mocks
+                     from stage in mock.Stages.Index()
+                     where StageIds.GetQuestionId(mock, stage.Item) == question.Id
+                         && stage.Item.Rubric.Select(point => point.Plain).SequenceEqual(rubric, StringComparer.Ordinal)
+                     select (mock, stage.Index);
+        if (stages.FirstOrDefault() is ({ } source, var index))
+        {
+            return Suggest(source, index);
+        }
+
+        var points = question.Rubric
+            .Select((point, number) => new RubricPoint(Stage: 0, number, point.Text.Plain)
+            {
+                Heard = new Phrases(point.Terms.SelectMany(ExpandTerm)),
+            })
+            .ToList();
+        var listener = new Listener(bank.Scripts.Lexicon, points);
+        return [.. points.Select(point => Suggest(listener, point))];
+    }
+
+    /// <summary>One suggestion for each point of a stage's rubric.</summary>
+    public ImmutableArray<PointSuggestion> Suggest(MockInterview mock, int stage)
+    {
+        var script = bank.Scripts.Of(mock);
+        var listener = Listener.ForMock(bank, mock);
+        var questions = new Lazy<ILookup<string, string>>(() => GroupQuestionsByIntent(script));
+        return [.. script.Points.Where(point => point.Stage == stage).Select(SuggestPoint)];
+
+        PointSuggestion SuggestPoint(RubricPoint point)
+        {
+            if (point.Intents.SelectMany(intent => questions.Value[intent]).FirstOrDefault() is { } question)
+            {
+                return new PointSuggestion(IsHeard: true, question, point.Model);
+            }
+
+            if (point.Curveballs is not { } part || script.Curveballs.IsEmpty)
+            {
+                return Suggest(listener, point);
+            }
+
+            var answers = script.Curveballs.Select(curveball => Suggest(listener, ToPoint(curveball, part))).ToList();
+            var isMostlyHeard = answers.Count(suggestion => suggestion.IsHeard) * 2 > answers.Count;
+            return answers.First(suggestion => suggestion.IsHeard == isMostlyHeard);
+        }
+    }
+
+    /// <summary>The comma-separated indexes of the points that were heard.</summary>
+    public string FormatHeardPoints(OpenQuestion question) =>
+        string.Join(',', Suggest(question).Index().Where(point => point.Item.IsHeard).Select(point => point.Index));
+
+    private PointSuggestion Suggest(Listener listener, RubricPoint point)
+    {
+        var closest = listener.Rank(point, _passages, passage => passage)
+            .FirstOrDefault(passage => listener.IsRelated(point, passage) || listener.Hears(point, passage));
+        return new PointSuggestion(closest is not null && listener.Hears(point, WholeText), closest?.Text, point.Model);
+    }
+
+    /// <summary>A term such as "idempot" also stands for the words in the answer that start with it.</summary>
+    private IEnumerable<string> ExpandTerm(string term)
+    {
+        var words = Stems.Words(term);
+        if (words is not [.. var leading, var last])
+        {
+            return [];
+        }
+
+        return Words.Where(word => word.StartsWith(last, StringComparison.Ordinal))
+            .Append(last)
+            .Select(word => string.Join(' ', [.. leading, word]));
+    }
+
+    private ILookup<string, string> GroupQuestionsByIntent(MockScript script) => WholeText.Sentences
+        .Where(sentence => sentence.IsQuestion)
+        .Take(MaxQuestions)
+        .SelectMany(sentence => script.Understand(sentence.Text).Answers, (sentence, intent) => (intent.Id, sentence))
+        .ToLookup(match => match.Id, match => match.sentence.Text, StringComparer.Ordinal);
+
+    /// <summary>A point such as "Says what it costs" has a different answer for each curveball.</summary>
+    private static RubricPoint ToPoint(Curveball curveball, CurveballPart part)
+    {
+        var blank = new RubricPoint(Stage: 0, Number: 0, Text: "");
+        return part switch
+        {
+            CurveballPart.Cause => blank with { Heard = curveball.Cause, Model = curveball.ModelCause },
+            CurveballPart.Price => blank with { Heard = curveball.Price, Model = curveball.ModelPrice },
+            _ => blank with { Model = curveball.Options.FirstOrDefault(fix => fix.Holds)?.Text },
+        };
+    }
+}
+
+/// <summary>What the listener suggests for a rubric point.</summary>
+/// <param name="IsHeard">Whether the answer seems to make it.</param>
+/// <param name="Passage">The answer's closest passage, or null if none is related.</param>
+/// <param name="Model">How a strong candidate makes the point, if the rubric says.</param>
+internal sealed record PointSuggestion(bool IsHeard, string? Passage, string? Model);

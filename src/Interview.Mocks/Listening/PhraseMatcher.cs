@@ -1,0 +1,80 @@
+using Interview.Questions.Scripts;
+
+namespace Interview.Mocks.Listening;
+
+/// <summary>Finds a script's phrases in tokens. Each match is the tokens that it consists of.</summary>
+internal sealed class PhraseMatcher(Phrases phrases, WordNormalizer normalizer)
+{
+    private const int MaxGapWords = 15;
+
+    /// <summary>How many other content words may come between a phrase's words when they're out of order.</summary>
+    private const int MaxExtraWords = 4;
+
+    private readonly (Phrase Phrase, string[] Keywords)[] _readings =
+    [
+        .. phrases.Written.SelectMany(written => Phrase.Read(written, normalizer.Normalize))
+            .DistinctBy(phrase => string.Join(' ', phrase.Parts), StringComparer.Ordinal)
+            .Select(phrase => (phrase, phrase.Words.Where(IsKeyword).Distinct(StringComparer.Ordinal).ToArray())),
+    ];
+
+    public IEnumerable<string> ContentWords =>
+        _readings.SelectMany(reading => reading.Keywords).Where(Token.IsContentWord);
+
+    public IEnumerable<List<Token>> FindInOrder(List<Token> tokens) =>
+        from reading in ListCandidates(tokens)
+        from start in Enumerable.Range(0, tokens.Count)
+        where tokens[start].Stem == reading.Phrase.Words.First()
+        let match = MatchAt(reading.Phrase, tokens, start)
+        where match.Count > 0
+        select match;
+
+    public IEnumerable<List<Token>> FindInAnyOrder(List<Token> tokens)
+    {
+        var words = tokens.FindAll(token => IsKeyword(token.Stem));
+        return from reading in ListCandidates(tokens)
+               where reading.Keywords.Count(Token.IsContentWord) > 1
+               from start in Enumerable.Range(0, words.Count)
+               let match = words.Skip(start).Take(reading.Keywords.Length + MaxExtraWords)
+                   .IntersectBy(reading.Keywords, token => token.Stem, StringComparer.Ordinal)
+                   .ToList()
+               where match.Count == reading.Keywords.Length
+               select match;
+    }
+
+    /// <summary>Whether the phrase is itself negative, such as "never waits", so its words should be negated.</summary>
+    public static bool IsNegative(List<Token> match) => match.Exists(token => StanceTagger.IsNegation(token.Stem));
+
+    private static bool IsKeyword(string stem) => stem == Token.Not || Token.IsContentWord(stem);
+
+    private IEnumerable<(Phrase Phrase, string[] Keywords)> ListCandidates(List<Token> tokens)
+    {
+        Predicate<string> isPresent = tokens.Select(token => token.Stem).ToHashSet(StringComparer.Ordinal).Contains;
+        return _readings.Where(reading => Array.TrueForAll(reading.Keywords, isPresent));
+    }
+
+    private static List<Token> MatchAt(Phrase phrase, List<Token> tokens, int position)
+    {
+        var match = new List<Token>();
+        var gap = 0;
+        foreach (var part in phrase.Parts)
+        {
+            if (part == Stems.Gap)
+            {
+                gap = MaxGapWords;
+                continue;
+            }
+
+            var next = tokens.FindIndex(position, token => token.Stem == part);
+            if (next < 0 || tokens[position..next].Count(token => token.IsContent) > gap)
+            {
+                return [];
+            }
+
+            match.Add(tokens[next]);
+            position = next + 1;
+            gap = 0;
+        }
+
+        return match;
+    }
+}

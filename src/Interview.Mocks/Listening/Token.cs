@@ -1,0 +1,25 @@
+using Interview.Questions.Scripts;
+
+namespace Interview.Mocks.Listening;
+
+/// <summary>A normalized word, and the speaker's stance toward it.</summary>
+internal readonly record struct Token(string Stem, Stance Stance)
+{
+    /// <summary>The stem of "not", "never", "doesn't", and the like.</summary>
+    public const string Not = "not";
+
+    public bool IsContent => IsContentWord(Stem);
+
+    public static bool IsContentWord(string stem) => stem is not (Not or Stems.Gap) && !Stems.Empty.Contains(stem);
+}
+
+internal enum Stance
+{
+    Affirmed,
+
+    /// <summary>As in "we don't need a lock", or "a lock is overkill".</summary>
+    Negated,
+
+    /// <summary>Described, and then turned down: "a lock blocks everyone, so that's out".</summary>
+    Rejected,
+}
