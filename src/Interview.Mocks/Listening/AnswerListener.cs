@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Mocks.Estimates;
 using Interview.Mocks.Rounds;
 using Interview.Questions;
 using Interview.Questions.Mocks;
@@ -61,6 +62,13 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
                 return new PointSuggestion(IsHeard: true, question, point.Model);
             }
 
+            var estimates = point.Numbers.Select(number => FindEstimate(script, number)).ToList();
+            if (estimates.Count > 0 && !estimates.Contains(null))
+            {
+                var quote = string.Join(' ', estimates.Distinct(StringComparer.Ordinal));
+                return new PointSuggestion(IsHeard: true, quote, point.Model);
+            }
+
             if (point.Curveballs is not { } part || script.Curveballs.IsEmpty)
             {
                 return Suggest(listener, point);
@@ -97,8 +105,15 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
             .Select(word => string.Join(' ', [.. leading, word]));
     }
 
+    private string? FindEstimate(MockScript script, ExpectedNumber expected) => (
+        from sentence in WholeText.Sentences
+        from estimate in EstimateReader.Read(sentence)
+        where estimate.ConvertTo(expected) is { } value && EstimateChecker.Matches(value, expected)
+            && estimate.IsAbout(expected, script) != false
+        select sentence.Text).FirstOrDefault();
+
     private ILookup<string, string> GroupQuestionsByIntent(MockScript script) => WholeText.Sentences
-        .Where(sentence => sentence.IsQuestion)
+        .Where(Listener.IsAsking)
         .Take(MaxQuestions)
         .SelectMany(sentence => script.Understand(sentence.Text).Answers, (sentence, intent) => (intent.Id, sentence))
         .ToLookup(match => match.Id, match => match.sentence.Text, StringComparer.Ordinal);

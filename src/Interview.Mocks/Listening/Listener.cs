@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Interview.Mocks.Estimates;
 using Interview.Questions;
 using Interview.Questions.Mocks;
 using Interview.Questions.Scripts;
@@ -47,9 +46,9 @@ internal sealed class Listener
         }
 
         var tokens = GetSentences(text).SelectMany(sentence => sentence.Tokens).ToList();
-        return new PhraseMatcher(phrases, _normalizer).FindInOrder(tokens).Any(match => PhraseMatcher.IsNegative(match)
-            ? match[0].Stance == Stance.Affirmed
-            : match.TrueForAll(token => token.Stance == Stance.Affirmed));
+        return new PhraseMatcher(phrases, _normalizer).FindInOrder(tokens).Any(match => match.IsNegative
+            ? match.Tokens[0].Stance == Stance.Affirmed
+            : match.Tokens.TrueForAll(token => token.Stance == Stance.Affirmed));
     }
 
     /// <summary>Sorts passages by how close they are to a point, the closest first.</summary>
@@ -74,16 +73,17 @@ internal sealed class Listener
 
     public static bool IsKeywordList(Utterance text) => KeywordLists.IsMatch(text);
 
+    /// <summary>Whether a sentence is a question, or reports one: "I'd ask how many replicas there are".</summary>
+    public static bool IsAsking(Utterance sentence) =>
+        sentence.IsQuestion || sentence.Stems.Take(4).Contains("ask", StringComparer.Ordinal);
+
     private double Score(RubricPoint point, Utterance text)
     {
         var sentences = GetSentences(text).FindAll(sentence => CanMake(point, sentence.Text));
         var tokens = sentences.ConvertAll(sentence => sentence.Tokens);
-        var score = tokens.Select((_, first) => GetMatcher(point).Score([.. tokens.Skip(first).Take(WindowSentences)]))
+        return tokens.Select((_, first) => GetMatcher(point).Score([.. tokens.Skip(first).Take(WindowSentences)]))
             .DefaultIfEmpty()
             .Max();
-        var estimates = point.Numbers
-            .Count(number => sentences.Exists(sentence => EstimateChecker.Matches(sentence.Text, number)));
-        return Math.Max(score, PointMatcher.Threshold * estimates / Math.Max(1, point.Numbers.Length));
     }
 
     /// <summary>A point such as "Asks about bursts" takes a question, and a question makes no other point.</summary>
@@ -94,7 +94,7 @@ internal sealed class Listener
             return !(sentence.Text.EndsWith('?') && sentence.BeginsLikeQuestion);
         }
 
-        return !point.Heard.Written.IsEmpty || sentence.IsQuestion;
+        return !point.Heard.Written.IsEmpty || IsAsking(sentence);
     }
 
     private double ScoreSharedWords(RubricPoint point, Utterance text) => GetSentences(text)

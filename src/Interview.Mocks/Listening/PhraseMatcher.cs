@@ -2,7 +2,7 @@ using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Listening;
 
-/// <summary>Finds a script's phrases in tokens. Each match is the tokens that it consists of.</summary>
+/// <summary>Finds a script's phrases in tokens.</summary>
 internal sealed class PhraseMatcher(Phrases phrases, WordNormalizer normalizer)
 {
     private const int MaxGapWords = 15;
@@ -20,15 +20,15 @@ internal sealed class PhraseMatcher(Phrases phrases, WordNormalizer normalizer)
     public IEnumerable<string> ContentWords =>
         _readings.SelectMany(reading => reading.Keywords).Where(Token.IsContentWord);
 
-    public IEnumerable<List<Token>> FindInOrder(List<Token> tokens) =>
+    public IEnumerable<PhraseMatch> FindInOrder(List<Token> tokens) =>
         from reading in ListCandidates(tokens)
         from start in Enumerable.Range(0, tokens.Count)
         where tokens[start].Stem == reading.Phrase.Words.First()
         let match = MatchAt(reading.Phrase, tokens, start)
         where match.Count > 0
-        select match;
+        select new PhraseMatch(reading.Phrase, match);
 
-    public IEnumerable<List<Token>> FindInAnyOrder(List<Token> tokens)
+    public IEnumerable<PhraseMatch> FindInAnyOrder(List<Token> tokens)
     {
         var words = tokens.FindAll(token => IsKeyword(token.Stem));
         return from reading in ListCandidates(tokens)
@@ -38,11 +38,8 @@ internal sealed class PhraseMatcher(Phrases phrases, WordNormalizer normalizer)
                    .IntersectBy(reading.Keywords, token => token.Stem, StringComparer.Ordinal)
                    .ToList()
                where match.Count == reading.Keywords.Length
-               select match;
+               select new PhraseMatch(reading.Phrase, match);
     }
-
-    /// <summary>Whether the phrase is itself negative, such as "never waits", so its words should be negated.</summary>
-    public static bool IsNegative(List<Token> match) => match.Exists(token => StanceTagger.IsNegation(token.Stem));
 
     private static bool IsKeyword(string stem) => stem == Token.Not || Token.IsContentWord(stem);
 
@@ -77,4 +74,14 @@ internal sealed class PhraseMatcher(Phrases phrases, WordNormalizer normalizer)
 
         return match;
     }
+}
+
+/// <summary>A phrase, and the tokens that match it.</summary>
+internal sealed record PhraseMatch(Phrase Phrase, List<Token> Tokens)
+{
+    /// <summary>Whether the phrase is itself negative, such as "never waits", so its words should be negated.</summary>
+    public bool IsNegative => Phrase.Words.Any(StanceTagger.IsNegation);
+
+    /// <summary>Whether it's a term such as "unique constraint", which rarely matches by accident.</summary>
+    public bool IsCompound => !Phrase.Parts.Contains(Stems.Gap) && Phrase.Words.Count(Token.IsContentWord) > 1;
 }

@@ -7,10 +7,11 @@ namespace Interview.Mocks.Listening;
 internal sealed partial class PointMatcher
 {
     /// <summary>The score at which a point counts as heard.</summary>
-    public const double Threshold = 1;
+    public const double Threshold = 0.9;
 
     // Tuned on labeled passages from public solutions. A phrase needs some agreement with the model sentence.
-    private const double ExactPhraseScore = 0.45;
+    private const double CompoundScore = 0.7;
+    private const double ExactPhraseScore = 0.35;
     private const double LoosePhraseScore = 0.3;
     private const double AgreementScore = 2.5;
     private const double PhraseWordScore = 0.15;
@@ -24,12 +25,14 @@ internal sealed partial class PointMatcher
     private readonly HashSet<string> _mustBeNegated;
     private readonly HashSet<string> _mayBeNegated;
     private readonly bool _isAnalysis;
+    private readonly bool _isAboutNumber;
 
     public PointMatcher(RubricPoint point, WordNormalizer normalizer, Func<string, double> getWeight)
     {
         _point = point;
         _phrases = new PhraseMatcher(point.Heard, normalizer);
         _isAnalysis = AnalysisVerb.IsMatch(point.Text);
+        _isAboutNumber = !point.Numbers.IsEmpty || point.Text.Any(char.IsAsciiDigit);
 
         var idea = ReadContent(Exclusion.Replace(RubricVerb.Replace(point.Text, ""), "not"));
         List<Token> reference = [.. idea, .. ReadContent(point.Model ?? "")];
@@ -56,28 +59,31 @@ internal sealed partial class PointMatcher
     public double Score(List<List<Token>> sentences)
     {
         var tokens = sentences.SelectMany(sentence => sentence).ToList();
+        if (_point.Model is not null && !tokens.Exists(token => _wordScores.ContainsKey(token.Stem)))
+        {
+            return 0;
+        }
+
+        var matches = sentences.SelectMany(_phrases.FindInOrder).ToList();
+        var affirmed = matches.FindAll(IsAffirmed);
         var wordScore = tokens.Where(HasExpectedStance)
+            .Concat(affirmed.SelectMany(match => match.Tokens))
             .Select(token => token.Stem)
             .Distinct(StringComparer.Ordinal)
             .Sum(ScoreWord);
-        if (wordScore <= 0 && _point.Model is not null)
+        if (matches.Count > 0)
+        {
+            var isAffirmed = affirmed.Count * 2 > matches.Count || affirmed.Exists(match => match.IsNegative);
+            return isAffirmed ? wordScore + affirmed.Max(ScorePhrase) : 0;
+        }
+
+        // The right words may still come with the wrong number.
+        if (_isAboutNumber)
         {
             return 0;
         }
 
-        var exactMatches = sentences.SelectMany(_phrases.FindInOrder).ToList();
-        if (exactMatches.Exists(IsAffirmed))
-        {
-            return wordScore + (_point.Model is null ? Threshold : ExactPhraseScore);
-        }
-
-        // An estimate with the right words may still have the wrong number.
-        if (exactMatches.Count > 0 || !_point.Numbers.IsEmpty)
-        {
-            return 0;
-        }
-
-        var looseMatches = sentences.SelectMany(_phrases.FindInAnyOrder).Concat(_phrases.FindInOrder(tokens));
+        var looseMatches = sentences.SelectMany(_phrases.FindInAnyOrder);
         return wordScore + (looseMatches.Any(IsAffirmed) ? LoosePhraseScore : 0);
     }
 
@@ -87,15 +93,25 @@ internal sealed partial class PointMatcher
     private static HashSet<string> SelectStems(List<Token> tokens, Stance stance) =>
         tokens.Where(token => token.Stance == stance).Select(token => token.Stem).ToHashSet(StringComparer.Ordinal);
 
-    private bool IsAffirmed(List<Token> match)
+    private double ScorePhrase(PhraseMatch match)
     {
-        if (PhraseMatcher.IsNegative(match))
+        if (_point.Model is null)
         {
-            return _isAnalysis || match[0].Stance != Stance.Rejected;
+            return Threshold;
+        }
+
+        return match.IsCompound ? CompoundScore : ExactPhraseScore;
+    }
+
+    private bool IsAffirmed(PhraseMatch match)
+    {
+        if (match.IsNegative)
+        {
+            return _isAnalysis || match.Tokens[0].Stance != Stance.Rejected;
         }
 
         // An analysis may turn its subject down: "no 301, because browsers cache it".
-        return match.Skip(_isAnalysis ? match.Count - 1 : 0)
+        return match.Tokens.Skip(_isAnalysis ? match.Tokens.Count - 1 : 0)
             .All(token => token.Stance == Stance.Affirmed || HasExpectedStance(token));
     }
 
@@ -115,7 +131,7 @@ internal sealed partial class PointMatcher
 
     /// <summary>Describes the candidate, and isn't part of the idea.</summary>
     [GeneratedRegex(
-        "^(Asks|Compares|Weighs|Names|Explains|Sees|Knows|Finds|Shows|Concludes|Makes|Gives|Puts|Treats) ",
+        "^(Compares|Weighs|Names|Explains|Sees|Knows|Finds|Shows|Concludes|Makes|Gives|Puts|Treats) ",
         RegexOptions.ExplicitCapture,
         1000)]
     private static partial Regex RubricVerb { get; }

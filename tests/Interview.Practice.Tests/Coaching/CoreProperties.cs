@@ -36,6 +36,15 @@ public sealed class CoreProperties
     });
 
     [Fact]
+    public void Only_topics_with_a_model_answer_are_scheduled_for_speaking() => ForAnyMorning((learner, day, _) =>
+    {
+        var spoken = learner.On(day).List.Items.Where(item => item.Activity == Activity.Speaking)
+            .SelectMany(item => item.Subjects);
+
+        Assert.Empty(spoken.Except(Topics.Where(topic => topic.HasModelAnswer).Select(topic => topic.Slug)));
+    });
+
+    [Fact]
     public void A_failed_exam_takes_no_core_topic_off_the_list() => ForAnyMorning((learner, day, uncovered) =>
     {
         var before = ListTopics(learner.On(day).List).Intersect(uncovered).ToList();

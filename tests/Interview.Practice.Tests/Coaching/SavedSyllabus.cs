@@ -16,10 +16,14 @@ internal static class SavedSyllabus
         [.. Lines["design"].Select(words => new Design(words[1], [.. words[2..]]))],
         question => question.Split('#')[0]);
 
-    /// <summary>The same, with the first 30 topics as its core.</summary>
+    /// <summary>The same, with the first 30 topics as its core, and model answers for every other topic.</summary>
     public static Syllabus WithCore { get; } = Syllabus with
     {
-        Topics = [.. Syllabus.Topics.Select((topic, index) => topic with { IsCore = index < 30 })],
+        Topics =
+        [
+            .. Syllabus.Topics.Select((topic, index) =>
+                topic with { IsCore = index < 30, HasModelAnswer = index % 2 == 0 }),
+        ],
     };
 
     /// <summary>The topics of each module, as they are taught.</summary>
@@ -40,7 +44,10 @@ internal static class SavedSyllabus
             .. words[6..].Select(pair => pair.Split(':')).Select((pair, index) =>
                 new SyllabusQuestion($"{words[1]}#{index}", Number(pair[0]), Number(pair[1]))),
         ],
-        words[5] == "-" ? null : words[5]);
+        words[5] == "-" ? null : words[5])
+    {
+        HasModelAnswer = true,
+    };
 
     private static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);
 }

@@ -159,7 +159,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         Assert.Equal(Label, page.QuerySelector(".board-picture .box text")!.TextContent);
         Assert.Empty(page.QuerySelectorAll(".paper b, main img"));
         var found = page.QuerySelector("#clarify .found")!.TextContent;
-        Assert.Contains("“ask”, “replicas”", found, StringComparison.Ordinal);
+        Assert.Contains($"“{Notes}”", found, StringComparison.Ordinal);
     }
 
     [Fact]
