@@ -60,7 +60,7 @@ public sealed class HearCommandTests : IDisposable
 
     [Theory]
     [InlineData(Header + "lost-read,Asks for the replicas.,How many replicas are there?,yes")]
-    [InlineData(Header + "lost-read,Weighs speed.,That takes about 15 ms,yes")]
+    [InlineData(Header + "lost-read,Weighs speed.,The latency is about 15 ms,yes")]
     [InlineData("Notes\r\nMakes;Said;Point;Mock\r\nTRUE;\"OK; a write goes to the leader\";draws the write;Lost-Read")]
     public void It_hears_questions_estimates_and_rows_from_a_spreadsheet(string table) => Assert.Equal(
         ["""{"made": 1, "heard": 1, "unmade": 0, "misheard": 0}"""], SplitLines(Run(table, "--json")));

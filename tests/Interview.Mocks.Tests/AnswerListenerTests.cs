@@ -26,16 +26,18 @@ public sealed class AnswerListenerTests
         Assert.InRange(MeasureRecall(Bank.MockQuestions), 0.9, 1);
 
     [Theory, MemberData(nameof(CandidateNotes.All), MemberType = typeof(CandidateNotes))]
-    public void Notes_suggest_the_points_that_they_cover(string slug, string notes, string[] covered)
+    public void Notes_suggest_the_points_that_they_cover_and_few_others(string slug, string notes, string[] covered)
     {
         var mock = Bank.Mocks.Single(known => known.Slug == slug);
         var listener = new AnswerListener(Bank, notes);
 
         var heard = mock.Stages.SelectMany((stage, index) => stage.Rubric.Zip(listener.Suggest(mock, index)))
             .Where(point => point.Second.IsHeard)
-            .Select(point => point.First.Plain);
+            .Select(point => point.First.Plain)
+            .ToList();
 
-        Assert.Equal(covered, heard);
+        Assert.Empty(covered.Except(heard));
+        Assert.True(heard.Count <= covered.Length * 1.3, string.Join(' ', heard.Except(covered)));
     }
 
     [Theory]

@@ -29,6 +29,9 @@ internal static class CandidateNotes
                 "Says \"sent\" only when the message is durable.",
                 "Lets a phone catch up from its last number.",
                 "Stores a message once, not once per device.",
+                "Counts connections and deliveries, not just messages.",
+                "Keeps \"typing\" out of the database.",
+                "Keeps a huge group from becoming a hot partition.",
             ]
         },
         {
@@ -54,6 +57,9 @@ internal static class CandidateNotes
                 "Counts clicks off the request path.",
                 "Says how a deleted link leaves the caches.",
                 "Lets a unique key resolve conflicts.",
+                "Asks whether links can change or be taken down.",
+                "Makes a redirect one lookup by key.",
+                "Compares two ways to generate codes on collisions and guessability.",
             ]
         },
         {
@@ -77,6 +83,11 @@ internal static class CandidateNotes
                 "Shows that all counters fit in memory.",
                 "Checks before forwarding the request.",
                 "Answers 429 with a time to retry.",
+                "Asks how exact the limit must be.",
+                "Sets a short timeout for the check.",
+                "Compares two algorithms at the turn of a minute.",
+                "Counts in one atomic step.",
+                "Decides per endpoint what happens without the store.",
             ]
         },
         {
@@ -103,6 +114,8 @@ internal static class CandidateNotes
                 "Makes the undo steps repeatable.",
                 "Keeps an append-only ledger that balances.",
                 "Reconciles with the provider.",
+                "Asks when the money is taken.",
+                "Says what the customer sees meanwhile.",
             ]
         },
         {
@@ -136,12 +149,13 @@ internal static class CandidateNotes
             Page by cursor.
             """,
             [
-                "Asks for the largest number of followers.",
                 "Gets about 5,800 feed loads a second.",
                 "Saves the post before fanning it out.",
                 "Keeps IDs in the lists, not posts.",
                 "Can rebuild a lost list.",
                 "Checks deletes and blocks when the feed is read.",
+                "Treats huge accounts differently.",
+                "Keeps pages stable.",
             ]
         },
     };

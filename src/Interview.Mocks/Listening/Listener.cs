@@ -11,7 +11,7 @@ namespace Interview.Mocks.Listening;
 internal sealed class Listener
 {
     /// <summary>How many consecutive sentences can make a point together.</summary>
-    private const int WindowSentences = 2;
+    private const int WindowSentences = 3;
 
     private static readonly ConditionalWeakTable<MockScript, Listener> ByScript = [];
 
@@ -97,10 +97,8 @@ internal sealed class Listener
         return !point.Heard.Written.IsEmpty || IsAsking(sentence);
     }
 
-    private double ScoreSharedWords(RubricPoint point, Utterance text) => GetSentences(text)
-        .SelectMany(sentence => sentence.Tokens, (_, token) => token.Stem)
-        .Distinct(StringComparer.Ordinal)
-        .Sum(GetMatcher(point).ScoreWord);
+    private double ScoreSharedWords(RubricPoint point, Utterance text) =>
+        GetMatcher(point).ScoreWords(GetSentences(text).SelectMany(sentence => sentence.Tokens));
 
     private PointMatcher GetMatcher(RubricPoint point) =>
         _matchers.GetValue(point, key => new PointMatcher(key, _normalizer, GetWeight));

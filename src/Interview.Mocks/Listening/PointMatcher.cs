@@ -55,7 +55,7 @@ internal sealed partial class PointMatcher
         ];
     }
 
-    /// <summary>Scores a few consecutive sentences.</summary>
+    /// <summary>Scores consecutive sentences. Without a phrase to tie them together, only the first counts.</summary>
     public double Score(List<List<Token>> sentences)
     {
         var tokens = sentences.SelectMany(sentence => sentence).ToList();
@@ -66,32 +66,32 @@ internal sealed partial class PointMatcher
 
         var matches = sentences.SelectMany(_phrases.FindInOrder).ToList();
         var affirmed = matches.FindAll(IsAffirmed);
-        var wordScore = tokens.Where(HasExpectedStance)
-            .Concat(affirmed.SelectMany(match => match.Tokens))
-            .Select(token => token.Stem)
-            .Distinct(StringComparer.Ordinal)
-            .Sum(ScoreWord);
         if (matches.Count > 0)
         {
             var isAffirmed = affirmed.Count * 2 > matches.Count || affirmed.Exists(match => match.IsNegative);
-            return isAffirmed ? wordScore + affirmed.Max(ScorePhrase) : 0;
+            var words = tokens.Where(HasExpectedStance).Concat(affirmed.SelectMany(match => match.Tokens));
+            return isAffirmed ? ScoreWords(words) + affirmed.Max(ScorePhrase) : 0;
+        }
+
+        if (_phrases.FindInOrder(tokens).Any(IsAffirmed))
+        {
+            return ScoreWords(tokens.Where(HasExpectedStance)) + LoosePhraseScore;
         }
 
         // The right words may still come with the wrong number.
-        if (_isAboutNumber)
-        {
-            return 0;
-        }
-
-        var looseMatches = sentences.SelectMany(_phrases.FindInAnyOrder);
-        return wordScore + (looseMatches.Any(IsAffirmed) ? LoosePhraseScore : 0);
+        return _isAboutNumber ? 0 : ScoreWithoutPhrase(sentences[0]);
     }
 
-    /// <summary>How much one word suggests the point; 0 for an unrelated word.</summary>
-    public double ScoreWord(string stem) => _wordScores.GetValueOrDefault(stem);
+    /// <summary>Scores shared vocabulary, regardless of order and stance.</summary>
+    public double ScoreWords(IEnumerable<Token> tokens) => tokens.Select(token => token.Stem)
+        .Distinct(StringComparer.Ordinal)
+        .Sum(stem => _wordScores.GetValueOrDefault(stem));
 
     private static HashSet<string> SelectStems(List<Token> tokens, Stance stance) =>
         tokens.Where(token => token.Stance == stance).Select(token => token.Stem).ToHashSet(StringComparer.Ordinal);
+
+    private double ScoreWithoutPhrase(List<Token> sentence) => ScoreWords(sentence.Where(HasExpectedStance))
+        + (_phrases.FindInAnyOrder(sentence).Any(IsAffirmed) ? LoosePhraseScore : 0);
 
     private double ScorePhrase(PhraseMatch match)
     {

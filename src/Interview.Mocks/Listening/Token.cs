@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Listening;
@@ -8,9 +9,14 @@ internal readonly record struct Token(string Stem, Stance Stance)
     /// <summary>The stem of "not", "never", "doesn't", and the like.</summary>
     public const string Not = "not";
 
+    /// <summary>Some words that are filler in a question carry meaning in a design.</summary>
+    private static readonly FrozenSet<string> FillerWords = Stems.Empty
+        .Except(Stems.Of("constraint number total target big long"), StringComparer.Ordinal)
+        .ToFrozenSet(StringComparer.Ordinal);
+
     public bool IsContent => IsContentWord(Stem);
 
-    public static bool IsContentWord(string stem) => stem is not (Not or Stems.Gap) && !Stems.Empty.Contains(stem);
+    public static bool IsContentWord(string stem) => stem is not (Not or Stems.Gap) && !FillerWords.Contains(stem);
 }
 
 internal enum Stance
