@@ -1,5 +1,11 @@
 # Terms that guides explain on the spot, in alphabetical order. The first mention in a guide shows what the term says.
 
+ACID:
+  says: >-
+    Four properties of a transaction: atomicity (all or nothing), consistency (constraints hold), isolation (it's
+    shielded from concurrent transactions, depending on the level), and durability (a commit survives a crash).
+  topic: concurrency/isolation-levels
+  also: [ACID properties]
 active-active:
   says: Several regions take traffic at the same time, and each one accepts writes.
   topic: replication/multi-region
@@ -132,6 +138,10 @@ circuit breaker:
     through as a test.
   topic: resilience/circuit-breaker
   also: [circuit breakers]
+clustered index:
+  says: An index that stores the table's rows themselves, in key order. In MySQL's InnoDB, it's the primary key.
+  topic: storage/secondary-indexes
+  also: [clustered indexes]
 column store:
   says: A database that keeps all values of a column together, so that sums over a few columns read little data.
   topic: storage/row-column
@@ -153,6 +163,10 @@ compensation:
   says: A transaction that undoes the effect of one that has already committed, such as a refund for a charge.
   topic: transactions/saga
   also: [compensations]
+composite index:
+  says: An index sorted by several columns, in order. It works best for queries that filter on the leftmost ones.
+  topic: storage/secondary-indexes
+  also: [composite indexes, multicolumn index]
 condition variable:
   says: Lets a thread release a lock and sleep until another thread signals that shared state has changed.
   topic: concurrency/threads
@@ -196,6 +210,10 @@ count-min sketch:
     A small grid of counters that estimates how often each key occurred. With increments only, it can count too high,
     but never too low.
   topic: streams/approximate-counting
+covering index:
+  says: An index with every column that a query needs, so the database can skip fetching the rows.
+  topic: storage/secondary-indexes
+  also: [covering indexes]
 CQRS:
   says: >-
     Command query responsibility segregation: one model of the data for writes, and another one that's shaped for reads.
@@ -224,6 +242,10 @@ deterministic simulation:
     Running a whole cluster's code in one process, with a fake clock, network, and disk driven by a seed, so that any
     failure can be repeated.
   topic: operations/testing
+dirty read:
+  says: Reading another transaction's uncommitted write, which may still be rolled back.
+  topic: concurrency/isolation-levels
+  also: [dirty reads]
 dual write:
   says: Writing to two systems without a transaction that covers both. A crash in between leaves them inconsistent.
   topic: transactions/dual-write
@@ -268,6 +290,10 @@ eventual consistency:
   says: A guarantee that if writes stop, all replicas end up with the same data. It doesn't say when.
   topic: consistency/eventual
   also: [eventually consistent]
+eviction policy:
+  says: The rule for which entry a full cache drops to make room, such as the least recently used one.
+  topic: load/ttl-invalidation
+  also: [eviction policies]
 exactly once:
   says: Each message takes effect once. In practice, it's delivered at least once, and the consumer ignores duplicates.
   topic: messaging/exactly-once
@@ -383,6 +409,9 @@ home region:
   says: The region that handles all writes to a record, so that two regions can't make conflicting changes.
   topic: replication/multi-region
   also: [home regions]
+horizontal scaling:
+  says: Adding machines and spreading the work across them. Also called scaling out.
+  topic: fundamentals/scalability
 hot key:
   says: A key that gets so much traffic that it overloads the server it's on.
   topic: load/hot-key
@@ -470,6 +499,12 @@ lease:
   says: A lock that expires after a set time unless its holder renews it.
   topic: concurrency/lock-ttl-lease
   also: [leases]
+LFU:
+  says: >-
+    Least frequently used: a full cache evicts the entry with the fewest uses, so one-time reads rarely displace popular
+    entries.
+  topic: load/ttl-invalidation
+  also: [least frequently used]
 linearizable:
   says: Behaving like a single copy, where each operation takes effect at one instant between its call and its response.
   topic: consistency/linearizability
@@ -491,6 +526,11 @@ lost update:
   says: Two clients read the same value, and both write back a change. The second write overwrites the first.
   topic: concurrency/lost-update
   also: [lost updates]
+LRU:
+  says: >-
+    Least recently used: a full cache evicts the entry that has gone unused the longest.
+  topic: load/ttl-invalidation
+  also: [least recently used]
 LSM tree:
   says: >-
     A log-structured merge tree. It collects writes in memory, writes them out as sorted files, and merges the files
@@ -548,6 +588,12 @@ mutex:
 mutual TLS:
   says: TLS in which both the client and the server present a certificate, so that each side knows who the other is.
   topic: api/service-identity
+MVCC:
+  says: >-
+    Multiversion concurrency control: the database keeps old versions of rows, so a reader sees a snapshot without
+    blocking writers.
+  topic: concurrency/isolation-levels
+  also: [multiversion concurrency control]
 network partition:
   says: A network fault that cuts some nodes off from others while all of them keep running.
   topic: failures/network-partition
@@ -845,6 +891,9 @@ vector clock:
   says: A set of counters, one per process, that shows whether one version came before another or they're concurrent.
   topic: ordering/vector-clock
   also: [vector clocks]
+vertical scaling:
+  says: Moving to a machine with more CPU, memory, or disk. Also called scaling up.
+  topic: fundamentals/scalability
 visibility timeout:
   says: >-
     How long a queue hides a message after a worker has received it. If the worker hasn't deleted it by then, it's

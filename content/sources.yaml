@@ -311,16 +311,31 @@ cashier-2021:
   title: Order of webhooks from Stripe may not be consistent causing subscription to be in incorrect state
   published: Issue 1201, 18 June 2021
   url: https://github.com/laravel/cashier-stripe/issues/1201
+cassandra-ddl:
+  authors: Apache Cassandra project
+  title: 'Cassandra Documentation: Data Definition'
+  published: Documentation of version 5.0
+  url: https://cassandra.apache.org/doc/5.0/cassandra/developing/cql/ddl.html
 cassandra-dynamo:
   authors: Apache Cassandra project
   title: 'Cassandra Documentation: Dynamo'
   published: Documentation of version 5.0
   url: https://cassandra.apache.org/doc/5.0/cassandra/architecture/dynamo.html
+cassandra-hints:
+  authors: Apache Cassandra project
+  title: 'Cassandra Documentation: Hints'
+  published: Documentation of version 5.0
+  url: https://cassandra.apache.org/doc/5.0/cassandra/managing/operating/hints.html
 cassandra-readme:
   authors: Apache Cassandra project
   title: Apache Cassandra
   published: README of the source repository, as of 2025
   url: https://github.com/apache/cassandra
+cassandra-storage-engine:
+  authors: Apache Cassandra project
+  title: 'Cassandra Documentation: Storage Engine'
+  published: Documentation of version 5.0
+  url: https://cassandra.apache.org/doc/5.0/cassandra/architecture/storage-engine.html
 cassandra-tombstones:
   authors: Apache Cassandra project
   title: 'Cassandra Documentation: Tombstones'
@@ -1269,6 +1284,11 @@ myrocks-advantages:
   title: MyRocks advantages over InnoDB
   published: Wiki of the mysql-5.6 repository, 2017
   url: https://github.com/facebook/mysql-5.6/wiki/MyRocks-advantages-over-InnoDB
+mysql-clustered-index:
+  authors: Oracle
+  title: 'MySQL Reference Manual: Clustered and Secondary Indexes'
+  published: Documentation of version 8.4
+  url: https://dev.mysql.com/doc/refman/8.4/en/innodb-index-types.html
 mysql-doublewrite:
   authors: Oracle
   title: 'MySQL Reference Manual: Doublewrite Buffer'
@@ -1521,6 +1541,11 @@ postgresql-explain:
   title: 'PostgreSQL Documentation: 14.1. Using EXPLAIN'
   published: Documentation of version 18
   url: https://www.postgresql.org/docs/18/using-explain.html
+postgresql-glossary:
+  authors: PostgreSQL Global Development Group
+  title: 'PostgreSQL Documentation: Glossary'
+  published: Documentation of version 15
+  url: https://www.postgresql.org/docs/15/glossary.html
 postgresql-hot:
   authors: PostgreSQL Global Development Group
   title: 'PostgreSQL Documentation: Heap-Only Tuples (HOT)'
@@ -1621,6 +1646,11 @@ postgresql-sequences:
   title: 'PostgreSQL Documentation: 9.17. Sequence Manipulation Functions'
   published: Documentation of version 18
   url: https://www.postgresql.org/docs/18/functions-sequence.html
+postgresql-vacuum:
+  authors: PostgreSQL Global Development Group
+  title: 'PostgreSQL Documentation: Routine Vacuuming'
+  published: Documentation of version 15
+  url: https://www.postgresql.org/docs/15/routine-vacuuming.html
 postgresql-wait:
   authors: PostgreSQL Global Development Group
   title: 'doc: Say which LSN gives read-your-writes with WAIT'
@@ -1716,6 +1746,11 @@ redis-count-min:
   title: Count-min sketch
   published: Documentation as of 2024
   url: https://redis.io/docs/latest/develop/data-types/probabilistic/count-min-sketch/
+redis-data-types:
+  authors: Redis
+  title: Understand Redis data types
+  published: Redis documentation, as of 2025
+  url: https://redis.io/docs/latest/develop/data-types/
 redis-delex:
   authors: Redis
   title: 'Redis commands: DELEX'
@@ -1725,6 +1760,11 @@ redis-distributed-locks:
   authors: Redis
   title: Distributed Locks with Redis
   published: Redis documentation, as of 2025
+redis-eviction:
+  authors: Redis
+  title: Key eviction
+  published: Redis documentation, as of 2025
+  url: https://redis.io/docs/latest/develop/reference/eviction/
 redis-geoadd:
   authors: Redis
   title: 'Redis commands: GEOADD'
@@ -1745,11 +1785,21 @@ redis-pfcount:
   title: PFCOUNT
   published: Command reference as of 2026
   url: https://redis.io/docs/latest/commands/pfcount/
+redis-pipelining:
+  authors: Redis
+  title: Redis pipelining
+  published: Redis documentation, as of 2025
+  url: https://redis.io/docs/latest/develop/using-commands/pipelining/
 redis-pubsub:
   authors: Redis
   title: Redis Pub/Sub
   published: Redis documentation, as of 2025
   url: https://redis.io/docs/latest/develop/pubsub/
+redis-replication:
+  authors: Redis
+  title: Redis replication
+  published: Redis documentation, as of 2025
+  url: https://redis.io/docs/latest/operate/oss_and_stack/management/replication/
 redis-setnx:
   authors: Redis
   title: 'Redis commands: SETNX'
@@ -1760,6 +1810,11 @@ redis-time:
   title: 'Redis commands: TIME'
   published: Redis documentation, as of 2025
   url: https://redis.io/docs/latest/commands/time/
+redis-transactions:
+  authors: Redis
+  title: Transactions
+  published: Redis documentation, as of 2025
+  url: https://redis.io/docs/latest/develop/using-commands/transactions/
 redis-wait:
   authors: Redis
   title: 'Redis commands: WAIT'
