@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions;
 
-/// <summary>Half a page on a product or a choice that people search for, from <c>lookups/&lt;slug&gt;.md</c>.</summary>
+/// <summary>One page on a product or a choice that people search for, from <c>lookups/&lt;slug&gt;.md</c>.</summary>
 public sealed class Lookup
 {
     internal Lookup()
