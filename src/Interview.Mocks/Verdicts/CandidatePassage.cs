@@ -29,7 +29,7 @@ internal sealed record CandidatePassage(TranscriptLine? Line, Utterance Words)
 
     public static int CountWords(string text) => SplitWords(text).Length;
 
-    /// <summary>A round's passages, in order and without duplicates or lists of keywords.</summary>
+    /// <summary>A round's passages, in order and without duplicates.</summary>
     public static ImmutableArray<CandidatePassage> ListForRound(Round round)
     {
         var spoken = from line in round.Lines
@@ -41,8 +41,8 @@ internal sealed record CandidatePassage(TranscriptLine? Line, Utterance Words)
         return
         [
             .. spoken.Concat(written)
-                .Where(passage => passage.Text.Length <= MaxLength && (passage.Line is { IsQuestion: true }
-                    || (passage.Words.Length >= MinPassageWords && !Listener.IsKeywordList(passage.Words))))
+                .Where(passage => passage.Text.Length <= MaxLength
+                    && (passage.Words.Length >= MinPassageWords || passage.Line is { IsQuestion: true }))
                 .DistinctBy(passage => ToKey(passage.Text), StringComparer.Ordinal)
                 .Take(MaxPassages),
         ];

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Mocks.Conversation;
+using Interview.Mocks.Listening;
 using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Verdicts;
@@ -12,6 +13,10 @@ internal sealed record PointComparison(
     RubricPoint Point, ImmutableArray<CandidatePassage> Passages, string? Curveball = null)
 {
     public const int OfferedCount = 3;
+
+    /// <summary>Lists of keywords aren't offered. They stay among the others, since shorthand can look alike.</summary>
+    public ImmutableArray<CandidatePassage> Offered { get; } =
+        [.. Passages.Where(passage => !Listener.IsKeywordList(passage.Words)).Take(OfferedCount)];
 
     public static PointComparison Create(Round round, RoundReview review, GradedPoint graded)
     {
