@@ -95,7 +95,8 @@ internal static class StatementResponder
     /// <summary>Answers a list of keywords. It asks once for each question, and then moves on.</summary>
     private static NewMockEvent[]? AskForSentence(Round round, Utterance message)
     {
-        var isCalculation = message.Length <= message.Numbers.Length * MaxWordsPerNumber;
+        var isCalculation = message.Length <= message.Numbers.Length * MaxWordsPerNumber
+            || (!message.Numbers.IsEmpty && message.Text.Contains('=', StringComparison.Ordinal));
         if (isCalculation || !Listener.IsKeywordList(message))
         {
             return null;

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 
 namespace Interview.Questions.Scripts.Matching;
@@ -7,6 +8,8 @@ internal sealed class Giveaways
 {
     private const int Reach = 5;
 
+    private static readonly ConcurrentDictionary<string, Phrase> SharedPhrases = new(StringComparer.Ordinal);
+
     private readonly ImmutableArray<(Phrase[] For, string[] Against)> _intents;
 
     /// <summary>How many intents use a stem.</summary>
@@ -15,7 +18,7 @@ internal sealed class Giveaways
     public Giveaways(ImmutableArray<Intent> intents, Vocabulary vocabulary)
     {
         _intents = [.. intents.Select(intent => (
-            intent.Words.SelectMany(phrase => Phrase.Read(phrase, Read)).ToArray(),
+            intent.Words.SelectMany(phrase => Phrase.Read(phrase, Read)).Select(Share).ToArray(),
             intent.Against.SelectMany(Read).ToArray()))];
         _used = intents.Zip(_intents)
             .SelectMany(one => one.First.Asked.SelectMany(Read).Union(
@@ -25,6 +28,8 @@ internal sealed class Giveaways
 
         // Most phrases are in every mock.
         string[] Read(string text) => Array.ConvertAll(vocabulary.Read(text), string.Intern);
+
+        static Phrase Share(Phrase phrase) => SharedPhrases.GetOrAdd(string.Join(' ', phrase.Parts), phrase);
     }
 
     /// <summary>
