@@ -25,6 +25,7 @@ internal sealed class Giveaways
                 one.Second.For.SelectMany(phrase => phrase.Words), StringComparer.Ordinal))
             .CountBy(stem => stem, StringComparer.Ordinal)
             .ToDictionary(StringComparer.Ordinal);
+        _used.TrimExcess();
 
         // Most phrases are in every mock.
         string[] Read(string text) => Array.ConvertAll(vocabulary.Read(text), string.Intern);

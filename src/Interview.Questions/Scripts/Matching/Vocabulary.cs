@@ -38,6 +38,8 @@ internal sealed class Vocabulary
                 _same[string.Intern(string.Join(' ', key))] = string.Intern(string.Join('-', Stems.Words(group[0])));
             }
         }
+
+        _same.TrimExcess();
     }
 
     /// <summary>A text in lower case, without its typos.</summary>
