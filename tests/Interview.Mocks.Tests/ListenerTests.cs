@@ -30,6 +30,8 @@ public sealed class ListenerTests
     [InlineData("url-shortener", UniqueKey, "We could add a unique constraint. That's a bad idea.")]
     [InlineData("url-shortener", UniqueKey, "A unique constraint on the code? No.")]
     [InlineData("url-shortener", UniqueKey, "I'd skip the unique constraint on the code")]
+    [InlineData("url-shortener", UniqueKey, "I thought about a unique constraint but decided against it")]
+    [InlineData("url-shortener", UniqueKey, "We could add a unique constraint, but that won't scale")]
     [InlineData("url-shortener", UniqueKey, "What is a unique constraint on the code?")]
     [InlineData("url-shortener", "Counts clicks", "I wouldn't send clicks to a queue, just update the row")]
     [InlineData("url-shortener", "Counts clicks", "Click events don't go to a queue")]

@@ -14,7 +14,7 @@ internal static partial class KeywordLists
 
     private const int MaxWordsPerLink = 12;
     private const int MinBareItems = 4;
-    private const double MinBareShare = 0.75;
+    private const double MinBareShare = 0.65;
 
     private static readonly FrozenSet<string> LinkingWords = Stems.Of("""
         the an is are was be has have do does can could will would should may must it its they their them that this

@@ -82,7 +82,8 @@ internal sealed partial class StanceTagger(WordNormalizer normalizer)
 
     /// <summary>"Don't forget the lock", "never reply until it's stored", and conditions don't deny anything.</summary>
     [GeneratedRegex(
-        Not + @" (only|just|forget|ignore|skip)\b|" + Not + @" .{0,80}\b(until|unless|before|without)\b"
+        Not + @" (only|just|forget|ignore|skip)\b|"
+        + Not + @" (?!need|have to|bother|going to bother).{0,80}\b(until|unless|before|without)\b"
         + @"|^\W*(if|when|to avoid)\b",
         Options,
         1000)]
@@ -93,7 +94,8 @@ internal sealed partial class StanceTagger(WordNormalizer normalizer)
         @"(\b(is|are|be|seems|feels)|['’]s) (\w+ly |just )?(out\W*$|ruled out|out of (scope|the question)|overkill"
         + @"|unnecessary|pointless|useless|no good|off the table|a (mistake|waste|non-?starter)"
         + @"|(a|the) (bad|poor|terrible|wrong) (idea|fit|choice|option|tool|approach))"
-        + $@"|{Not} (\w+ly |be |going to )?(needed|necessary|required|worth|an option|a good|work\b|help\b|cut it)",
+        + $@"|{Not} (\w+ly |be |going to )?(needed|necessary|required|worth|an option|a good|the way"
+        + @"|cut it|(work|help|scale|matter)( (here|well|much|at all|for us|at (this|our) \w+))?\W*$)",
         Options,
         1000)]
     private static partial Regex Dismissal { get; }
@@ -113,6 +115,7 @@ internal sealed partial class StanceTagger(WordNormalizer normalizer)
     [GeneratedRegex(
         $@"^\W*(i|we|let)\b.{{0,12}}({Not}( (do|use|need|want|go with|bother)( (that|this|it|one))?)?"
         + @"| (avoid|skip) (that|this)| rule (that|this|it) out)( here| though)?\W*$"
+        + @"|\b(decided?|vote|am|['’]m) against (it|that|this)\b|\b(drop(ped)?|rejected) (that|the|this) idea"
         + @"|^\W*((so|but) )?(no|nope|nah|no need|no thanks|not needed|bad idea|overkill|scratch that)[.!]*$",
         Options,
         1000)]
