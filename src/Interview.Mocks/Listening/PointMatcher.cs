@@ -19,6 +19,9 @@ internal sealed partial class PointMatcher
     /// <summary>Keeps two words of a very short point from counting as full agreement.</summary>
     private const double MinReferenceWeight = 4;
 
+    /// <summary>The same for a point with phrases but no model sentence, whose own wording is weak evidence.</summary>
+    private const double MinWordingWeight = 10;
+
     private readonly RubricPoint _point;
     private readonly PhraseMatcher _phrases;
     private readonly Dictionary<string, double> _wordScores;
@@ -41,7 +44,8 @@ internal sealed partial class PointMatcher
         _mustBeNegated.ExceptWith(SelectStems(reference, Stance.Affirmed));
 
         var stems = reference.Select(token => token.Stem).ToHashSet(StringComparer.Ordinal);
-        var scale = AgreementScore / Math.Max(MinReferenceWeight, stems.Sum(getWeight));
+        var minWeight = point is { Model: null, Heard.Written.IsEmpty: false } ? MinWordingWeight : MinReferenceWeight;
+        var scale = AgreementScore / Math.Max(minWeight, stems.Sum(getWeight));
         _wordScores = stems.ToDictionary(stem => stem, stem => scale * getWeight(stem), StringComparer.Ordinal);
         foreach (var stem in _phrases.ContentWords.Distinct(StringComparer.Ordinal))
         {
