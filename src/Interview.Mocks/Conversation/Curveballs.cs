@@ -37,9 +37,9 @@ internal static class Curveballs
         }
 
         var suppose = round.PickLeastUsed(
-            "The next one is about a part that I haven't seen in your design. Say you had it.",
-            "Again, assume that your design has what this one needs.",
-            "This one goes beyond your design, too.");
+            "The next one is about a part that I haven't heard about. Say you had it.",
+            "Again, assume that you have what this one needs.",
+            "This one may go beyond your answer, too.");
         return ListRemaining(round).Take(1).ToList() is [var other]
             ? [new Cue(CueKind.Talk).Say(suppose), RoundAgenda.Ask(round.LastStage, other)]
             : [];
