@@ -47,7 +47,7 @@ public sealed class VerdictTests
     [Theory]
     [InlineData(Staff, Staff, Mid, "Senior: yes. Staff: yes.")]
     [InlineData(Senior, Senior, None, "Senior: yes. Staff: not yet.")]
-    [InlineData(Staff, Mid, Mid, "Senior: not yet.")]
+    [InlineData(Staff, Mid, Mid, "Senior: not yet. Mid-level: yes.")]
     public void Depth_takes_more_than_half_of_the_dives(int first, int second, int third, string says) =>
         Assert.Equal(says, string.Join(' ', Of(Strong.Value, first, second, third).Sentences));
 
@@ -110,7 +110,7 @@ public sealed class VerdictTests
         Assert.Equal(HiringBarDecision.NotYet, (bar with { Review = bar.Review with { Tests = [] } }).Decision);
 
         var undrawn = PlayedRound.Replay("strong", InterviewLevel.Senior);
-        undrawn.Draw("Box");
+        undrawn.Draw("Client → Load balancer, Load balancer → Service, Service → Database");
         var verdict = Of(undrawn, Senior, Senior, Senior);
 
         Assert.Equal(["Senior: not yet."], verdict.Sentences);
@@ -127,6 +127,32 @@ public sealed class VerdictTests
         Assert.Equal((0, 0), (verdict.Bars[0].Points.Sum, verdict.Bars[0].Flags));
         Assert.All(verdict.Review.Points, point => Assert.Matches("^I didn't hear ", point.Lack));
     }
+
+    [Theory]
+    [InlineData("We get 900,000 writes a second and 5 reads a second.")]
+    [InlineData("I like to feed my dog in the park.")]
+    public void Confirming_a_wrong_or_missing_estimate_leaves_its_test_failed(string answer)
+    {
+        var played = new PlayedRound();
+        played.Skip(1);
+        played.Say(answer);
+
+        var tests = Of(played, Confirm("1.0", answer)).Review.Tests;
+
+        Assert.False(Assert.Single(tests, test => test.Kind == TestKind.Estimate).IsPassed);
+    }
+
+    [Fact]
+    public void An_unrelated_passage_does_not_back_a_deep_dive()
+    {
+        var verdict = Of(
+            Strong.Value, ReviewLog.CreateEvent(new DivePick(1, Staff)), Confirm("3.2", "I like to walk my dog."));
+
+        Assert.Equal(Mid, verdict.Review.Dives[1].Depth);
+    }
+
+    private static NewMockEvent Confirm(string point, string quote) => ReviewLog.CreateEvent(
+        new GradeCorrection(point, new GradeEvidence(Line: null, quote, IsHelped: false, EvidenceSource.Candidate)));
 
     private static RoundVerdict Of(PlayedRound round, params int[] picks) =>
         Of(round, [.. picks.Select((level, dive) => ReviewLog.CreateEvent(new DivePick(dive, level)))]);

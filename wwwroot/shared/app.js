@@ -187,6 +187,20 @@ document.addEventListener("click", (event) => {
   }
 });
 
+// Blazor fails silently when an enhanced form can't reach the server.
+let enhancedForm = null;
+const notSent = Object.assign(document.createElement("p"), { role: "alert", textContent: "No connection. Try again in a moment." });
+document.addEventListener("submit", ({ target }) => {
+  enhancedForm = target.closest("[data-enhance]");
+  notSent.remove();
+}, true);
+addEventListener("unhandledrejection", ({ reason }) => {
+  if (reason instanceof TypeError && /fetch|load failed/i.test(reason.message)) {
+    enhancedForm?.prepend(notSent);
+    enhancedForm = null;
+  }
+});
+
 // The server writes times as they are here, from the next page on. After travel, today's list can't wait for that.
 function reportTimeZone() {
   const readCookie = () => document.cookie.match(/time-zone=[^;]+/)?.[0];

@@ -7,6 +7,8 @@ namespace Interview.Mocks.Conversation;
 /// <summary>Leads through a curveball: the cause, a prediction, the run, a fix, and its price.</summary>
 internal static class Curveballs
 {
+    private const string MoveOnHint = "Move on whenever you're ready.";
+
     /// <summary>The curveball that's awaiting a prediction, or null.</summary>
     public static MockPlace? FindPending(Round round) =>
         round.Open?.Cue is { Move: CueKind.Curveball } cue ? new MockPlace(round.LastStage, cue.Number) : null;
@@ -68,8 +70,8 @@ internal static class Curveballs
             [new Cue(CueKind.Talk).Say("I can only test one of the options, so choose the closest.")],
         { Move: CueKind.Price, Number: var number } when round.Script.Curveballs[number].ModelPrice is { } price
             && StatementResponder.IsStuck(message) =>
-            [new Cue(CueKind.GoOn).Say($"Here's the trade-off of the usual fix. {price}")],
-        { Move: CueKind.Price } => [StatementResponder.Acknowledge(round)],
+            [new Cue(CueKind.GoOn).Say($"Here's the trade-off of the usual fix. {price} {MoveOnHint}")],
+        { Move: CueKind.Price } => [new Cue(CueKind.Ack).Say($"That's all for this one. {MoveOnHint}")],
         _ => null,
     };
 

@@ -71,7 +71,9 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
 
             if (point.Curveballs is not { } part || script.Curveballs.IsEmpty)
             {
-                return Suggest(listener, point);
+                // A phrase can match with the numbers swapped, so only the estimates decide such a point.
+                var suggestion = Suggest(listener, point);
+                return suggestion with { IsHeard = suggestion.IsHeard && estimates.Count < 2 };
             }
 
             var answers = script.Curveballs.Select(curveball => Suggest(listener, ToPoint(curveball, part))).ToList();

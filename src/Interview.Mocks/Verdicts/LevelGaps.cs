@@ -58,6 +58,11 @@ internal sealed class LevelGaps(Round round, HiringBar bar)
             return [];
         }
 
+        if (!round.IsLegacy && !bar.Review.Dives.Any(dive => dive.CanPick))
+        {
+            return [CreateSpeakingStep(round.DiveStage, "I didn't hear answers to the deep dives")];
+        }
+
         var all = bar.Review.Dives.Length;
         var below = bar.Review.Dives.Where(dive => dive.Depth < (int)bar.Level).ToList();
         var how = below.Select(dive => dive.Depth).Distinct().ToList() is [>= 0 and var depth]

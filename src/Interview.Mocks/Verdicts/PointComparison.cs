@@ -22,14 +22,15 @@ internal sealed record PointComparison(
     {
         var point = round.Script.Points.First(point => RuleFindings.GetPosition(point) == graded.Place);
         var replies = review.Passages.Where(passage => FindCurveball(passage, point.Curveballs) is not null).ToList();
-        if (replies.Count == 0)
+        var best = replies.Find(passage => passage.Overlaps(graded.Suggestion))
+            ?? replies.MaxBy(passage => passage.Words.Length);
+        var question = best?.Line!.RepliesTo ?? round.GetLines(CueKind.Curveball).FirstOrDefault();
+        if (point.Curveballs is null or CurveballPart.Fix || question?.Cue?.Number is not { } number)
         {
             return new(point, [.. Rank(review.Passages)]);
         }
 
         // "Says what it costs" has a different model sentence for each curveball.
-        var best = replies.Find(passage => passage.Overlaps(graded.Suggestion)) ?? replies[0];
-        var number = FindCurveball(best, point.Curveballs)!.Value;
         var curveball = round.Script.Curveballs[number];
         point = point.Curveballs == CurveballPart.Cause
             ? point with { Heard = curveball.Cause, Model = curveball.ModelCause }

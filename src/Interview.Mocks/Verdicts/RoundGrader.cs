@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Mocks.Conversation;
+using Interview.Mocks.Estimates;
 using Interview.Mocks.Rounds;
 using Interview.Questions.Scripts;
 
@@ -64,12 +65,15 @@ internal sealed class RoundGrader
             _round.IsLegacy ? LegacyGrader.GradeCurveballs(_round, _findings, points) : [])
         {
             IsLegacy = _round.IsLegacy,
-            LacksDrawing = !_round.IsLegacy && _round.Mock.IsDesign
-                && (_round.Board.Boxes.Length < MinBoxes || _round.Board.Arrows.IsEmpty),
+            LacksDrawing = !_round.IsLegacy && _round.Mock.IsDesign && !HasDrawing(),
             Tests = _round.IsLegacy ? [] : [.. ListEstimateTests(points), .. _curveballTests],
             Passages = _passages,
         };
     }
+
+    /// <summary>The unchanged starter, which takes one click, isn't the candidate's drawing.</summary>
+    private bool HasDrawing() => _round.Board is { Boxes.Length: >= MinBoxes, Arrows.IsEmpty: false }
+        && _round.Board.Boxes.Any(box => box.Name is not ("Client" or "Load balancer" or "Service" or "Database"));
 
     private IEnumerable<int> ListDivesToGrade()
     {
@@ -119,11 +123,16 @@ internal sealed class RoundGrader
             : null;
     }
 
-    /// <summary>An estimate that the app couldn't read, but the candidate confirmed, is only self-assessed.</summary>
+    /// <summary>Numbers that the app couldn't interpret, but the candidate confirmed, are only self-assessed.</summary>
+    private bool IsUnreadableEstimate(RubricPoint point, GradedPoint graded) =>
+        graded is { IsTested: false, Proof.Quote: var quote }
+        && !StatedNumber.In(quote).IsEmpty
+        && point.Numbers.All(number => EstimateChecker.FindIncorrect(_round, number) is null);
+
     private IEnumerable<TestedAnswer> ListEstimateTests(ImmutableArray<GradedPoint> points) =>
         from point in _round.Script.Points
         join graded in points on RuleFindings.GetPosition(point) equals graded.Place
-        where !point.Numbers.IsEmpty && (graded.IsTested || graded.Proof is null)
+        where !point.Numbers.IsEmpty && !IsUnreadableEstimate(point, graded)
         select new TestedAnswer(
             TestKind.Estimate,
             point.Text,
@@ -148,7 +157,7 @@ internal sealed class RoundGrader
         var replies = _round.Lines
             .Where(line => line is { IsCandidates: true, Words.Length: > 0 } && line.Dive == dive);
         var words = replies.Sum(line => CandidatePassage.CountWords(line.Words));
-        var own = _round.Script.Points.Where(point => point.Dive == dive).Select(RuleFindings.GetPosition).ToList();
+        var own = _round.Script.Points.Where(point => point.Dive == dive).ToList();
         var divePrompt = _round.Mock.Stages[_round.DiveStage].Prompts[dive];
         return new GradedDive(dive, divePrompt, [.. replies.Select(ToReviewLine)])
         {
@@ -157,7 +166,12 @@ internal sealed class RoundGrader
             Suggested = _log.Model?.Dives.FirstOrDefault(pick => pick.Dive == dive)?.Level,
             IsBacked = own.Count == 0
                 ? words >= MinFullAnswerWords
-                : points.Any(point => own.Contains(point.Place) && point.Proof is not null),
+                : own.Exists(IsMade),
         };
+
+        // A confirmed passage that has no word in common with its point can't raise the level.
+        bool IsMade(RubricPoint point) =>
+            points.FirstOrDefault(graded => graded.Place == RuleFindings.GetPosition(point))?.Proof is { } proof
+            && (_round.IsLegacy || _round.Listener.IsRelated(point, new Utterance(proof.Quote)));
     }
 }

@@ -7,7 +7,7 @@ namespace Interview.Mocks.Verdicts;
 
 /// <summary>What a hiring manager would say about a solo round.</summary>
 /// <param name="Review">What it rests on.</param>
-/// <param name="Bars">The chosen level, and after a yes the next one; none where the round was too short.</param>
+/// <param name="Bars">The chosen level, and perhaps the one above or below. Empty if the round was too short.</param>
 /// <param name="Reasons">What held the candidate back, as clauses, the weightiest first.</param>
 /// <param name="Overruns">A sentence for each stage that took twice its time.</param>
 /// <param name="Next">What to do about it.</param>
@@ -48,11 +48,7 @@ public sealed record RoundVerdict(
     {
         var (review, session) = (RoundGrader.Grade(round, log), round.Session);
         var times = MockTimes.Of(session, session.Events[^1].At);
-        var own = new HiringBar(session.Level, review);
-        ImmutableArray<HiringBar> bars = own
-            is { Decision: not HiringBarDecision.NotYet, Level: < InterviewLevel.Staff }
-            ? [own, own with { Level = own.Level + 1 }]
-            : [own];
+        var bars = ListBars(new HiringBar(session.Level, review));
         var aim = bars.FirstOrDefault(bar => bar.Decision != HiringBarDecision.Yes) ?? bars[^1];
         var lacks = new LevelGaps(round, aim).ListByPriority().Take(MaxReasons).ToList();
         var isShort = times.Total.TotalMinutes < MinMinutes || times.Stages.Count < MinStages
@@ -71,6 +67,15 @@ public sealed record RoundVerdict(
 
     internal RoundResult ToResult(bool isPlanned) =>
         new(string.Join(' ', Sentences), Review.ComputeScore().Sum, Review.ComputeScore().Count, Next, isPlanned);
+
+    private static ImmutableArray<HiringBar> ListBars(HiringBar own) => own switch
+    {
+        { Decision: not HiringBarDecision.NotYet, Level: < InterviewLevel.Staff } =>
+            [own, own with { Level = own.Level + 1 }],
+        { Decision: HiringBarDecision.NotYet, Level: > InterviewLevel.Mid, Review.IsLegacy: false }
+            when own with { Level = own.Level - 1 } is { Decision: not HiringBarDecision.NotYet } below => [own, below],
+        _ => [own],
+    };
 
     private static IEnumerable<string> DescribeOverruns(Round round, MockTimes times) =>
         from stage in round.Mock.Stages.Index()

@@ -264,7 +264,7 @@ class MockRoom extends HTMLElement {
       this.querySelector("#lines").append(...added);
       this.#layout.heard();
       this.dispatchEvent(new CustomEvent("lines", { detail: added }));
-      this.#scroll(added.find((line) => line.querySelector("scenario-widget")));
+      this.#scroll(added.map((line) => line.querySelector("scenario-widget")?.closest(".bubble")).find(Boolean));
     }
 
     this.#layout.follow(page.querySelector(".room"));
