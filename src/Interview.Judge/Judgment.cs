@@ -17,6 +17,12 @@ public sealed record Judgment(Verdict Verdict, string Message)
     /// </summary>
     public Place? Place { get; init; }
 
+    /// <summary>
+    /// Whether the code is refused for valid Python that the judge lacks, so it may be correct. False for a syntax
+    /// error, a name that the exercise forbids, tampering with the check, and every other verdict.
+    /// </summary>
+    public bool IsUnsupported { get; init; }
+
     /// <summary>What was tried: the docstring of <c>check</c>, or empty.</summary>
     public string Tried { get; init; } = "";
 

@@ -127,7 +127,7 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
     {
         var start = tokens.Take().At;
         return tokens.Sees("from")
-            ? throw tokens.Refuse("The judge supports `yield from` only as a standalone statement.")
+            ? throw tokens.Unsupported("The judge supports `yield from` only as a standalone statement.")
             : tokens.From(start, new Yield(BeginsExpression() ? Commas(Item) : new Literal(null)));
     }
 

@@ -21,7 +21,7 @@ internal sealed partial class Parser
             var body = new Parser(source).Statements(until: TokenKind.End);
             return new(RoutineKind.Module, "<module>", [], body) { At = new(0, source.Length, 1) };
         }
-        catch (RefusedException refusal)
+        catch (RefusedException refusal) when (refusal is not UnsupportedException)
         {
             throw Advice.Improve(refusal, source);
         }
@@ -229,7 +229,7 @@ internal sealed partial class Parser
         var isAbstract = head is { Keywords: ["metaclass"], Arguments: [.., Name("ABCMeta") or Member(_, "ABCMeta")] };
         if (head.Function is Intrinsic || (head.Keywords is not ([] or ["total"]) && !isAbstract))
         {
-            throw new RefusedException("The judge has no metaclasses. Name only the base classes.", start.Line);
+            throw new UnsupportedException("The judge has no metaclasses. Name only the base classes.", start.Line);
         }
 
         var body = new Routine(RoutineKind.Class, name, [new(".bases")], Block()) { At = start };

@@ -1,9 +1,15 @@
 namespace Interview.Judge.Reading;
 
-/// <summary>A syntax error, or Python that the judge doesn't have.</summary>
+/// <summary>Code that the judge won't run, such as a syntax error or a name that the exercise forbids.</summary>
 /// <param name="message">The cause, and what to write instead.</param>
 /// <param name="line">The line, or 0 for the one that is running.</param>
-internal sealed class RefusedException(string message, int line = 0) : Exception(message)
+internal class RefusedException(string message, int line = 0) : Exception(message)
 {
     public int Line => line;
+
+    /// <summary>The file that has the line, or null for the one that is being read.</summary>
+    public Source? File { get; init; }
 }
+
+/// <summary>Valid Python that the judge doesn't have.</summary>
+internal sealed class UnsupportedException(string message, int line = 0) : RefusedException(message, line);

@@ -56,6 +56,8 @@ internal sealed class TokenReader(List<Token> tokens, int depth = 0)
 
     public RefusedException Refuse(string message) => new(message, Next.At.Line);
 
+    public UnsupportedException Unsupported(string message) => new(message, Next.At.Line);
+
     public RefusedException Unexpected(string expected) => Refuse(Next.Kind switch
     {
         TokenKind.Indent => "This line is indented, but the line above doesn't open a block.",

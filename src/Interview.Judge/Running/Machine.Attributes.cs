@@ -65,7 +65,7 @@ internal sealed partial class Machine
         var text = this.TextOf(name);
         var isLibrary = owner.Author == Author.Library || text is "__dict__" or "__mro__" or "__context__";
         return _code.Author != Author.Library && isLibrary && Lacking.Attribute(owner.Name, text) is { } reason
-            ? throw new RefusedException(reason)
+            ? throw new UnsupportedException(reason)
             : Unwind(text == "__enter__"
                 ? this.NewError("TypeError", Pool.Text($"'{owner.Name}' object does not support `with`"))
                 : this.NewError("AttributeError", Pool.Text($"'{owner.Name}' object has no attribute '{text}'")));

@@ -1,4 +1,3 @@
-using Interview.Judge.Reading;
 using Interview.Judge.Running.Builtins;
 using Interview.Judge.Running.Compiling;
 using Interview.Judge.Running.Values;
@@ -64,7 +63,7 @@ internal sealed partial class Machine
             Code code => CallCode(function, code, arguments, then, result),
             Native native => CallNative(native, arguments, then, result),
             Class made => Instantiate(made, arguments, then),
-            Unavailable missing => throw new RefusedException(missing.Reason),
+            Unavailable missing => throw missing.Refusal,
             _ => this.Hook(function, "__call__") is { IsSet: true } hook
                 ? CallNested(hook, arguments.After(function), then, result)
                 : throw this.TypeError($"'{this.ClassOf(function).Name}' object is not callable"),

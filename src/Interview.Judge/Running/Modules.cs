@@ -112,7 +112,7 @@ internal sealed class Modules
     }
 
     public Exception Undefined(Module module, Value name) => Lacking.Builtin(_machine.TextOf(name)) is { } reason
-        ? new RefusedException(reason)
+        ? new UnsupportedException(reason)
         : _machine.Error("NameError", $"name '{_machine.TextOf(name)}' is not defined"
             + (module == Check ? ". The check expects your code to define it." : ""));
 
@@ -124,7 +124,9 @@ internal sealed class Modules
     public Value Import(string module) => _library.TryGetValue(module, out var found)
         && (module != "interview" || LearnerChecks || _machine.Actor() != Author.Learner)
         ? found.Value
-        : Missing(module, Lacking.Import(module));
+        : Missing(module, module == "interview"
+            ? new RefusedException(Lacking.Import(module))
+            : new UnsupportedException(Lacking.Import(module)));
 
     /// <summary>A member of a module; if it can't be had, a value whose use is refused.</summary>
     public Value Import(string module, string member)
@@ -139,10 +141,10 @@ internal sealed class Modules
         var isForAnnotations = module is "typing" or "collections.abc";
         var value = Exports(home, name) ? _machine.MemberOf(home, name)
             : isForAnnotations ? _machine.MemberOf(_library["typing"], _machine.Pool.Text("Any"))
-            : Missing(whole, Lacking.Import(whole));
+            : Missing(whole, new UnsupportedException(Lacking.Import(whole)));
         return Without.FirstOrDefault(banned => Covers(banned, module, value)) is { } answer
             && _machine.Actor() == Author.Learner
-            ? Missing(whole, $"This exercise doesn't allow `{answer}`. Build it from simpler parts.")
+            ? Missing(whole, new($"This exercise doesn't allow `{answer}`. Build it from simpler parts."))
             : value;
     }
 
@@ -163,7 +165,7 @@ internal sealed class Modules
         _machine.Budget.Spend(20);
         var member = _machine.Pool[module] is Module home ? Import(home.Name, _machine.TextOf(name)) : module;
         return _machine.Pool.DefinitionOf(member) is Unavailable missing
-            ? throw new RefusedException(missing.Reason)
+            ? throw missing.Refusal
             : member;
     }
 
@@ -186,7 +188,14 @@ internal sealed class Modules
             && _machine.Pool.DefinitionOf(value) is Class child && child.Is(parent));
     }
 
-    private Value Missing(string name, string reason) => (_unavailable.TryGetValue(reason + name, out var known)
-        ? known
-        : _unavailable[reason + name] = _machine.Pool.Define(new Unavailable(name, reason))).Value;
+    public Value Missing(string name, RefusedException refusal)
+    {
+        var key = $"{name} {refusal.Line} {refusal.Message}";
+        if (!_unavailable.TryGetValue(key, out var placeholder))
+        {
+            placeholder = _unavailable[key] = _machine.Pool.Define(new Unavailable(name, refusal));
+        }
+
+        return placeholder.Value;
+    }
 }

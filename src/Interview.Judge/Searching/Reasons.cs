@@ -1,4 +1,5 @@
 using System.Globalization;
+using Interview.Judge.Reading;
 using Interview.Judge.Running;
 
 namespace Interview.Judge.Searching;
@@ -8,8 +9,12 @@ internal static class Reasons
 {
     private const int MostCharacters = 500;
 
-    public static Judgment Refused(string reason, Place? place) =>
-        new(Verdict.Refused, place is null ? reason : $"{Capitalized(Line(place))}: {reason}") { Place = place };
+    public static Judgment Refused(RefusedException refusal, Place? place) =>
+        new(Verdict.Refused, place is null ? refusal.Message : $"{Capitalized(Line(place))}: {refusal.Message}")
+        {
+            Place = place,
+            IsUnsupported = refusal is UnsupportedException,
+        };
 
     public static Judgment TooMuch(string what, Place? place) =>
         new(Verdict.Unknown, $"{(place is null ? "The code" : Capitalized(Line(place)))} {what}.") { Place = place };

@@ -125,12 +125,13 @@ internal sealed class Trial(string code, Exercise? exercise, Limits limits, Canc
 
     private Judgment Interrupted(Exception cause) => cause switch
     {
-        RefusedException { Line: > 0 } refusal => Reasons.Refused(refusal.Message, new(_reading, refusal.Line)),
-        RefusedException refusal => Reasons.Refused(refusal.Message, _machine.CurrentPlace()),
+        RefusedException { Line: > 0 } refusal => Reasons.Refused(refusal, new(refusal.File ?? _reading, refusal.Line)),
+        RefusedException refusal => Reasons.Refused(refusal, _machine.CurrentPlace()),
         OverBudgetException limit => Reasons.TooMuch(limit.Message, _machine.CurrentPlace() ?? LatestPlace()),
         HaltedException when _machine.Halt == Halt.Failed => Reasons.Broken(_machine.Failure!),
         HaltedException => Reasons.Refused(
-            "This line waits while the file is being loaded. Put a demo under `if __name__ == \"__main__\":`.",
+            new UnsupportedException(
+                "This line waits while the file is being loaded. Put a demo under `if __name__ == \"__main__\":`."),
             _machine.CurrentPlace()),
         _ => new(Verdict.Unknown, "The judge failed on this code. That's a bug in the judge, not in your code.")
         {

@@ -38,7 +38,7 @@ internal static partial class Formatting
         m.Budget.Spend(200);
         var match = Spec.Match(spec) is { Success: true } found
             ? found
-            : throw new RefusedException($"The judge doesn't know the format `{spec}`. Use a simpler one.");
+            : throw new UnsupportedException($"The judge doesn't know the format `{spec}`. Use a simpler one.");
         string Part(string name) => match.Groups[name].Value;
         int? precision = Part("precision") is [_, ..] digits ? int.Parse(digits, null) : null;
         var (sign, text) = value.IsNumber
@@ -66,7 +66,7 @@ internal static partial class Formatting
             var field = match.Groups["field"].Value;
             if (match.Value is "{{" or "}}" || field.AsSpan().ContainsAny('.', '['))
             {
-                return field.Length == 0 ? match.Value[..1] : throw new RefusedException(
+                return field.Length == 0 ? match.Value[..1] : throw new UnsupportedException(
                     "The judge's `format` can't look up attributes or items. Use an f-string.");
             }
 

@@ -74,7 +74,7 @@ internal static class Functions
 
         if (!m.HasAttributes(value))
         {
-            throw new RefusedException("The judge has no `id` or `hash` for this value. Assign your own IDs.");
+            throw new UnsupportedException("The judge has no `id` or `hash` for this value. Assign your own IDs.");
         }
 
         if (!m.Own(value, m.Names.Id).IsSet)

@@ -113,7 +113,7 @@ internal static class Objects
         return m.Heap.KindOf(parent) == Kind.Tuple
             ? m.Elements(parent).Any(each => m.IsSubclass(child, each))
             : m.AsClass(parent) is { Name: "Any", Author: Author.Library }
-                ? throw new RefusedException("The judge can't test for this type. Name a class, such as `dict`.")
+                ? throw new UnsupportedException("The judge can't test for this type. Name a class, such as `dict`.")
             : child.Is(m.AsClass(parent));
     }
 
@@ -121,12 +121,12 @@ internal static class Objects
     public static Class BaseClass(this Machine m, Value value) => m.AsClass(value) is var parent
         && parent.Layout != Kind.Immediate
         ? parent
-        : throw new RefusedException($"The judge can't subclass `{parent.Name}`. Wrap one in your own class instead.");
+        : throw new UnsupportedException($"The judge can't subclass `{parent.Name}`. Wrap one in your own class.");
 
     public static Class AsClass(this Machine m, Value value) => m.Pool.DefinitionOf(value) switch
     {
         Class found => found,
-        Unavailable missing => throw new RefusedException(missing.Reason),
+        Unavailable missing => throw missing.Refusal,
         _ => throw m.TypeError($"a class is needed, not a '{m.ClassOf(value).Name}' object"),
     };
 

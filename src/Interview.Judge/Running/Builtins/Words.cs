@@ -58,7 +58,7 @@ internal static class Words
             ? m.Modules.Import(m.TextOf(a[0]), m.TextOf(a[1]))
             : m.Modules.Import(m.TextOf(a[0])))
         .Command("vm_import_all(module)", (m, a) => m.Modules.ImportAll(m.TextOf(a[0])))
-        .Quiet("vm_refuse(reason)", (m, a) => throw new RefusedException(m.TextOf(a[0])))
+        .Quiet("vm_refuse(reason)", (m, a) => throw new UnsupportedException(m.TextOf(a[0])))
         .Quiet("vm_concatenated(*parts)", (m, a) => m.Join("", m.Elements(a[0])))
         .Quiet("vm_collect(items, item)", (m, a) => m.Extend(a[0], a[1]))
         .Quiet("vm_frozen(items)", (m, a) => m.NewTuple(m.Items(a[0])))
