@@ -24,6 +24,7 @@ internal static class CommandLine
         new DatabaseCommands(defaults).Move(),
         HistoryCommand.Create(),
         JudgeCommand.Create(defaults),
+        MutateCommand.Create(defaults),
         AskCommand.Create(defaults),
         HearCommand.Create(defaults),
     };

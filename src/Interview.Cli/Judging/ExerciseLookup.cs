@@ -1,3 +1,4 @@
+using System.CommandLine;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Reading;
@@ -9,6 +10,18 @@ namespace Interview.Cli.Judging;
 /// <param name="notes">Hears if an encoding was guessed.</param>
 internal sealed class ExerciseLookup(IReadOnlyList<string> banks, TextWriter notes)
 {
+    public static Option<string?> CreateContentOption() =>
+        new("--content") { Description = "The content folder with the exercise.", HelpName = "DIR" };
+
+    /// <summary>Looks in the given content folder, or else in the default and the shipped one.</summary>
+    public static ExerciseLookup Create(string? content, Defaults defaults, TextWriter notes)
+    {
+        string[] banks = content is not null ? [content]
+            : defaults.Shipped is { } shipped ? [defaults.Content, shipped]
+            : [defaults.Content];
+        return new ExerciseLookup(banks, notes);
+    }
+
     /// <summary>The first exercise that fits.</summary>
     /// <exception cref="FormatException">There is none; the message says why.</exception>
     public CodeQuestion Find(string exercise)

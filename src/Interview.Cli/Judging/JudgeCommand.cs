@@ -22,11 +22,7 @@ internal sealed class JudgeCommand(Defaults defaults)
     // For these, the parser would end with 1, which says that the code doesn't hold.
     private readonly Argument<string[]> _surplus = new("SURPLUS") { Hidden = true };
 
-    private readonly Option<string?> _content = new("--content")
-    {
-        Description = "The content folder with the exercise.",
-        HelpName = "DIR",
-    };
+    private readonly Option<string?> _content = ExerciseLookup.CreateContentOption();
 
     private readonly Option<bool> _json = new("--json") { Description = "Write JSON." };
 
@@ -95,11 +91,9 @@ internal sealed class JudgeCommand(Defaults defaults)
         }
 
         var notes = arguments.InvocationConfiguration.Error;
-        string[] banks = arguments.GetValue(_content) is { } named ? [named]
-            : defaults.Shipped is { } shipped ? [defaults.Content, shipped]
-            : [defaults.Content];
+        var lookup = ExerciseLookup.Create(arguments.GetValue(_content), defaults, notes);
         return second is null
             ? (null, SavedFile.Read(first, notes))
-            : (new ExerciseLookup(banks, notes).Find(first), SavedFile.Read(second, notes));
+            : (lookup.Find(first), SavedFile.Read(second, notes));
     }
 }

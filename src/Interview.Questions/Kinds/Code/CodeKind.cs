@@ -18,7 +18,10 @@ internal sealed class CodeKind : IQuestionKind
     public ImmutableArray<string> Keys => ["minutes", "without"];
 
     public ImmutableArray<string> Sections =>
-        [CodeSections.Start, CodeSections.Check, CodeSections.Solution, CodeSections.Mistakes, CodeSections.Say];
+    [
+        CodeSections.Start, CodeSections.Check, CodeSections.Solution, CodeSections.Mistakes, CodeSections.Say,
+        CodeSections.EquivalentMutants,
+    ];
 
     public bool ExplainsItself => true;
 
@@ -45,6 +48,7 @@ internal sealed class CodeKind : IQuestionKind
             Minutes = fields.Has("minutes") ? fields.Whole("minutes", 1, MostMinutes) : UsualMinutes,
             Solutions = solutions,
             Mistakes = sections.NamedMistakes(),
+            EquivalentMutants = sections.ReadEquivalentMutants(),
             Say = say,
             FollowUp = followUp,
             Lines = (start.Line, check.Line),

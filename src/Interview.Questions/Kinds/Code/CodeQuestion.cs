@@ -53,6 +53,9 @@ public sealed record CodeQuestion : Question
     /// <inheritdoc/>
     public override RichText RightAnswer => Listing(Solutions[0].Code);
 
+    /// <summary>The mutants of the model solution that are correct, each with the reason.</summary>
+    internal ImmutableArray<string> EquivalentMutants { get; init; } = [];
+
     /// <summary>The lines of the file with the opening fences of the start and the check.</summary>
     internal (int Start, int Check) Lines { get; init; }
 

@@ -14,6 +14,7 @@ internal sealed class CodeSections(QuestionFile file)
     public const string Check = "Check";
     public const string Solution = "Solution";
     public const string Mistakes = "Mistakes";
+    public const string EquivalentMutants = "Equivalent mutants";
     public const string Say = "Say";
 
     private const string VerdictKey = "verdict:";
@@ -67,6 +68,14 @@ internal sealed class CodeSections(QuestionFile file)
 
         return [.. Cut<HeadingBlock>(blocks).Select(part => Mistake(part.First, part.After)).OfType<CodeMistake>()];
     }
+
+    /// <summary>The text of each list item.</summary>
+    public ImmutableArray<string> ReadEquivalentMutants() =>
+    [
+        .. from list in file.Sections[EquivalentMutants].OfType<ListBlock>()
+           from item in list.OfType<ListItemBlock>()
+           select PlainText.Of([.. item]),
+    ];
 
     /// <summary>What to say, and the follow-up, which begins with its question in bold.</summary>
     public (RichText? Say, CodeFollowUp? FollowUp) Talk()

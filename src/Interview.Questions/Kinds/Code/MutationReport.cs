@@ -1,0 +1,36 @@
+using Interview.Judge;
+using Interview.Judge.Mutation;
+
+namespace Interview.Questions.Kinds.Code;
+
+/// <summary>How well an exercise's check catches small changes to its model solution.</summary>
+/// <param name="Killed">How many mutants fail.</param>
+/// <param name="Undecided">How many get no verdict, as with an endless loop.</param>
+/// <param name="Equivalent">How many hold, and are listed in the exercise as correct.</param>
+/// <param name="Survivors">Those that hold, and aren't listed with a reason.</param>
+/// <param name="StaleEntries">The exercise's entries that match no mutant that holds.</param>
+internal sealed record MutationReport(
+    int Killed, int Undecided, int Equivalent, IReadOnlyList<string> Survivors, IReadOnlyList<string> StaleEntries)
+{
+    public static MutationReport Create(CodeQuestion exercise, CancellationToken cancel = default)
+    {
+        var mutants = MutantGenerator.Generate(exercise.Solutions[0].Code)
+            .ToLookup(mutant => exercise.Judge(mutant.Code, cancel).Verdict, mutant => mutant.Description);
+        var holding = mutants[Verdict.Holds].ToList();
+        var survivors = holding.FindAll(mutant => !exercise.EquivalentMutants.Any(entry => Explains(entry, mutant)));
+        return new MutationReport(
+            mutants[Verdict.Broken].Count() + mutants[Verdict.Stuck].Count() + mutants[Verdict.TooStrict].Count(),
+            mutants[Verdict.Unknown].Count(),
+            holding.Count - survivors.Count,
+            survivors,
+            [.. exercise.EquivalentMutants.Where(entry => !holding.Exists(mutant => Explains(entry, mutant)))]);
+    }
+
+    /// <summary>An entry is the mutant's description, followed by a reason.</summary>
+    private static bool Explains(string entry, string mutant) =>
+        Normalize(entry).StartsWith($"{Normalize(mutant)} ", StringComparison.Ordinal);
+
+    private static string Normalize(string text) => string.Join(
+        ' ',
+        text.Replace("`", "", StringComparison.Ordinal).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+}

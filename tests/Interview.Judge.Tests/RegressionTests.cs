@@ -1,0 +1,23 @@
+namespace Interview.Judge.Tests;
+
+/// <summary>Judges the programs in Regressions.md, each titled with its exercise.</summary>
+[Trait("Category", "Slow")]
+public sealed class RegressionTests
+{
+    private static readonly Dictionary<string, string> Programs =
+        Bank.Listings("Regressions.md").ToDictionary(StringComparer.Ordinal);
+
+    public static TheoryData<string> Titles => [.. Programs.Keys];
+
+    [Theory]
+    [MemberData(nameof(Titles))]
+    public void A_program_gets_the_verdict_in_its_first_line(string title)
+    {
+        var code = Programs[title];
+        var expected = code.Split('\n')[0]["# verdict: ".Length..].Split(" or ");
+
+        var judgment = Bank.Exercises[title.Split('/')[0]].Judge(code, TestContext.Current.CancellationToken);
+
+        Assert.True(expected.Contains(judgment.Verdict.Word()), $"{judgment.Verdict}: {judgment.Message}");
+    }
+}
