@@ -18,14 +18,20 @@ class Future:
         self.__outcome = (None, None)
         self.__callbacks = ()
 
-    @atomic
-    def done(self): return self._stage in ("cancelled", "finished")
+    def _is_done(self): return self._stage in ("cancelled", "finished")
+
+    def __poll(self):
+        vm_disable("Completions")
+        return self._stage
 
     @atomic
-    def running(self): return self._stage == "running"
+    def done(self): return self.__poll() in ("cancelled", "finished")
 
     @atomic
-    def cancelled(self): return self._stage == "cancelled"
+    def running(self): return self.__poll() == "running"
+
+    @atomic
+    def cancelled(self): return self.__poll() == "cancelled"
 
     def result(self, timeout=None):
         value, error = self.__await(timeout)
@@ -39,11 +45,12 @@ class Future:
     @atomic
     def __await(self, timeout):
         """gets the outcome of {}"""
-        if not self.done():
-            if timeout is not None:
-                raise TimeoutError()
-            vm_wait("a future")
-        if self.cancelled():
+        if timeout is not None:
+            vm_disable("Completions, Joins")
+        if not self._is_done():
+            vm_wait("a future", timeout)
+            raise TimeoutError()
+        if self._stage == "cancelled":
             raise CancelledError()
         return self.__outcome
 
@@ -56,7 +63,8 @@ class Future:
     @atomic
     def _finish(self, outcome):
         """completes {}"""
-        if self.done():
+        if self._is_done():
+            vm_disable("Completions")
             raise InvalidStateError(f"the future is {self._stage} already")
         self.__outcome = outcome
         return self.__enter("finished")
@@ -68,7 +76,7 @@ class Future:
 
     @atomic
     def __cancel(self):
-        return self.__enter("cancelled") if self._stage in ("pending", "cancelled") else None
+        return self.__enter("cancelled") if self.__poll() in ("pending", "cancelled") else None
 
     def __enter(self, stage):
         callbacks, self.__callbacks, self._stage = self.__callbacks, (), stage
@@ -76,7 +84,7 @@ class Future:
 
     @atomic
     def set_running_or_notify_cancel(self):
-        if self._stage == "pending":
+        if self.__poll() == "pending":
             self._stage = "running"
         return self._stage == "running"
 
@@ -111,7 +119,8 @@ class ThreadPoolExecutor(Executor):
         self.__most = max_workers or 8
         self.__prefix = thread_name_prefix or "Worker"
         self.__tasks = ()
-        self.__busy = ()
+        self.__busy = 0
+        self._creator = vm_owner()
         self.__is_closed = False
 
     def submit(self, fn, /, *args, **kwargs):
@@ -120,18 +129,23 @@ class ThreadPoolExecutor(Executor):
     @atomic
     def __add(self, fn, args, kwargs):
         """submits a task to {}"""
+        self.__note_caller()
         if self.__is_closed:
             raise RuntimeError("cannot schedule new futures after shutdown")
         task = (Future(), fn, args, kwargs)
-        if len(self.__busy) == self.__most:
+        if self.__busy == self.__most:
+            vm_disable("Submissions, Completions")
             self.__tasks += (task,)
         else:
-            slot = min([slot for slot in range(1, len(self.__busy) + 2) if slot not in self.__busy])
-            self.__busy = tuple(sorted(self.__busy + (slot,)))
-            _Thread(target=self.__work, args=(slot, task), name=f"{self.__prefix} {slot}").start()
+            self.__busy += 1
+            _Thread(target=self.__work, args=(task,), name=vm_unused_name(self.__prefix)).start()
         return task[0]
 
-    def __work(self, slot, task):
+    def __note_caller(self):
+        if self._creator is not vm_owner():
+            vm_disable("Submissions")
+
+    def __work(self, task):
         while task is not None:
             future, fn, args, kwargs = task
             outcome = None
@@ -140,20 +154,20 @@ class ThreadPoolExecutor(Executor):
                     outcome = vm_apply(fn, args, kwargs), None
                 except BaseException as error:
                     outcome = None, error
-            callbacks, task = self.__complete(slot, future, outcome)
+            callbacks, task = self.__complete(future, outcome)
             if callbacks:
                 future._announce(callbacks)
-                task = self.__next(slot)
+                task = self.__next()
 
     @atomic
-    def __complete(self, slot, future, outcome):
+    def __complete(self, future, outcome):
         callbacks = future._finish(outcome) if outcome else ()
-        return callbacks, None if callbacks else self.__next(slot)
+        return callbacks, None if callbacks else self.__next()
 
     @atomic
-    def __next(self, slot):
+    def __next(self):
         if not self.__tasks:
-            self.__busy = tuple([other for other in self.__busy if other != slot])
+            self.__busy -= 1
             return None
         task, self.__tasks = self.__tasks[0], self.__tasks[1:]
         return task
@@ -171,6 +185,7 @@ class ThreadPoolExecutor(Executor):
     @atomic
     def __close(self, drops_tasks):
         """shuts {} down"""
+        self.__note_caller()
         self.__is_closed = True
         dropped, self.__tasks = (self.__tasks, ()) if drops_tasks else ((), self.__tasks)
         return dropped
@@ -198,10 +213,13 @@ def as_completed(fs, timeout=None):
 @atomic
 def _any_done(futures, timeout):
     """gets a future that is done"""
-    done = [future for future in futures if future.done()]
-    if not done and timeout is not None:
+    if timeout is not None:
+        vm_disable("Completions")
+    done = [future for future in futures if future._is_done()]
+    if not done:
+        vm_wait("a future", timeout)
         raise TimeoutError()
-    return choose(*done) if done else vm_wait("a future")
+    return choose(*done)
 
 
 class _Split:
@@ -219,10 +237,18 @@ def wait(fs, timeout=None, return_when=ALL_COMPLETED):
 @atomic
 def _split(futures, timeout, return_when):
     """stops waiting for futures"""
-    done = {future for future in futures if future.done()}
+    if timeout is not None or return_when != ALL_COMPLETED:
+        vm_disable("Completions")
+    done = {future for future in futures if future._is_done()}
     not_done = set(futures) - done
-    if not_done and timeout is None:
-        has_failed = any(not future.cancelled() and future.exception() is not None for future in done)
+    if not_done:
+        has_failed = any(future._stage == "finished" and future.exception() is not None for future in done)
         if not (done and return_when == FIRST_COMPLETED or has_failed and return_when == FIRST_EXCEPTION):
-            vm_wait("a future")
+            vm_wait("a future", timeout)
     return _Split(done, not_done)
+
+
+vm_independent("Joins", Future._Future__await, ThreadPoolExecutor._ThreadPoolExecutor__drain)
+vm_independent("Submissions", ThreadPoolExecutor._ThreadPoolExecutor__add)
+vm_independent("Submissions", ThreadPoolExecutor._ThreadPoolExecutor__close)
+vm_independent("Completions", ThreadPoolExecutor._ThreadPoolExecutor__complete)

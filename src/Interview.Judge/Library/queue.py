@@ -25,9 +25,9 @@ class Queue:
     def put(self, item, block=True, timeout=None):
         """puts an item into {}"""
         if self.full():
-            if not block or timeout is not None:
-                raise Full()
-            vm_wait("room in a queue")
+            if block:
+                vm_wait("room in a queue", timeout)
+            raise Full()
         self._put(item)
         self.unfinished_tasks += 1
 
@@ -35,9 +35,9 @@ class Queue:
     def get(self, block=True, timeout=None):
         """takes an item from {}"""
         if not self._qsize():
-            if not block or timeout is not None:
-                raise Empty()
-            vm_wait("an item in a queue")
+            if block:
+                vm_wait("an item in a queue", timeout)
+            raise Empty()
         return self._get()
 
     def put_nowait(self, item):

@@ -26,7 +26,7 @@ def main_thread():
 
 
 def _with_me(sleepers):
-    return tuple(sorted(sleepers + (vm_me(),)))
+    return tuple(sorted(sleepers + (vm_owner(),)))
 
 
 def _without(sleepers, number):
@@ -42,23 +42,28 @@ class Lock:
     @atomic
     def acquire(self, blocking=True, timeout=-1):
         """takes {}|doesn't get {}"""
+        if not blocking or timeout >= 0:
+            vm_disable("Locks")
         if self._holder is not None:
-            return False if not blocking or timeout >= 0 else vm_wait("a lock")
-        self._holder = vm_me()
+            return vm_wait("a lock", timeout if timeout >= 0 else None) if blocking else False
+        self._holder = vm_owner()
         return True
 
     @atomic
     def release(self, *error):
         """releases {}"""
-        if self._holder is None:
+        if not self._is_mine():
             raise RuntimeError("release unlocked lock")
         self._holder = None
 
     @atomic
     def locked(self):
+        vm_disable("Locks")
         return self._holder is not None
 
     def _is_mine(self):
+        if self._holder is not vm_owner():
+            vm_disable("Locks")
         return self._holder is not None
 
     def _let_go(self):
@@ -82,23 +87,25 @@ class RLock:
     @atomic
     def acquire(self, blocking=True, timeout=-1):
         """takes {}|doesn't get {}"""
-        if self._holder is not None and self._holder is not vm_me():
-            return False if not blocking or timeout >= 0 else vm_wait("a lock")
-        self._holder = vm_me()
+        if not blocking or timeout >= 0:
+            vm_disable("Locks")
+        if self._holder is not None and self._holder is not vm_owner():
+            return vm_wait("a lock", timeout if timeout >= 0 else None) if blocking else False
+        self._holder = vm_owner()
         self.__depth += 1
         return True
 
     @atomic
     def release(self, *error):
         """releases {}"""
-        if self._holder is not vm_me():
+        if self._holder is not vm_owner():
             raise RuntimeError("cannot release un-acquired lock")
         self.__depth -= 1
         if not self.__depth:
             self._holder = None
 
     def _is_mine(self):
-        return self._holder is vm_me()
+        return self._holder is vm_owner()
 
     def _let_go(self):
         depth, self.__depth, self._holder = self.__depth, 0, None
@@ -127,7 +134,7 @@ class Condition:
         self._guard.release()
 
     def wait(self, timeout=None):
-        return self.__wake(self.__sleep(), timeout is not None)
+        return self.__wake(self.__sleep(), timeout)
 
     @atomic
     def __sleep(self):
@@ -138,16 +145,16 @@ class Condition:
         return self._guard._let_go()
 
     @atomic
-    def __wake(self, depth, is_timed):
+    def __wake(self, depth, timeout):
         """wakes up|times out"""
-        is_notified = vm_me() not in self._sleepers
-        if not is_notified and not is_timed:
-            vm_wait("a notify")
+        is_notified = vm_owner() not in self._sleepers
+        if not is_notified:
+            vm_wait("a notify", timeout)
         self._guard._take_back(depth)
         if not is_notified:
-            self._sleepers = _without(self._sleepers, vm_me())
+            self._sleepers = _without(self._sleepers, vm_owner())
         # As in CPython, a waiter whose time has run out can use up a notify until it has the lock back.
-        return is_notified and (not is_timed or choose(True, False))
+        return is_notified and (timeout is None or choose(True, False))
 
     def wait_for(self, predicate, timeout=None):
         while not (result := predicate()):
@@ -188,8 +195,10 @@ class Semaphore:
     @atomic
     def acquire(self, blocking=True, timeout=None):
         """takes a permit from {}|gets no permit from {}"""
+        if not blocking or timeout is not None:
+            vm_disable("Permits")
         if not self._permits:
-            return False if not blocking or timeout is not None else vm_wait("a permit")
+            return vm_wait("a permit", timeout) if blocking else False
         self._permits -= 1
         return True
 
@@ -215,6 +224,7 @@ class BoundedSemaphore(Semaphore):
     def release(self, n=1):
         """adds a permit to {}"""
         if self._permits + n > self.__most:
+            vm_disable("Permits")
             raise ValueError("Semaphore released too many times")
         super().release(n)
 
@@ -242,12 +252,12 @@ class Event:
         self._flag = False
 
     def wait(self, timeout=None):
-        return self.__peek() if timeout is not None else self.__sleep() or self.__wake()
+        return self.__peek(timeout) if timeout is not None else self.__sleep() or self.__wake()
 
     @atomic
-    def __peek(self):
+    def __peek(self, timeout):
         """finds {} set|times out on {}"""
-        return self._flag
+        return self._flag or vm_wait("an event", timeout)
 
     @atomic
     def __sleep(self):
@@ -259,7 +269,7 @@ class Event:
     @atomic
     def __wake(self):
         """wakes up"""
-        return vm_me() not in self._sleepers or vm_wait("an event")
+        return vm_owner() not in self._sleepers or vm_wait("an event")
 
     isSet = is_set
 
@@ -280,7 +290,7 @@ class Barrier:
     def wait(self, timeout=None):
         round, index = self.__arrive()
         if index < self.parties - 1:
-            self.__leave(round, timeout is not None or self.__timeout is not None)
+            self.__leave(round, self.__timeout if timeout is None else timeout)
             return index
         try:
             if self.__action:
@@ -309,10 +319,11 @@ class Barrier:
         self.broken = how == "broken"
 
     @atomic
-    def __leave(self, round, is_timed):
+    def __leave(self, round, timeout):
         """passes {}"""
         if round[0] == "filling":
-            self.abort() if is_timed else vm_wait("a barrier")
+            vm_wait("a barrier", timeout)
+            self.abort()
         if round[0] == "broken":
             raise BrokenBarrierError()
 
@@ -355,11 +366,12 @@ class Thread:
     @atomic
     def join(self, timeout=None):
         """joins {}"""
-        if vm_alive(self):
-            if self is vm_thread():
+        if timeout is not None or self.ident is None:
+            vm_disable("Joins")
+        if vm_join(self):
+            if self.ident == vm_owner() + 1:
                 raise RuntimeError("cannot join current thread")
-            if timeout is None:
-                vm_wait(f"{self.name} to end")
+            vm_wait(f"{self.name} to end", timeout)
         elif self.ident is None:
             raise RuntimeError("cannot join thread before it is started")
 
@@ -423,3 +435,7 @@ def _main_thread():
 currentThread = current_thread
 get_native_id = get_ident
 vm_thread(_main_thread())
+vm_independent("Locks", Lock.release, RLock.release, Condition._Condition__sleep, Condition._Condition__notify)
+vm_independent("Permits", Semaphore.release, BoundedSemaphore.release)
+vm_independent("Starts", Thread._Thread__start)
+vm_independent("Joins", Thread.join)

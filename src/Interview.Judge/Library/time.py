@@ -15,3 +15,7 @@ def sleep(seconds):
     """sleeps"""
     if seconds < 0:
         raise ValueError("sleep length must be non-negative")
+    vm_sleep(seconds)
+
+
+vm_independent("Sleeps", sleep)

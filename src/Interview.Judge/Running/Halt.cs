@@ -36,5 +36,5 @@ internal sealed class PythonException(Value error) : Exception
 /// <summary>The thread halted in Python that built-in code had called.</summary>
 internal sealed class HaltedException() : Exception("The thread has halted.");
 
-/// <summary>A name was assigned again whose reads weren't steps so far: the search has to start over.</summary>
+/// <summary>The program violated an assumption under which steps were merged, so the search starts over.</summary>
 internal sealed class RestartException() : Exception("The search has to start over.");

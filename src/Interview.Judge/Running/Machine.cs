@@ -99,6 +99,7 @@ internal sealed partial class Machine
     public Halt Step(int thread)
     {
         _started.Clear();
+        Delay = Delay.None;
         var frame = Heap[Threads[thread], Thread.Frame];
         var isFirst = Heap[frame, Frame.Next].Payload == 0 && !Heap[frame, Frame.Caller].IsSet;
         var halt = Advance(Threads[thread], hasMoved: isFirst);

@@ -7,7 +7,7 @@ namespace Interview.Judge.Running.Builtins;
 internal static class Sequences
 {
     /// <summary>The items of a tuple or a container, in place; for a dict, keys and values in turn.</summary>
-    public static Span<Value> Items(this Machine m, Value of) =>
+    public static ReadOnlySpan<Value> Items(this Machine m, Value of) =>
         m.Heap.FieldsOf(m.Heap.KindOf(of) == Kind.Tuple ? of : m.Heap[of, Fields.Items]);
 
     public static void Splice(this Machine m, Value of, int at, int count, params ReadOnlySpan<Value> items)

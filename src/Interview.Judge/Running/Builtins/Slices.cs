@@ -49,7 +49,9 @@ internal static class Slices
             case Kind.Dict when value.IsSet: m.Put(of, key, value); break;
             case Kind.Dict: _ = m.Remove(of, key).IsSet ? 0 : throw m.KeyError(key); break;
             case Kind.List when m.Heap.KindOf(key) == Kind.Slice: m.SetSlice(of, key, value); break;
-            case Kind.List or Kind.Deque when value.IsSet: m.Items(of)[(int)m.Position(of, key)] = value; break;
+            case Kind.List or Kind.Deque when value.IsSet:
+                m.Heap.Replace(m.Heap[of, Fields.Items], (int)m.Position(of, key), value);
+                break;
             case Kind.List or Kind.Deque: m.Splice(of, (int)m.Position(of, key), 1); break;
             default: throw m.TypeError($"'{m.ClassOf(of).Name}' object does not support item assignment");
         }

@@ -35,7 +35,8 @@ internal static class Tables
     {
         if (m.IndexOfKey(dict, key) is >= 0 and var at)
         {
-            return m.Items(dict)[at + 1] = value;
+            m.Heap.Replace(m.Heap[dict, Fields.Items], at + 1, value);
+            return value;
         }
 
         m.Append(dict, key, value);

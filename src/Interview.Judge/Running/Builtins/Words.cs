@@ -16,6 +16,7 @@ internal static class Words
         var words = new Natives(machine, machine.Modules.Words);
         DefineChecking(words);
         DefineThreads(words);
+        SchedulingWords.Define(words);
         DefineSyntax(words);
         DefineClasses(words);
     }
@@ -32,24 +33,11 @@ internal static class Words
             m.IsTrue(a[1].Or(true)) || m.Possibilities.GetValueOrDefault(m.TextOf(a[0])));
 
     private static void DefineThreads(Natives words) => words
-
-        // The step can't be taken now. This always comes before the step's first write.
-        .Quiet("vm_wait(reason)", (m, a) =>
-        {
-            m.Block(a[0]);
-            return Value.None;
-        })
-        .Quiet("vm_me()", (m, _) => m.Heap[m.Running, Thread.Number])
-        .Quiet("vm_thread(new=)", (m, a) =>
-            m.Heap[m.Running, Thread.Object] = a[0].Or(m.Heap[m.Running, Thread.Object]))
-        .Quiet("vm_threads()", (m, _) =>
-            m.NewList([.. m.Threads.ToArray().Select(each => m.Heap[each, Thread.Object])]))
         .Quiet("vm_number()", (m, _) => m.Count(Fields.World.LastThread))
         .Quiet("vm_uuid()", (m, _) =>
             m.Heap[m.Running, Thread.LastUuid] = Value.Small(m.Heap[m.Running, Thread.LastUuid].Payload + 1))
         .Quiet("vm_start(number, thread, main, is_process)", (m, a) =>
             Done(() => m.Start(m.Pool.Int(m.IndexOf(a[0])), a[1], a[2], a[3] == Value.True)))
-        .Quiet("vm_alive(thread)", IsAlive)
         .Quiet("vm_sees_threads_end()", (m, _) => m.SeesThreadsEnd)
         .Quiet("vm_sees_tasks_begin()", (m, _) => m.SeesTasksBegin);
 
@@ -99,19 +87,6 @@ internal static class Words
     {
         action();
         return Value.None;
-    }
-
-    private static Value IsAlive(Machine m, Value[] a)
-    {
-        foreach (var thread in m.Threads)
-        {
-            if (m.Heap[thread, Thread.Object] == a[0])
-            {
-                return true;
-            }
-        }
-
-        return false;
     }
 
     private static Value Merged(Machine m, Value[] a)

@@ -46,6 +46,9 @@ internal sealed class Code(Routine routine, Module module) : Definition(routine.
 
     public bool IsAtomic { get; private set; }
 
+    /// <summary>The reduction under which a call is independent of other threads' steps.</summary>
+    public Reductions Reduction { get; set; }
+
     private Code? Atomic { get; set; }
 
     /// <summary>The same code as one step.</summary>

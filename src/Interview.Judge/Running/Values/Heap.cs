@@ -15,9 +15,10 @@ internal sealed class Heap(Budget budget) : IDisposable
     /// <summary>A larger array would be a large object to .NET, which frees those too late for a search.</summary>
     private const int MostInSnapshot = 20_000;
 
-    // A header has the kind in five bits, then this flag, then the length.
+    // A header has the kind in five bits, then these flags, then the length.
     private const int HasRoom = 1 << 5;
-    private const int LengthShift = 6;
+    private const int Constant = 1 << 6;
+    private const int LengthShift = 7;
 
     private readonly Value[] _copy = ArrayPool<Value>.Shared.Rent(Capacity);
 
@@ -28,6 +29,9 @@ internal sealed class Heap(Budget budget) : IDisposable
 
     /// <summary>The object that a snapshot was taken of, once it's loaded.</summary>
     public static Value Root => Value.Of(Tag.Object, 0);
+
+    /// <summary>Whether a block that was marked as constant has changed since the heap was loaded.</summary>
+    public bool HasChangedConstant { get; private set; }
 
     public ref Value this[Value owner, int field] => ref Cells[owner.Payload + 1 + field];
 
@@ -57,6 +61,7 @@ internal sealed class Heap(Budget budget) : IDisposable
     /// <summary>Replaces some items of a block with others, which mustn't be its own.</summary>
     public void Splice(ref Value block, int at, int count, params ReadOnlySpan<Value> items)
     {
+        HasChangedConstant |= IsConstant(block);
         var old = FieldsOf(block);
         var length = old.Length - count + items.Length;
         var hasRoom = block.IsSet && (Cells[block.Payload].Payload & HasRoom) != 0;
@@ -78,6 +83,18 @@ internal sealed class Heap(Budget budget) : IDisposable
         items.CopyTo(fields[at..]);
         Cells[block.Payload] = Header(Kind.Block + (hasRoom ? HasRoom : 0), length);
     }
+
+    public void Replace(Value block, int at, Value item)
+    {
+        HasChangedConstant |= IsConstant(block);
+        FieldsOf(block)[at] = item;
+    }
+
+    /// <summary>Records the assumption that a block never changes again.</summary>
+    public void MarkConstant(Value block) =>
+        Cells[block.Payload] = Value.Of(Tag.Header, Cells[block.Payload].Payload | Constant);
+
+    public bool IsConstant(Value block) => block.IsSet && (Cells[block.Payload].Payload & Constant) != 0;
 
     public void Append(ref Value block, params ReadOnlySpan<Value> items) =>
         Splice(ref block, FieldsOf(block).Length, 0, items);
@@ -115,6 +132,7 @@ internal sealed class Heap(Budget budget) : IDisposable
         budget.Spend(snapshot.Length / 32);
         snapshot.CopyTo(Cells, 0);
         Top = snapshot.Length;
+        HasChangedConstant = false;
     }
 
     /// <summary>Adds the objects of a snapshot to those that are there.</summary>

@@ -1,0 +1,90 @@
+using Interview.Judge.Running.Values;
+using Thread = Interview.Judge.Running.Values.Fields.Thread;
+
+namespace Interview.Judge.Running.Builtins;
+
+/// <summary>The functions through which the library waits, identifies threads, and declares reductions.</summary>
+internal static class SchedulingWords
+{
+    private const Reductions Anonymity = Reductions.Symmetry | Reductions.Completions | Reductions.Submissions;
+
+    public static void Define(Natives words) => words
+        .Quiet("vm_wait(reason, timeout=)", (m, a) => Wait(m, a[0], a[1]))
+        .Command("vm_sleep(seconds)", (m, a) =>
+            m.RecordDelay(Delay.Sleep, m.RealOf(a[0]), m.Pool.Text("a long sleep to end")))
+        .Quiet("vm_me()", (m, _) => m.Heap[IdentifyRunning(m), Thread.Number])
+        .Quiet("vm_thread(new=)", (m, a) =>
+            m.Heap[IdentifyRunning(m), Thread.Object] = a[0].Or(m.Heap[m.Running, Thread.Object]))
+
+        // Unlike vm_me, this preserves symmetry. Store it only in _holder, _creator, or _sleepers.
+        .Quiet("vm_owner()", (m, _) => m.Heap[m.Running, Thread.Number])
+        .Quiet("vm_threads()", (m, _) => ListThreads(m))
+        .Quiet("vm_alive(thread)", (m, a) => m.Items(ListThreads(m)).Contains(a[0]))
+        .Quiet("vm_join(thread)", (m, a) => Join(m, a[0]))
+        .Quiet("vm_unused_name(prefix)", (m, a) => FindUnusedName(m, m.Str(a[0])))
+        .Command("vm_disable(reductions)", (m, a) => m.Disable(Enum.Parse<Reductions>(m.TextOf(a[0]))))
+        .Command("vm_independent(reduction, *functions)", DeclareIndependent);
+
+    /// <summary>Blocks, or times out and returns false. It always comes before the step's first write.</summary>
+    private static Value Wait(Machine machine, Value reason, Value timeout)
+    {
+        if (timeout.IsGiven)
+        {
+            machine.RecordDelay(Delay.Timeout, machine.RealOf(timeout), reason);
+        }
+        else
+        {
+            machine.Block(reason);
+        }
+
+        return false;
+    }
+
+    private static Value IdentifyRunning(Machine machine)
+    {
+        if (machine.Running != machine.Threads[0])
+        {
+            machine.Disable(Anonymity);
+        }
+
+        return machine.Running;
+    }
+
+    private static Value ListThreads(Machine machine)
+    {
+        machine.Disable(Anonymity | Reductions.Starts);
+        return machine.NewList([.. machine.Threads.ToArray().Select(thread => machine.Heap[thread, Thread.Object])]);
+    }
+
+    /// <summary>Whether the caller of <c>join</c> has to wait.</summary>
+    private static bool Join(Machine machine, Value threadObject)
+    {
+        foreach (var thread in machine.Threads)
+        {
+            if (machine.Heap[thread, Thread.Object] == threadObject)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private static Value FindUnusedName(Machine machine, string prefix)
+    {
+        var attribute = machine.Pool.Text("name");
+        var names = Array.ConvertAll(
+            machine.Threads.ToArray(), thread => machine.Own(machine.Heap[thread, Thread.Object], attribute));
+        return Enumerable.Range(1, names.Length + 1)
+            .Select(number => machine.Pool.Text($"{prefix} {number}"))
+            .First(name => !names.Contains(name));
+    }
+
+    private static void DeclareIndependent(Machine machine, Value[] arguments)
+    {
+        foreach (var function in machine.Elements(arguments[1]))
+        {
+            machine.CodeOfFunction(function)!.Reduction = Enum.Parse<Reductions>(machine.TextOf(arguments[0]));
+        }
+    }
+}
