@@ -32,6 +32,9 @@ public sealed record Judgment(Verdict Verdict, string Message)
     /// <summary>A shortest run that is broken or stuck; empty for other verdicts.</summary>
     public ImmutableArray<RunStep> Run { get; init; } = [];
 
+    /// <summary>A likely cause that the run alone doesn't reveal, such as the wrong clock; usually empty.</summary>
+    public string Advice { get; init; } = "";
+
     /// <summary>False if there were too many states to be sure that no shorter run fails.</summary>
     public bool RunIsShortest { get; init; } = true;
 

@@ -10,7 +10,7 @@ namespace Interview.Judge;
 /// <remarks>A step on a line of the check never quotes the check, which an assessment keeps to itself.</remarks>
 public sealed record RunStep(int Thread, Place Place, string Did, string Told)
 {
-    /// <summary>What the check says meanwhile, such as "The lease of A expires."</summary>
+    /// <summary>The check's comment on the step, such as why it fails.</summary>
     public ImmutableArray<string> Said { get; init; } = [];
 
     /// <summary>Whether a reader needs it to understand the run; the others can be folded.</summary>
@@ -19,13 +19,22 @@ public sealed record RunStep(int Thread, Place Place, string Did, string Told)
     /// <summary>The shared data after the step.</summary>
     public ImmutableArray<Field> Fields { get; init; } = [];
 
+    /// <summary>The arguments and local variables of the running function; empty on a line of the check.</summary>
+    public ImmutableArray<Field> Locals { get; init; } = [];
+
+    /// <summary>Whether it's an event that the check reports, such as an expiry, and not the thread's doing.</summary>
+    public bool IsEvent { get; init; }
+
+    /// <summary>If it summarizes a finished single-threaded call, the steps of that call; otherwise empty.</summary>
+    public ImmutableArray<RunStep> Details { get; init; } = [];
+
     /// <summary>Where each thread stands after the step, in the order of <see cref="Judgment.Threads"/>.</summary>
     public ImmutableArray<ThreadStanding> Standings { get; init; } = [];
 }
 
-/// <summary>An attribute or a global, as a run shows it.</summary>
+/// <summary>An attribute or a variable, as a run shows it.</summary>
 /// <param name="Name">Its name, such as <c>items</c>.</param>
-/// <param name="Value">Its value in at most 60 characters, such as <c>['a1']</c> or <c>held by Producer 1</c>.</param>
+/// <param name="Value">Its value in at most 200 characters, such as <c>['a1']</c> or <c>held by Producer 1</c>.</param>
 /// <param name="Changed">Whether this step changed it.</param>
 public sealed record Field(string Name, string Value, bool Changed);
 

@@ -41,7 +41,7 @@ public sealed class JudgeCommandTests : IDisposable
 
         Assert.StartsWith($"{File}: broken", output, StringComparison.Ordinal);
         Assert.All(
-            ["An update was lost.", "A shortest run:", $"{File}:6", "A common mistake: No lock at all."],
+            ["An update was lost.", "A shortest run:", "state: ", $"{File}:6", "A common mistake: No lock at all."],
             words => Assert.Contains(words, output, StringComparison.Ordinal));
     }
 

@@ -54,9 +54,9 @@ public sealed class StoryTests
 
         Assert.Equal("A waits for a lock on line 5. B waits for a lock on line 5.", judgment.Message);
         Assert.Equal(
-            ["Takes `locks[i]`", "Waits forever for `locks[1 - i]`"],
+            ["Takes `locks[0]` (Lock 1)", "Waits forever for `locks[1]`"],
             judgment.Run.Where(step => step is { Matters: true, Thread: 1 }).Select(step => step.Did));
-        Assert.Equal("[held by A, held by B]", Assert.Single(judgment.Run[^1].Fields).Value);
+        Assert.Equal("[Lock 1 (held by A), Lock 2 (held by B)]", Assert.Single(judgment.Run[^1].Fields).Value);
         Assert.All(judgment.Run[^1].Standings, standing => Assert.Equal(ThreadStatus.Waiting, standing.Status));
     }
 

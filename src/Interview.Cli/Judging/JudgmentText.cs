@@ -29,6 +29,11 @@ internal sealed class JudgmentText(TextWriter output, string path)
             output.WriteLine(judgment.Message);
         }
 
+        if (judgment.Advice.Length > 0)
+        {
+            output.WriteLine(judgment.Advice);
+        }
+
         WriteRun(judgment);
         if (mistake is not null)
         {
@@ -56,11 +61,23 @@ internal sealed class JudgmentText(TextWriter output, string path)
         foreach (var (index, step) in judgment.Run.Index())
         {
             output.WriteLine($"{index + 1,4}  {Name(step.Place).PadRight(width)}  {step.Told}");
-            foreach (var said in step.Said.Where(said => said != judgment.Message))
+
+            // The first and the last step show all values, and the others only what has changed.
+            var showsAll = index == 0 || index == judgment.Run.Length - 1;
+            var notes = step.Said.Where(comment => comment != judgment.Message)
+                .Append(FormatFields("locals", step.Locals.Where(field => showsAll || field.Changed)))
+                .Append(FormatFields("state", step.Fields.Where(field => showsAll || field.Changed)));
+            foreach (var note in notes.Where(note => note.Length > 0))
             {
-                output.WriteLine($"{"".PadRight(width + 8)}{said}");
+                output.WriteLine($"{"".PadRight(width + 10)}{note}");
             }
         }
+    }
+
+    private static string FormatFields(string label, IEnumerable<Field> fields)
+    {
+        var text = string.Join("; ", fields.Select(field => $"{field.Name} = {field.Value}"));
+        return text.Length == 0 ? "" : $"{label}: {text}";
     }
 
     private string Name(Place place) => $"{(place.Source == Source.Check ? "check" : path)}:{place.Line}";

@@ -1,3 +1,4 @@
+using Interview.Judge.Reading;
 using Interview.Judge.Running.Compiling;
 using Interview.Judge.Running.Values;
 
@@ -11,6 +12,15 @@ internal interface IObserver
 
     /// <summary>It wrote or deleted an attribute, an item, or a variable that others can see.</summary>
     void Wrote(Value value);
+
+    /// <summary>It assigned a local variable.</summary>
+    void AssignedLocal();
+
+    /// <summary>It's about to read, write, or delete the item with this key.</summary>
+    void Indexed(Value key);
+
+    /// <summary>It called <c>print</c>.</summary>
+    void Printed(Value[] items, Value separator);
 
     /// <summary>It tested the condition of an <c>if</c> or a <c>while</c>.</summary>
     void Tested(bool outcome);
@@ -37,7 +47,10 @@ internal interface IObserver
 }
 
 /// <summary>A call in progress, and the instruction that it's at.</summary>
-internal readonly record struct Position(Code Code, int Index)
+/// <remarks>The frame is valid only until the heap is loaded again.</remarks>
+internal readonly record struct Position(Code Code, int Index, Value Frame)
 {
+    public Node Syntax => Code.Sites[Index];
+
     public Place Place => new(Code.Author == Author.Check ? Source.Check : Source.Code, Code.Instructions[Index].Line);
 }

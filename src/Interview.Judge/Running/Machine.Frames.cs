@@ -11,6 +11,9 @@ internal sealed partial class Machine
     /// <summary>CPython's recursion limit.</summary>
     private const int MostDepth = 1000;
 
+    /// <summary>A replay keeps dead locals in order to show them, as long as the state stays small.</summary>
+    private const int MaxHeapWithDeadLocals = 10_000;
+
     // The running frame, unpacked. Variables and top are addresses in the heap.
     private Value _frame;
     private Code _code = null!;
@@ -57,7 +60,7 @@ internal sealed partial class Machine
     {
         for (; frame.IsSet; (frame, lag) = (Heap[frame, Frame.Caller], 1))
         {
-            yield return new(CodeOf(frame), Math.Max(0, Heap[frame, Frame.Next].Payload - lag));
+            yield return new(CodeOf(frame), Math.Max(0, Heap[frame, Frame.Next].Payload - lag), frame);
         }
     }
 
@@ -95,7 +98,8 @@ internal sealed partial class Machine
     {
         var code = CodeOf(frame);
         var slots = Heap.FieldsOf(frame)[Frame.Count..];
-        var live = code.Live[Heap[frame, Frame.Next].Payload - lag];
+        var keepsLocals = Observer is not null && code.Author != Author.Check && Heap.Top < MaxHeapWithDeadLocals;
+        var live = keepsLocals ? ulong.MaxValue : code.Live[Heap[frame, Frame.Next].Payload - lag];
         for (var i = 0; i < code.Variables.Length && i < 64; i++)
         {
             slots[i] = ((live >> i) & 1) == 0 ? Value.Unset : slots[i];
@@ -144,7 +148,7 @@ internal sealed partial class Machine
 
     private bool Return(Value value)
     {
-        var from = new Position(_code, _next - 1);
+        var from = new Position(_code, _next - 1, _frame);
         var (then, result) = Exit();
         Observer?.Returned(from, value);
         return Deliver(result.Or(value), then);

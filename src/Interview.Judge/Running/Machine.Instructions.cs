@@ -137,6 +137,7 @@ internal sealed partial class Machine
     private bool LoadItem()
     {
         var (key, of) = (Pop(), Pop());
+        Observer?.Indexed(key);
         if (this.Hook(of, "__getitem__") is { IsSet: true } hook)
         {
             return Call(hook, new(of, [key]), Then.Push);
@@ -161,6 +162,7 @@ internal sealed partial class Machine
     private bool StoreItem()
     {
         var (key, of, value) = (Pop(), Pop(), Pop());
+        Observer?.Indexed(key);
         if (this.Hook(of, value.IsSet ? "__setitem__" : "__delitem__") is { IsSet: true } hook)
         {
             return Call(hook, new(of, value.IsSet ? [key, value] : [key]), Then.Drop);

@@ -86,6 +86,7 @@ internal sealed partial class Machine
     private bool StoreLocal(int variable)
     {
         _cells[_variables + variable] = Pop();
+        Observer?.AssignedLocal();
         return true;
     }
 

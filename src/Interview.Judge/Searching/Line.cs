@@ -15,6 +15,15 @@ internal sealed class Line(int thread, Place place)
 
     public List<(string Name, string Value)> Fields { get; set; } = [];
 
+    public List<(string Name, string Value)> Locals { get; set; } = [];
+
+    public EntryCall? Call { get; init; }
+
+    public bool IsEvent { get; init; }
+
+    /// <summary>Whether the thread's next action needs a new line, even at the same place.</summary>
+    public bool IsClosed { get; set; }
+
     public SortedDictionary<int, ThreadStanding> Standings { get; set; } = [];
 
     /// <summary>Whether the thread ends with it.</summary>
@@ -29,7 +38,7 @@ internal sealed class Line(int thread, Place place)
     {
         if (Deeds.Count == 0)
         {
-            return new(index, place, Said[^1], string.Join(' ', Said));
+            return new(index, place, Said[^1], string.Join(' ', Said)) { IsEvent = IsEvent };
         }
 
         var phrases = Deeds.CountBy(deed => deed.Phrase).TakeLast(MostDeeds)
@@ -54,6 +63,9 @@ internal enum Weight
 
     /// <summary>A read or a test, on which the thread acts later.</summary>
     Decision,
+
+    /// <summary>The start of a callback that hasn't returned yet.</summary>
+    OpenCall,
     Change,
     Failure,
 }

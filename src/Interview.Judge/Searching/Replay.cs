@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Interview.Judge.Running;
 using Interview.Judge.Running.Values;
 
@@ -14,25 +13,36 @@ internal sealed class Replay(Machine machine, Sources sources)
 
     public Judgment Judge(State start, IReadOnlyList<Move> moves)
     {
-        var end = moves is [.., var move] ? move.Next : start;
-        var failure = end.Failure;
-        var story = new Story(machine, sources, _cast);
+        var failure = (moves is [.., var move] ? move.Next : start).Failure;
         try
         {
-            machine.Budget.Renew();
-            Tell(start.Heap, moves, story);
+            return Narrate(start, moves, failure);
         }
         catch (OverBudgetException)
         {
+            machine.Observer = null;
             return failure is null ? new(Verdict.Stuck, "The check can't finish anymore.") : Reasons.Broken(failure);
         }
+    }
+
+    private Judgment Narrate(State start, IReadOnlyList<Move> moves, Failure? failure)
+    {
+        var values = new ValueFormatter(machine, _cast);
+        var scene = new Scene(machine, sources, values);
+        var transcript = new Transcript(machine, _cast, scene);
+        var story = new Story(machine, sources, scene, values, transcript);
+        machine.Budget.Renew();
+        machine.Load(start.Heap);
+        scene.WatchGlobalServices();
+        var end = Tell(machine.Snapshot(), moves, story, transcript);
 
         machine.Budget.Renew();
-        var last = failure is null ? _cast.Standings(end.Heap) : [];
+        var last = failure is null ? _cast.Standings(end) : [];
+        story.EndStuck(_cast, last);
         var judgment = failure is null
             ? Reasons.Stuck([.. last.Select(each => (_cast[each.Key], each.Value))])
             : Reasons.Broken(failure);
-        var lines = story.End(last)[^Math.Min(MostTold, story.Count)..];
+        var lines = transcript.Lines.TakeLast(MostTold).ToList();
         List<int> threads = [.. lines.Select(line => line.Thread).Prepend(0).Distinct().Order()];
         var ending = failure is null
             ? string.Join(' ', last.Select(each => $"{each.Key} {each.Value.WaitsFor}"))
@@ -40,12 +50,14 @@ internal sealed class Replay(Machine machine, Sources sources)
         return judgment with
         {
             Threads = [.. threads.Select(number => _cast[number])],
-            Run = Steps(lines, threads),
+            Run = new StepBuilder(lines, threads, _cast).Build(),
+            Advice = story.Advice,
             Outline = $"{story.Outline} {ending}",
         };
     }
 
-    private void Tell(Value[] state, IReadOnlyList<Move> moves, Story story)
+    /// <summary>Takes the steps, and returns the last state.</summary>
+    private Value[] Tell(Value[] state, IReadOnlyList<Move> moves, Story story, Transcript transcript)
     {
         var after = new List<(List<Line> Lines, Value[] State)>();
         foreach (var (index, move) in moves.Index())
@@ -61,7 +73,7 @@ internal sealed class Replay(Machine machine, Sources sources)
             }
 
             state = move.Next.Failure is null ? machine.Snapshot() : state;
-            after.AddRange(story.TakeChanged() is [_, ..] lines ? [(lines, state)] : []);
+            after.AddRange(transcript.TakeChanged() is [_, ..] lines ? [(lines, state)] : []);
         }
 
         // Only now: a step that is merely tried can make the machine end later steps sooner.
@@ -70,41 +82,7 @@ internal sealed class Replay(Machine machine, Sources sources)
             var standings = _cast.Standings(heap);
             lines.ForEach(line => line.Standings = standings);
         }
-    }
 
-    /// <summary>Whether a thread takes a lock while one that has been woken up needs one, too.</summary>
-    private static bool CutsIn(List<Line> lines, int index) =>
-        index > 0 && lines[index].Deeds.Exists(deed => deed.Phrase.StartsWith("takes `", StringComparison.Ordinal))
-        && lines[index - 1].Standings.Any(other => other.Key != lines[index].Thread
-            && lines.Skip(index).FirstOrDefault(line => line.Thread == other.Key) is { Deeds: [(_, "wakes up"), ..] }
-            && other.Value.Status == ThreadStatus.Ready);
-
-    private ImmutableArray<RunStep> Steps(List<Line> lines, List<int> threads)
-    {
-        var (started, before) = (new HashSet<int>(), new List<(string Name, string Value)>());
-        var last = lines.FindLastIndex(line => line.Place.Source == Source.Code);
-        var steps = ImmutableArray.CreateBuilder<RunStep>();
-        foreach (var (index, line) in lines.Index())
-        {
-            // A thread stands on the line that is told, unless that is where its step has ended and it now waits.
-            var isInside = lines.ElementAtOrDefault(index + 1)?.Standings == line.Standings && !line.IsWait;
-            started.UnionWith([line.Thread, .. line.Standings.Keys]);
-            ThreadStanding Standing(int thread) => line.Standings.GetValueOrDefault(thread) switch
-            {
-                var own when thread == line.Thread && (isInside || own?.Place != line.Place) && !line.IsLast =>
-                    new(ThreadStatus.Ready, line.Place, ""),
-                null => new(started.Contains(thread) ? ThreadStatus.Ended : ThreadStatus.NotStarted, null, ""),
-                var other => other,
-            };
-            steps.Add(line.ToStep(threads.IndexOf(line.Thread), _cast[line.Thread]) with
-            {
-                Matters = line.Matters || index >= last || CutsIn(lines, index),
-                Fields = [.. line.Fields.Select(f => new Field(f.Name, f.Value, index > 0 && !before.Contains(f)))],
-                Standings = [.. threads.Select(Standing)],
-            });
-            before = line.Fields;
-        }
-
-        return steps.ToImmutable();
+        return state;
     }
 }

@@ -1,92 +1,147 @@
 using Interview.Judge.Running;
 using Interview.Judge.Running.Builtins;
 using Interview.Judge.Running.Values;
+using Frame = Interview.Judge.Running.Values.Fields.Frame;
 using Thread = Interview.Judge.Running.Values.Fields.Thread;
 using World = Interview.Judge.Running.Values.Fields.World;
 
 namespace Interview.Judge.Searching;
 
-/// <summary>The shared data that a story shows: the judged code's objects and globals, and its services.</summary>
-internal sealed class Scene(Machine machine, Cast cast)
+/// <summary>The data that a run shows: the judged code's objects, globals, and locals, and its services.</summary>
+/// <remarks>
+/// A class of the check lists its real state in <c>_shown</c>. If none does, a service shows all its attributes.
+/// </remarks>
+internal sealed class Scene(Machine machine, Sources sources, ValueFormatter values)
 {
-    private const int MostObjects = 4;
-    private const int MostFields = 8;
+    private const int MaxObjectsPerAuthor = 4;
+    private const int MaxFieldsPerAuthor = 8;
+    private const int MaxLocals = 12;
 
-    private Span<Value> Watched => machine.Heap.FieldsOf(machine[World.Watched]);
+    private readonly WatchList _watched = new(machine);
+    private readonly bool _checkListsState = sources.Check.Split('\n')
+        .Any(line => line.Split('=')[0].Split(':')[0].Trim() == "_shown");
 
-    /// <summary>
-    /// Shows an object from now on, if the judged code is given it or the check makes one of its classes.
-    /// </summary>
+    /// <summary>Indexes into the watch list, with the most recently used object last.</summary>
+    private readonly List<int> _objects = [];
+
+    /// <summary>Shows an object from now on, if it's a service or the check uses it directly.</summary>
     public void Watch(Value instance)
     {
-        var owner = machine.ClassOf(instance);
-        if (owner.Author == Author.Library || owner.IsError || !machine.HasAttributes(instance)
-            || Watched.Length == MostObjects || Watched.Contains(instance))
+        if (ShouldShow(instance) && _watched.GetOrAdd(instance) is { } index)
         {
-            return;
+            _objects.Remove(index);
+            _objects.Add(index);
+        }
+    }
+
+    /// <summary>Watches the services that the check created while it was loading.</summary>
+    public void WatchGlobalServices()
+    {
+        foreach (var (_, value) in GetGlobals(machine[World.Memory], machine.Modules.Check))
+        {
+            Watch(value);
+        }
+    }
+
+    public List<(string Name, string Value)> GetFields()
+    {
+        var globals = GetGlobals(machine.Heap[machine.Running, Thread.Memory], machine.Modules.Learner)
+            .Where(global => IsOwnData(global.Value))
+            .Select(global => (global.Name, values.Format(global.Value)));
+        return
+        [
+            .. GetFields(Author.Learner).Concat(globals).Take(MaxFieldsPerAuthor),
+            .. GetFields(Author.Check).Take(MaxFieldsPerAuthor),
+        ];
+    }
+
+    public List<(string Name, string Value)> GetLocals(Position call) => call.Code.Author != Author.Learner ? [] :
+    [
+        .. call.Code.Variables
+            .Select((name, index) =>
+                (Name: machine.TextOf(name), Value: values.Unwrap(machine.Heap[call.Frame, Frame.Count + index])))
+            .Where(local => local.Name is not ("self" or "_" or ['.', ..]) && values.IsData(local.Value))
+            .Take(MaxLocals)
+            .Select(local => (local.Name, values.Format(local.Value))),
+    ];
+
+    private bool ShouldShow(Value instance)
+    {
+        if (!machine.HasAttributes(instance) || machine.ClassOf(instance).IsError)
+        {
+            return false;
         }
 
         var user = machine.Calls().FirstOrDefault().Code;
-        var isWanted = owner.Author == Author.Learner
-            ? user is { Author: Author.Check } or { Name: "check" }
-            : user?.Author == Author.Learner && FieldsOf(instance).Any();
-        if (isWanted)
+        return machine.ClassOf(instance).Author switch
         {
-            machine.Heap.Append(ref machine[World.Watched], instance);
-        }
+            Author.Learner => user is { Author: Author.Check } or { Name: "check" },
+            Author.Check when _checkListsState => GetListedNames(instance).Length > 0,
+            Author.Check => user?.Author == Author.Learner && GetShownAttributes(instance).Any(),
+            _ => false,
+        };
     }
 
-    public List<(string Name, string Value)> Fields()
+    private IEnumerable<(string Name, string Value)> GetFields(Author author)
     {
-        var objects = Watched.ToArray().Select(each => (Value: each, machine.ClassOf(each).Name)).ToList();
-        var attributes = objects.SelectMany((owner, at) =>
+        var objects = _objects.FindAll(index => machine.ClassOf(_watched[index]).Author == author);
+        if (author == Author.Learner && objects is [var only])
         {
-            var number = objects.Count(other => other.Name == owner.Name) > 1
-                ? $" {objects.Take(at + 1).Count(other => other.Name == owner.Name)}"
-                : "";
-            var isMain = at == 0 && number.Length == 0 && machine.ClassOf(owner.Value).Author == Author.Learner;
-            return FieldsOf(owner.Value)
-                .Select(field => field with { Name = isMain ? field.Name : $"{owner.Name}{number}.{field.Name}" });
-        });
-        var globals = machine.Heap.FieldsOf(machine.Heap[machine.Heap[machine.Running, Thread.Memory], 0])
-            .ToArray().Chunk(3)
-            .Where(entry => entry[0] == machine.Modules.Learner.Value && IsData(entry[2]))
-            .Select(entry => (Name: machine.TextOf(entry[1]), Value: entry[2]));
-        return [.. attributes.Concat(globals).Take(MostFields)
-            .Select(field => (field.Name, Sources.Shorten(machine.Describe(field.Value, Shown))))];
-    }
-
-    private IEnumerable<(string Name, Value Value)> FieldsOf(Value instance)
-    {
-        var isService = machine.ClassOf(instance).Author == Author.Check;
-        return machine.Attributes(instance).ToArray().Chunk(2)
-            .Where(each => machine.TextOf(each[0]) is not ['.', ..] && IsData(each[1])
-                && !(isService && machine.Heap.KindOf(each[1]) == Kind.Instance))
-            .Select(each => (Name: machine.TextOf(each[0]), Value: each[1]))
-            .Select(each => each with { Name = isService ? each.Name.TrimStart('_') : each.Name.Split("__")[^1] });
-    }
-
-    private bool IsData(Value value) => value is { IsSet: true, Tag: not Tag.Definition }
-        && machine.ClassOf(value) is { Author: not Author.Check } owner && owner != machine.Types.Function;
-
-    /// <summary>What a lock or the like means to the threads; null for other values.</summary>
-    private string? Shown(Value value)
-    {
-        Value Own(string name) => machine.Own(value, machine.Pool.Text(name));
-        if (machine.ClassOf(value).Author != Author.Library || machine.Heap.KindOf(value) != Kind.Instance)
-        {
-            return null;
+            return GetShownAttributes(_watched[only]).Select(field => (field.Name, values.FormatNamed(field.Value)));
         }
 
-        var sleepers = machine.Heap.KindOf(Own("_sleepers")) == Kind.Tuple
-            ? Array.ConvertAll(machine.Elements(Own("_sleepers")), number => cast[number.Payload])
+        // Where not all objects fit, those that were used last have priority.
+        var shown = objects.TakeLast(MaxObjectsPerAuthor).ToList();
+        while (shown.Count > 1 && shown.Sum(index => GetShownAttributes(_watched[index]).Count()) > MaxFieldsPerAuthor)
+        {
+            shown.RemoveAt(0);
+        }
+
+        return shown.Order().SelectMany(index => GetShownAttributes(_watched[index])
+            .Select(field => ($"{GetLabel(index)}.{field.Name}", values.Format(field.Value))));
+    }
+
+    private string GetLabel(int index)
+    {
+        var instance = _watched[index];
+        var type = machine.ClassOf(instance);
+        var peers = _objects.FindAll(other => machine.ClassOf(_watched[other]) == type);
+        if (peers.Count == 1)
+        {
+            return type.Name;
+        }
+
+        var name = values.GetAttributes(instance).FirstOrDefault(field => field.Name is "name" or "_name").Value;
+        var suffix = name.IsSet ? Sources.Shorten(values.FormatText(name)) : $"{peers.Count(other => other <= index)}";
+        return suffix.Contains(type.Name, StringComparison.OrdinalIgnoreCase) ? suffix : $"{type.Name} {suffix}";
+    }
+
+    private IEnumerable<(string Name, Value Value)> GetShownAttributes(Value instance)
+    {
+        var attributes = values.GetAttributes(instance);
+        if (machine.ClassOf(instance).Author == Author.Learner)
+        {
+            return attributes.Where(field => IsOwnData(field.Value))
+                .Select(field => field with { Name = field.Name.Split("__")[^1] });
+        }
+
+        var listed = GetListedNames(instance);
+        return attributes
+            .Where(field => _checkListsState
+                ? listed.Contains(field.Name, StringComparer.Ordinal)
+                : machine.Heap.KindOf(field.Value) != Kind.Instance)
+            .Select(field => field with { Name = field.Name.TrimStart('_') });
+    }
+
+    private string[] GetListedNames(Value instance) =>
+        machine.Find(machine.ClassOf(instance), machine.Pool.Text("_shown")) is { Tag: Tag.Text } names
+            ? machine.TextOf(names).Split([' ', ','], StringSplitOptions.RemoveEmptyEntries)
             : [];
-        var waiting = sleepers.Length == 0 ? "" : $"; waiting: {string.Join(", ", sleepers)}";
-        var holder = Own("_guard").IsSet ? machine.Own(Own("_guard"), machine.Pool.Text("_holder")) : Own("_holder");
-        return holder.IsSet ? (holder == Value.None ? "free" : $"held by {cast[holder.Payload]}") + waiting
-            : Own("_flag").IsSet ? (Own("_flag") == Value.True ? "set" : "clear") + waiting
-            : Own("_permits") is { IsSet: true } permits ? $"permits: {machine.Describe(permits)}"
-            : Own("queue") is { IsSet: true } items ? machine.Describe(items)
-            : null;
-    }
+
+    private IEnumerable<(string Name, Value Value)> GetGlobals(Value memory, Namespace module) =>
+        machine.Heap.FieldsOf(machine.Heap[memory, 0]).ToArray().Chunk(3)
+            .Where(entry => entry[0] == module.Value)
+            .Select(entry => (machine.TextOf(entry[1]), entry[2]));
+
+    private bool IsOwnData(Value value) => values.IsData(value) && machine.ClassOf(value).Author != Author.Check;
 }

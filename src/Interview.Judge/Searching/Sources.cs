@@ -1,5 +1,3 @@
-using Interview.Judge.Reading;
-
 namespace Interview.Judge.Searching;
 
 /// <summary>The texts of one judgment, with line feeds.</summary>
@@ -12,16 +10,18 @@ internal sealed record Sources(string Code, string Check)
     public bool Mention(params string[] words) => Array.Exists(
         words, word => Code.Contains(word, StringComparison.Ordinal) || Check.Contains(word, StringComparison.Ordinal));
 
-    /// <summary>A part of the judged code between backticks, on one line.</summary>
-    public string Quote(Node node) => Quote(Code[node.At.Start..Math.Max(node.At.Start, node.At.End)]);
+    public static string Quote(string text, int maxLength = MostQuoted) =>
+        $"`{Shorten(text, maxLength).Replace('`', '\'')}`";
 
-    public static string Quote(string text) => $"`{Shorten(text).Replace('`', '\'')}`";
-
-    public static string Shorten(string text)
+    /// <summary>Fits text on one line, without control characters, which a terminal would act on.</summary>
+    public static string Shorten(string text, int maxLength = MostQuoted)
     {
         var line = string.Join(' ', text.Split('\n', StringSplitOptions.TrimEntries));
-        return line.Length <= MostQuoted
-            ? line
-            : line[..(MostQuoted - (char.IsHighSurrogate(line[MostQuoted - 2]) ? 2 : 1))] + "…";
+        if (line.Length > maxLength)
+        {
+            line = line[..(maxLength - (char.IsHighSurrogate(line[maxLength - 2]) ? 2 : 1))] + "…";
+        }
+
+        return string.Concat(line.Select(character => char.IsControl(character) ? ' ' : character));
     }
 }

@@ -1,4 +1,3 @@
-using System.Text;
 using Interview.Judge.Reading;
 using Interview.Judge.Running;
 using Interview.Judge.Running.Builtins;
@@ -8,23 +7,25 @@ using Interview.Judge.Running.Values;
 namespace Interview.Judge.Searching;
 
 /// <summary>Puts what a machine does into words that come from the judged code.</summary>
-internal sealed class Story(Machine machine, Sources sources, Cast cast) : IObserver
+internal sealed class Story(Machine machine, Sources sources, Scene scene, ValueFormatter values, Transcript transcript)
+    : IObserver
 {
-    private readonly Scene _scene = new(machine, cast);
-    private readonly List<Line> _lines = [];
-    private readonly List<Line> _changed = [];
-    private readonly StringBuilder _outline = new();
+    private const int MaxPrints = 100;
+    private const int MaxEventLength = 300;
 
-    /// <summary>For each thread, the call into the judged code that hasn't been mentioned yet.</summary>
-    private readonly Dictionary<int, string> _entries = [];
-    private int _turn = -1;
+    private readonly CodeQuoter _quoter = new(sources.Code);
+    private readonly ClockAdvice _clockAdvice = new(machine, sources);
+    private readonly RunOutline _outline = new();
+
+    /// <summary>For each thread, its latest call of a service or a callback, and the number of lines then.</summary>
+    private readonly Dictionary<int, (string Name, int Lines)> _serviceCalls = [];
+    private int _prints;
 
     public bool IsListening { get; set; }
 
-    public int Count => _lines.Count;
+    public string Advice => _clockAdvice.Text;
 
-    /// <summary>Who runs the judged code when, and its waits and calls of services.</summary>
-    public string Outline => _outline.ToString();
+    public string Outline => Advice.Length > 0 ? $"{_outline} system clock" : _outline.ToString();
 
     /// <summary>The running instruction, if it's the judged code's own and other threads can run around it.</summary>
     private Position? Direct => IsListening && !machine.IsAtomic
@@ -37,11 +38,13 @@ internal sealed class Story(Machine machine, Sources sources, Cast cast) : IObse
         ? call
         : null;
 
+    private (string Name, int Lines) ServiceCall => _serviceCalls.GetValueOrDefault(transcript.CurrentThread, ("", 0));
+
     public void Read(Value value)
     {
         if (Direct is { } at && value.Tag != Tag.Definition && value.IsSet && !machine.HasAttributes(value))
         {
-            Add(at, Weight.Decision, $"reads {Shown(value)} from {Quote(at)}");
+            Add(at, Weight.Decision, $"reads {values.Quote(value)} from {Quote(at)}");
         }
     }
 
@@ -50,25 +53,57 @@ internal sealed class Story(Machine machine, Sources sources, Cast cast) : IObse
         if (Direct is { } at && !(value.Tag == Tag.Object && at.Code.Instructions[at.Index].Op == Op.StoreCell))
         {
             var weight = at.Code.Name is "__init__" or "__post_init__" ? Weight.Routine : Weight.Change;
-            Add(at, weight, value.IsSet ? $"sets {Quote(at)} to {Shown(value)}" : $"deletes {Quote(at)}");
-        }
-    }
-
-    public void Tested(bool outcome)
-    {
-        if (Direct is { } at)
-        {
-            // A test that follows from a call on the same line would say it twice.
-            var line = LineAt(at.Place);
-            if (!(at.Code.Sites[at.Index] is Call or Not(Call)
-                && line.Deeds.Exists(deed => deed.Weight > Weight.Aside)))
+            Add(at, weight, value.IsSet ? $"sets {Quote(at)} to {values.Quote(value)}" : $"deletes {Quote(at)}");
+            if (weight == Weight.Change)
             {
-                Add(at, Weight.Decision, $"finds {Quote(at)} {(outcome ? "true" : "false")}");
+                _outline.AddChange(value.IsSet ? machine.Describe(value) : "del");
             }
         }
     }
 
-    public void Used(Value instance) => _scene.Watch(instance);
+    public void AssignedLocal()
+    {
+        if (Direct is { Code.Routine.Kind: RoutineKind.Function } at && transcript.FindOpenLine(at.Place) is { } line)
+        {
+            line.Locals = scene.GetLocals(at);
+        }
+    }
+
+    public void Indexed(Value key)
+    {
+        if (Direct is { Syntax: Subscript subscript })
+        {
+            var text = machine.Heap.KindOf(key) is Kind.Immediate or Kind.Tuple ? values.Format(key) : null;
+            _quoter.RecordKey(transcript.CurrentThread, subscript, text);
+        }
+    }
+
+    public void Printed(Value[] items, Value separator)
+    {
+        if (!IsListening || _prints > MaxPrints
+            || machine.Calls().FirstOrDefault() is not { Code.Author: Author.Learner } at)
+        {
+            return;
+        }
+
+        var phrase = ++_prints > MaxPrints
+            ? $"prints more, but a run shows only {MaxPrints} lines of output"
+            : $"prints {values.QuoteOutput(items, separator)}";
+        transcript.Add(at, Weight.Change, phrase).IsClosed = true;
+        transcript.CurrentCall?.CanFold = false;
+    }
+
+    public void Tested(bool outcome)
+    {
+        // A test that follows from a call on the same line would say it twice.
+        if (Direct is { } at && !(at.Syntax is Call or Not(Call)
+            && transcript.GetLine(at).Deeds.Exists(deed => deed.Weight > Weight.Aside)))
+        {
+            Add(at, Weight.Decision, $"finds {Quote(at)} {(outcome ? "true" : "false")}");
+        }
+    }
+
+    public void Used(Value instance) => scene.Watch(instance);
 
     public void Called(string method, Value result)
     {
@@ -76,21 +111,36 @@ internal sealed class Story(Machine machine, Sources sources, Cast cast) : IObse
         {
             var reads = method is "get" or "copy" or "count" or "index" or "join" or "format";
             Add(at, reads ? Weight.Decision : Weight.Change, Calling(at, result));
+            if (!reads)
+            {
+                _outline.AddChange(method);
+            }
         }
     }
 
     public void Entered(Code code, ReadOnlySpan<Value> arguments)
     {
-        if (Direct is not null && code.Routine.Kind == RoutineKind.Function && code.Name is not ['_' or '<', ..]
-            && machine.Calls().Skip(1).All(call => call.Code.Author != Author.Learner))
+        _clockAdvice.Inspect(code);
+        if (!IsListening)
         {
-            var shown = arguments.ToArray()
-                .Select(value => machine.Heap.KindOf(value) == Kind.Cell ? machine.Heap[value, 0] : value)
-                .Select((value, at) => value.Tag is Tag.Object or Tag.Definition
-                    ? code.Routine.Parameters[at].Name
-                    : machine.Describe(value));
-            _entries[cast.Meet(machine.Running)] =
-                $"enters {Sources.Quote($"{code.Name}({string.Join(", ", shown.SkipWhile(name => name == "self"))})")}";
+            return;
+        }
+
+        var callers = machine.Calls().Skip(1);
+        if (code.Author == Author.Check && callers.FirstOrDefault() is { Code.Author: Author.Learner } caller)
+        {
+            // Other threads can run before a callback returns, so its start is a step.
+            if (!machine.IsAtomic)
+            {
+                transcript.Add(caller, Weight.OpenCall, $"calls {Quote(caller)}");
+            }
+
+            _serviceCalls[transcript.CurrentThread] = (code.Name, transcript.Lines.Count);
+        }
+        else if (Direct is not null && callers.All(call => call.Code.Author != Author.Learner))
+        {
+            var isPublic = code.Routine.Kind == RoutineKind.Function && code.Name is not ['_' or '<', ..];
+            transcript.CurrentCall = isPublic ? new(values.QuoteCall(code, arguments.ToArray())) : null;
         }
     }
 
@@ -98,18 +148,19 @@ internal sealed class Story(Machine machine, Sources sources, Cast cast) : IObse
     {
         if (from.Code is { Author: Author.Library, IsAtomic: true } && Caller is { } caller)
         {
-            Synchronized(caller, from.Code, result);
+            Synchronized(caller, from, result);
         }
         else if (from.Code is { Author: Author.Check } or { Author: Author.Learner, IsAtomic: true }
             && Caller is { } at)
         {
-            Add(at, Weight.Change, Calling(at, result), outline: from.Code.Name);
+            var wasInterrupted = EndServiceCall(at);
+            var phrase = wasInterrupted && result == Value.None ? $"finishes {Quote(at)}" : Calling(at, result);
+            Add(at, Weight.Change, phrase, outline: from.Code.Name);
         }
         else if (from.Code is { Author: Author.Learner, IsGenerator: false } && IsListening
-            && (result != Value.None || _entries.ContainsKey(cast.Meet(machine.Running)))
             && !machine.IsAtomic && machine.Calls().FirstOrDefault() is { Code.Author: Author.Check })
         {
-            Add(from, Weight.Routine, result == Value.None ? "returns" : $"returns {Shown(result)}");
+            ReturnToCheck(from, result);
         }
     }
 
@@ -119,8 +170,10 @@ internal sealed class Story(Machine machine, Sources sources, Cast cast) : IObse
         var isInternal = name is "AttributeError" or "StopIteration" && Direct is null;
         if (IsListening && !isInternal && Cast.Site(machine.Calls()) is { Code.Author: Author.Learner } at)
         {
-            var phrase = at.Code.Sites[at.Index] is Raise ? $"raises `{name}`" : $"gets `{name}` from {Quote(at)}";
+            EndServiceCall(at);
+            var phrase = at.Syntax is Raise ? $"raises `{name}`" : $"gets `{name}` from {Quote(at)}";
             Add(at, Weight.Failure, phrase, outline: name);
+            transcript.CurrentCall?.Outcome = $"raises `{name}`";
         }
     }
 
@@ -128,7 +181,7 @@ internal sealed class Story(Machine machine, Sources sources, Cast cast) : IObse
     {
         if (IsListening && Cast.Site(machine.Calls()) is { } at)
         {
-            LineAt(at.Place).Said.Add(text.Length > 300 ? text[..300] + "…" : text);
+            transcript.AddEvent(at, Sources.Shorten(text, MaxEventLength));
         }
     }
 
@@ -136,8 +189,8 @@ internal sealed class Story(Machine machine, Sources sources, Cast cast) : IObse
     {
         if (IsListening && Cast.Site(machine.Calls()) is { } at)
         {
-            Add(at, Weight.Failure, at.Code.Author == Author.Learner ? $"crashes in {Quote(at)}" : "crashes", "crash");
-            _lines[^1].IsLast = true;
+            _outline.AddTurn(transcript.CurrentThread, "crash");
+            transcript.AddCrash(at, at.Code.Author == Author.Learner ? $"crashes in {Quote(at)}" : "crashes");
         }
     }
 
@@ -145,78 +198,71 @@ internal sealed class Story(Machine machine, Sources sources, Cast cast) : IObse
     public void Fail(Failure failure)
     {
         var message = Reasons.Broken(failure).Message;
-        if (failure.Error.Length == 0 && Cast.Site(machine.Calls()) is { } at)
+        if (failure.Error.Length > 0 || Cast.Site(machine.Calls()) is not { } at)
         {
-            if (at.Code.Author == Author.Learner)
-            {
-                var isOwn = at.Code.Sites[at.Index] is Assert;
-                Add(at, Weight.Failure, isOwn ? "fails its `assert`" : $"calls {Quote(at)}");
-            }
-
-            LineAt(at.Place).Said.Add(message);
+            transcript.AddUncaught(failure.Place ?? new(Source.Code, 1), message);
             return;
         }
 
-        // On its way out, an exception only releases locks.
-        while (_lines is [_, .., { Matters: false }])
+        if (at is { Code.Author: Author.Learner, Syntax: Assert })
         {
-            _lines.RemoveAt(_lines.Count - 1);
+            Add(at, Weight.Failure, "fails its `assert`");
+        }
+        else if (at.Code.Author == Author.Learner)
+        {
+            var service = ServiceCall.Name;
+            Add(at, Weight.Failure, $"{(EndServiceCall(at) ? "is in" : "calls")} {Quote(at)}", outline: service);
         }
 
-        var isTold = _lines is [.., { Deeds: [.., (Weight.Failure, _)] }];
-        (isTold ? _lines[^1] : LineAt(failure.Place ?? new(Source.Code, 1))).Said.Add(message);
+        transcript.GetLine(at).Said.Add(message);
     }
 
-    /// <summary>The lines that the latest step has added or continued.</summary>
-    public List<Line> TakeChanged()
+    /// <summary>Ends the story of a stuck run with what the threads wait for.</summary>
+    public void EndStuck(Cast cast, SortedDictionary<int, ThreadStanding> standings)
     {
-        List<Line> changed = [.. _changed];
-        _changed.Clear();
-        return changed;
-    }
-
-    /// <summary>All lines; those of a stuck run end with what the threads wait for.</summary>
-    public List<Line> End(SortedDictionary<int, ThreadStanding> stuck)
-    {
-        foreach (var (thread, standing) in stuck.Where(each => each.Value.Place?.Source == Source.Code))
+        foreach (var (thread, standing) in standings.Where(entry => entry.Value.Place?.Source == Source.Code))
         {
-            var line = new Line(thread, standing.Place!.Value) { IsWait = true, Standings = stuck };
-            line.Fields = _lines is [.., var last] ? last.Fields : [];
-            line.Deeds.AddRange(_entries.Remove(thread, out var entry) ? [(Weight.Aside, entry)] : []);
-            var what = standing.WaitsFor == "a lock" ? sources.Quote(Receiver(cast.SiteOf(thread))) : standing.WaitsFor;
-            line.Deeds.Add((Weight.Failure, what.Length > 0 ? $"waits forever for {what}" : "loops forever"));
-            ShowHeldLocks(thread);
-            _lines.Add(line);
+            var what = standing.WaitsFor == "a lock"
+                ? _quoter.QuoteReceiver(thread, cast.SiteOf(thread))
+                : standing.WaitsFor;
+            var phrase = what.Length > 0 ? $"waits forever for {what}" : "loops forever";
+            transcript.AddEndlessWait(thread, phrase, standings);
+        }
+    }
+
+    /// <summary>Merges a call's start into its end, or returns true if other steps came between them.</summary>
+    private bool EndServiceCall(Position at)
+    {
+        if (!_serviceCalls.Remove(transcript.CurrentThread, out var call))
+        {
+            return false;
         }
 
-        return _lines;
+        transcript.FindOpenLine(at.Place)?.Deeds.RemoveAll(deed => deed.Weight == Weight.OpenCall);
+        return transcript.Lines.Count > call.Lines;
     }
 
-    /// <summary>The object whose method a line calls, or that its <c>with</c> enters.</summary>
-    private static Node Receiver(Position at) => at.Code.Sites[at.Index] switch
+    private void ReturnToCheck(Position from, Value result)
     {
-        With with => with.Target as Name ?? with.Manager,
-        Call(Member(var of, _), _, _) => of,
-        var other => other,
-    };
-
-    /// <summary>Makes it matter where a thread that is stuck took the locks that it hasn't released since.</summary>
-    private void ShowHeldLocks(int thread)
-    {
-        var deeds = _lines.Where(line => line.Thread == thread)
-            .SelectMany(line => line.Deeds.Select((deed, at) => (line, at, Verb: deed.Phrase.Split(" `")[0])));
-        foreach (var (line, at, verb) in deeds.Reverse().TakeWhile(each => each.Verb is not ("releases" or "waits on")))
+        var phrase = result == Value.None ? "returns" : $"returns {values.Quote(result)}";
+        if (result != Value.None || transcript.CurrentCall is { IsAnnounced: false })
         {
-            line.Deeds[at] = verb == "takes" ? line.Deeds[at] with { Weight = Weight.Change } : line.Deeds[at];
+            Add(from, Weight.Routine, phrase);
+        }
+
+        if (machine.Calls().All(call => call.Code.Author != Author.Learner))
+        {
+            transcript.CurrentCall?.Outcome = phrase;
+            transcript.CurrentCall = null;
         }
     }
 
     /// <summary>A step of a lock, a queue, or the like, in the words of its docstring.</summary>
-    private void Synchronized(Position at, Code code, Value result)
+    private void Synchronized(Position at, Position method, Value result)
     {
-        var words = code.Docstring.Split('|');
-        var (template, site) = (result == Value.False ? words[^1] : words[0], at.Code.Sites[at.Index]);
-        if (template.Length == 0 && site is With)
+        var words = method.Code.Docstring.Split('|');
+        var template = result == Value.False ? words[^1] : words[0];
+        if (template.Length == 0 && at.Syntax is With)
         {
             return;
         }
@@ -225,41 +271,35 @@ internal sealed class Story(Machine machine, Sources sources, Cast cast) : IObse
         var isRoutine = template is "takes {}" or "releases {}" or "sleeps" or "starts a thread" or "joins {}";
         var phrase = template.Length == 0
             ? Calling(at, result)
-            : template.Replace("{}", sources.Quote(Receiver(at)), StringComparison.Ordinal);
+            : template.Replace("{}", NamePrimitive(at, method), StringComparison.Ordinal);
         var isOutlined = verb is not ("" or "releases" or "notifies" or "sleeps");
         var weight = isRoutine ? Weight.Routine : template.Length == 0 ? Weight.Decision : Weight.Change;
         Add(at, weight, phrase, isOutlined ? verb : "");
     }
 
+    /// <summary>Names a lock or the like, with its number unless it's simply an attribute of <c>self</c>.</summary>
+    private string NamePrimitive(Position at, Position method)
+    {
+        var quote = _quoter.QuoteReceiver(transcript.CurrentThread, at);
+        if (CodeQuoter.GetReceiver(at) is Member(Name("self"), _))
+        {
+            return quote;
+        }
+
+        // The outermost call has the object that the code names: a condition, and not the lock inside it.
+        var outermost = machine.Calls().TakeWhile(call => call.Code.Author == Author.Library).LastOrDefault(method);
+        var receiver = values.Unwrap(machine.Heap[outermost.Frame, Fields.Frame.Count]);
+        return values.FindLabel(receiver) is { } label ? $"{quote} ({label})" : quote;
+    }
+
     private string Calling(Position at, Value result) =>
-        result == Value.None ? $"calls {Quote(at)}" : $"gets {Shown(result)} from {Quote(at)}";
+        result == Value.None ? $"calls {Quote(at)}" : $"gets {values.Quote(result)} from {Quote(at)}";
 
-    private string Quote(Position at) =>
-        sources.Quote(at.Code.Sites[at.Index] is With with ? with.Manager : at.Code.Sites[at.Index]);
-
-    private string Shown(Value value) => Sources.Quote(machine.Describe(value));
+    private string Quote(Position at) => _quoter.Quote(transcript.CurrentThread, at);
 
     private void Add(Position at, Weight weight, string phrase, string outline = "")
     {
-        var line = LineAt(at.Place);
-        line.Deeds.AddRange(_entries.Remove(line.Thread, out var entry) ? [(Weight.Aside, entry)] : []);
-        line.Deeds.Add((weight, phrase));
-        _outline.Append(_turn == line.Thread ? "" : $"|{line.Thread}").Append(outline.Length > 0 ? " " + outline : "");
-        _turn = line.Thread;
-    }
-
-    /// <summary>The line that the running thread is on, with the shared data as it's now.</summary>
-    private Line LineAt(Place place)
-    {
-        machine.Budget.Spend(1_000);
-        var thread = cast.Meet(machine.Running);
-        if (_lines is not [.., var last] || (last.Thread, last.Place) != (thread, place))
-        {
-            _lines.Add(new(thread, place));
-        }
-
-        _changed.AddRange(_changed is [.., var known] && known == _lines[^1] ? [] : [_lines[^1]]);
-        _lines[^1].Fields = _scene.Fields();
-        return _lines[^1];
+        transcript.Add(at, weight, phrase);
+        _outline.AddTurn(transcript.CurrentThread, outline);
     }
 }

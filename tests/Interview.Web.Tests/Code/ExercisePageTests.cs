@@ -43,7 +43,7 @@ public sealed class ExercisePageTests(App app) : IClassFixture<App>
         Assert.Equal("Broken", Text(page, ".code-head .code-mark"));
         Assert.Contains("self.bell.wait()", Text(page, "code-run"), StringComparison.Ordinal);
         Assert.NotEmpty(page.QuerySelectorAll("code-run details li"));
-        Assert.Equal([mistake.Title, "A hint"], page.QuerySelectorAll(".code-notes h2").Select(one => one.TextContent));
+        Assert.Equal([mistake.Title, "Hints"], page.QuerySelectorAll(".code-notes h2").Select(one => one.TextContent));
         Assert.DoesNotContain("not_full", page.Source.Text, StringComparison.Ordinal);
     }
 
@@ -61,7 +61,7 @@ public sealed class ExercisePageTests(App app) : IClassFixture<App>
         var page = await Judge(Exercise.Start);
 
         Assert.Equal("Broken", Text(page, ".code-head .code-mark"));
-        Assert.Equal("A hint", Assert.Single(page.QuerySelectorAll(".code-notes h2")).TextContent);
+        Assert.Equal("Hints", Assert.Single(page.QuerySelectorAll(".code-notes h2")).TextContent);
     }
 
     [Fact]

@@ -13,7 +13,7 @@ const threads = Object.fromEntries(
   [1, 2, 3, 4, 5, 6].map((color) => [`.cm-line[data-color="${color}"]`, { "--tone": `var(--thread-${color})` }]));
 
 const theme = EditorView.theme({
-  "&": { flex: "1", minWidth: "0", minHeight: "0" },
+  "&": { flex: "1", minWidth: "0", minHeight: "0", containerType: "inline-size" },
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { flex: "1", font: "inherit", fontVariantLigatures: "none" },
   ".cm-content": { padding: "10px 0", caretColor: "var(--ink) !important" },
@@ -29,7 +29,8 @@ const theme = EditorView.theme({
     background: "var(--tone)", color: "var(--surface)", font: "700 11px/17px var(--text)", textAlign: "center",
   },
   ".cm-line[data-note]::after": {
-    content: "attr(data-note)", marginLeft: "14px", color: "var(--soft)", font: "560 0.76rem var(--text)",
+    content: "attr(data-note)", display: "block", maxWidth: "calc(100cqw - var(--numbers) - var(--badges) - 28px)",
+    whiteSpace: "normal", color: "var(--soft)", font: "560 0.76rem/21px var(--text)",
   },
   ".cm-line[data-kind=bad]::after": { color: "var(--wrong)" },
   ...threads,

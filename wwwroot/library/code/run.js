@@ -70,7 +70,8 @@ export class CodeRun extends HTMLElement {
     const place = target.closest("[data-step]");
     const does = target.closest("[data-does]")?.dataset.does;
     if (place?.hasAttribute("aria-expanded")) {
-      this.#stage.opened.add(Number(place.dataset.step));
+      const fold = Number(place.dataset.step);
+      this.#stage.opened.delete(fold) || this.#stage.opened.add(fold);
       this.#stage.drawList();
       this.#stage.list.querySelector(`[data-step="${place.dataset.step}"]`).focus({ preventScroll: true });
     }

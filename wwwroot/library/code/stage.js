@@ -12,6 +12,9 @@ const words = (text) => text.split("`").map((part, place, all) =>
 
 const unseen = (text) => element("span", { class: "unseen" }, text);
 
+const tiles = (fields) => fields.map(({ name, value, changed }) => element("div", {},
+  element("dt", {}, name), element("dd", { class: changed ? "lit" : undefined }, value)));
+
 function control(name, label, path) {
   const picture = document.createElementNS("http://www.w3.org/2000/svg", "svg");
   picture.setAttribute("viewBox", "0 0 24 24");
@@ -32,6 +35,7 @@ export class Stage {
       this.list = element("ol", { class: "did" }),
       this.peek = element("div", { class: "peek" }),
       this.told = element("p", { class: "told" }),
+      this.locals = element("dl", { class: "fields locals", "aria-label": "Arguments and local variables" }),
       element("div", { class: "controls" },
         this.back = control("back", "Step back", "M18 6l-9 6 9 6zM6 6v12"),
         this.play = control("play", "Play", ""),
@@ -57,8 +61,8 @@ export class Stage {
     const isLast = at === steps.length - 1;
     this.root.classList.toggle("broken", isLast);
     this.count.textContent = `Step ${step.number} of ${length}`;
-    this.fields.replaceChildren(...step.fields.map(({ name, value, changed }) => element("div", {},
-      element("dt", {}, name), element("dd", { class: changed ? "lit" : undefined }, value))));
+    this.fields.replaceChildren(...tiles(step.fields));
+    this.locals.replaceChildren(...tiles(step.locals));
     this.threads.replaceChildren(...this.#columns.map((thread) => this.#head(thread, step)));
     this.told.replaceChildren(element("b", {}, ...words(step.told)),
       element("span", {}, ...words([...step.said, ...isLast ? [this.run.end] : []].join(" "))));
@@ -89,12 +93,21 @@ export class Stage {
   }
 
   #row(step, place) {
+    if (step.isEvent) {
+      return this.#item("event", { column: 0 }, element("button", { type: "button", tabindex: -1, "data-step": place },
+        element("span", {}, ...words(step.did))));
+    }
+
     const thread = this.run.threads[step.thread];
+    const opens = step.isSummary ? { tabindex: 0, "aria-expanded": this.opened.has(place) } : {};
+    const depth = this.run.steps[step.fold]?.isSummary ? " detail" : "";
     const kind = place === this.run.steps.length - 1 ? "last" : step.matters ? "" : "quiet";
-    const line = step.line > 0 && !step.inCheck ? [element("small", {}, unseen(", line "), `${step.line}`)] : [];
+    const line = step.line > 0 && !step.inCheck && !step.isSummary
+      ? [element("small", {}, unseen(", line "), `${step.line}`)] : [];
     const who = thread.column === 0 && !step.inCheck ? `${thread.name}: ` : unseen(`${thread.name}: `);
-    return this.#item(kind, thread, element("button", { type: "button", tabindex: -1, "data-step": place },
-      element("span", {}, who, ...words(step.did.replaceAll("`self.", "`"))), ...line));
+    return this.#item(kind + depth, thread,
+      element("button", { type: "button", tabindex: -1, "data-step": place, ...opens },
+        element("span", {}, who, ...words(step.did.replaceAll("`self.", "`"))), ...line));
   }
 
   #fold(place) {

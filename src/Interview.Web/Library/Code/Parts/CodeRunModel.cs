@@ -47,8 +47,7 @@ internal sealed record CodeRunModel(
             check,
             run.Length,
             LayOutThreads(judgment.Threads, steps),
-            [.. kept.Select((step, place) =>
-                CreateStep(step.Item, step.Index + 1, FindCollapsedStart(steps, place), check is null))]);
+            CreateSteps(steps, kept.ConvertAll(step => step.Index + 1), check is null));
     }
 
     /// <summary>Gets the text of a step's line, or null if it's hidden.</summary>
@@ -56,6 +55,21 @@ internal sealed record CodeRunModel(
         (step.InCheck ? Check : Code)?.Split('\n').ElementAtOrDefault(step.Line - 1)?.Trim();
 
     public string ToJson() => JsonSerializer.Serialize(this, JsonSerializerOptions.Web);
+
+    /// <summary>Lists the steps. The details of a summary follow it, folded under it.</summary>
+    private static ImmutableArray<CodeRunStep> CreateSteps(List<RunStep> steps, List<int> numbers, bool hidesCheck)
+    {
+        var rows = ImmutableArray.CreateBuilder<CodeRunStep>();
+        foreach (var (index, step) in steps.Index())
+        {
+            var row = rows.Count;
+            var earlierDetails = row - index;
+            rows.Add(CreateStep(step, numbers[index], FindCollapsedStart(steps, index) + earlierDetails, hidesCheck));
+            rows.AddRange(step.Details.Select(detail => CreateStep(detail, numbers[index], row, hidesCheck)));
+        }
+
+        return rows.ToImmutable();
+    }
 
     private static CodeRunStep CreateStep(RunStep step, int number, int? fold, bool hidesCheck)
     {
@@ -65,7 +79,10 @@ internal sealed record CodeRunModel(
             Said = step.Said,
             Matters = step.Matters,
             Fold = fold,
+            IsEvent = step.IsEvent,
+            IsSummary = !step.Details.IsEmpty,
             Fields = step.Fields,
+            Locals = step.Locals,
             Standings = [.. step.Standings.Select(CreatePosition)],
         };
     }
@@ -137,7 +154,14 @@ internal sealed record CodeRunStep(int Number, int Thread, int Line, bool InChec
     /// <summary>The place of the first step of its fold; null if it's always shown.</summary>
     public required int? Fold { get; init; }
 
+    public required bool IsEvent { get; init; }
+
+    /// <summary>Whether it stands for a whole call, whose steps follow in its fold.</summary>
+    public required bool IsSummary { get; init; }
+
     public required ImmutableArray<Field> Fields { get; init; }
+
+    public required ImmutableArray<Field> Locals { get; init; }
 
     public required ImmutableArray<CodeRunPosition> Standings { get; init; }
 }

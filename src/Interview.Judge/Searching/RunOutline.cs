@@ -1,0 +1,30 @@
+using System.Text;
+
+namespace Interview.Judge.Searching;
+
+/// <summary>What a run does, without the code's own names. Runs with the same outline fail in the same way.</summary>
+internal sealed class RunOutline
+{
+    private readonly StringBuilder _turns = new();
+    private readonly StringBuilder _changes = new();
+    private int _thread = -1;
+    private bool _isInterleaved;
+
+    /// <summary>Records that a thread acts, and any wait, exception, or call of a service.</summary>
+    public void AddTurn(int thread, string action)
+    {
+        if (thread != _thread)
+        {
+            _isInterleaved |= thread > 0 && _thread > 0;
+            _turns.Append('|').Append(thread);
+            _thread = thread;
+        }
+
+        _turns.Append(action.Length > 0 ? " " : "").Append(action);
+    }
+
+    /// <summary>Records a change to the code's data. Without turns, nothing else tells two bugs apart.</summary>
+    public void AddChange(string change) => _changes.Append(' ').Append(change);
+
+    public override string ToString() => _isInterleaved ? _turns.ToString() : $"{_turns} /{_changes}";
+}

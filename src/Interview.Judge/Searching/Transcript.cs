@@ -1,0 +1,148 @@
+using Interview.Judge.Running;
+
+namespace Interview.Judge.Searching;
+
+/// <summary>Collects the lines of a run in order, each with the data as it was at that moment.</summary>
+internal sealed class Transcript(Machine machine, Cast cast, Scene scene)
+{
+    private readonly List<Line> _lines = [];
+    private readonly List<Line> _changed = [];
+    private readonly Dictionary<int, EntryCall?> _calls = [];
+
+    public IReadOnlyList<Line> Lines => _lines;
+
+    public int CurrentThread => cast.Meet(machine.Running);
+
+    /// <summary>The running thread's call from the check into the judged code.</summary>
+    public EntryCall? CurrentCall
+    {
+        get => _calls.GetValueOrDefault(CurrentThread);
+        set => _calls[CurrentThread] = value;
+    }
+
+    /// <summary>Gets the last line if the running thread is still on it.</summary>
+    public Line? FindOpenLine(Place place) => _lines is [.., { IsClosed: false } last]
+        && last.Thread == CurrentThread && last.Place == place && last.Call == CurrentCall ? last : null;
+
+    public Line Add(Position position, Weight weight, string phrase)
+    {
+        var line = GetLine(position);
+        Announce(line);
+        line.Deeds.Add((weight, phrase));
+        return line;
+    }
+
+    public void AddEvent(Position position, string text)
+    {
+        if (position.Place.Source == Source.Check)
+        {
+            CurrentCall = null;
+        }
+
+        CurrentCall?.CanFold = false;
+        _lines.Add(new(CurrentThread, position.Place) { Call = CurrentCall, IsEvent = true });
+        var line = GetLine(position);
+        line.Said.Add(text);
+        line.IsClosed = true;
+    }
+
+    /// <summary>Adds a crash. An event that only announces it becomes its comment.</summary>
+    public void AddCrash(Position position, string phrase)
+    {
+        List<string> comments = [];
+        if (_changed is [.., { IsEvent: true } last] && last.Said[0].Contains("crash", StringComparison.Ordinal))
+        {
+            comments = last.Said;
+            _lines.Remove(last);
+        }
+
+        var line = Add(position, Weight.Failure, phrase);
+        line.Said.AddRange(comments);
+        line.IsLast = true;
+    }
+
+    /// <summary>Ends the run at the line that raised an uncaught exception.</summary>
+    public void AddUncaught(Place place, string message)
+    {
+        // On its way out, an exception only releases locks.
+        while (_lines is [_, .., { Matters: false }])
+        {
+            _lines.RemoveAt(_lines.Count - 1);
+        }
+
+        var line = _lines is [.., { Deeds: [.., (Weight.Failure, _)] } last] ? last : GetLine(place);
+        line.Said.Add(message);
+    }
+
+    public void AddEndlessWait(int thread, string phrase, SortedDictionary<int, ThreadStanding> standings)
+    {
+        var position = cast.SiteOf(thread);
+        var line = new Line(thread, position.Place)
+        {
+            IsWait = true,
+            Call = _calls.GetValueOrDefault(thread),
+            Standings = standings,
+            Fields = _lines is [.., var last] ? last.Fields : [],
+            Locals = scene.GetLocals(position),
+        };
+        Announce(line);
+        line.Deeds.Add((Weight.Failure, phrase));
+        ShowHeldLocks(thread);
+        _lines.Add(line);
+    }
+
+    /// <summary>Continues or starts the running thread's line, and updates its data.</summary>
+    public Line GetLine(Position position)
+    {
+        var line = GetLine(position.Place);
+        line.Locals = scene.GetLocals(position);
+        return line;
+    }
+
+    /// <summary>The lines that the latest step has added or continued.</summary>
+    public List<Line> TakeChanged()
+    {
+        List<Line> changed = [.. _changed];
+        _changed.Clear();
+        return changed;
+    }
+
+    private static void Announce(Line line)
+    {
+        if (line.Call is { IsAnnounced: false } call)
+        {
+            line.Deeds.Add((Weight.Aside, $"enters {call.Text}"));
+            call.IsAnnounced = true;
+        }
+    }
+
+    private Line GetLine(Place place)
+    {
+        machine.Budget.Spend(1_000);
+        if (FindOpenLine(place) is null)
+        {
+            _lines.Add(new(CurrentThread, place) { Call = CurrentCall });
+        }
+
+        var line = _lines[^1];
+        if (_changed.LastOrDefault() != line)
+        {
+            _changed.Add(line);
+        }
+
+        line.Call?.CanFold &= machine.Threads.Length == 1;
+        line.Fields = scene.GetFields();
+        return line;
+    }
+
+    /// <summary>Makes it matter where a thread that is stuck took the locks that it hasn't released since.</summary>
+    private void ShowHeldLocks(int thread)
+    {
+        var deeds = _lines.Where(line => line.Thread == thread)
+            .SelectMany(line => line.Deeds.Select((deed, at) => (line, at, Verb: deed.Phrase.Split(" `")[0])));
+        foreach (var (line, at, verb) in deeds.Reverse().TakeWhile(each => each.Verb is not ("releases" or "waits on")))
+        {
+            line.Deeds[at] = verb == "takes" ? line.Deeds[at] with { Weight = Weight.Change } : line.Deeds[at];
+        }
+    }
+}

@@ -1,0 +1,125 @@
+using Interview.Judge.Running;
+using Interview.Judge.Running.Builtins;
+using Interview.Judge.Running.Compiling;
+using Interview.Judge.Running.Values;
+
+namespace Interview.Judge.Searching;
+
+/// <summary>Formats values for a run, without running any Python. Locks and the like get a number.</summary>
+internal sealed class ValueFormatter(Machine machine, Cast cast)
+{
+    private const int MaxLength = 200;
+    private const int MaxAttributes = 4;
+    private const int MaxArgumentLength = 40;
+
+    private readonly WatchList _watched = new(machine);
+    private readonly Dictionary<int, string> _labels = [];
+    private readonly Dictionary<string, int> _countsByClass = new(StringComparer.Ordinal);
+
+    /// <summary>Whether a value is worth showing, unlike a function, a class, or a service of the check.</summary>
+    public bool IsData(Value value) => value is { IsSet: true, Tag: not Tag.Definition }
+        && machine.ClassOf(value) != machine.Types.Function
+        && (machine.ClassOf(value).Author != Author.Check
+            || !machine.Describe(value).EndsWith("()", StringComparison.Ordinal));
+
+    public IEnumerable<(string Name, Value Value)> GetAttributes(Value instance) => machine.Attributes(instance)
+        .ToArray().Chunk(2)
+        .Select(pair => (Name: machine.TextOf(pair[0]), Value: pair[1]))
+        .Where(attribute => attribute.Name is not ['.', ..] && IsData(attribute.Value));
+
+    public string Format(Value value) =>
+        Sources.Shorten(machine.Describe(value, item => FormatPrimitive(item) ?? FormatInstance(item)), MaxLength);
+
+    /// <summary>Formats a value whose name already identifies it, so that a lock needs no number.</summary>
+    public string FormatNamed(Value value) =>
+        FindStatus(value) is { } status ? Sources.Shorten(status, MaxLength) : Format(value);
+
+    /// <summary>Formats a value as <c>print</c> does, with no quotes around a string.</summary>
+    public string FormatText(Value value) =>
+        value.Tag == Tag.Text ? Sources.Shorten(machine.TextOf(value), MaxLength) : Format(value);
+
+    public string Quote(Value value) => Sources.Quote(FindLabel(value) ?? Format(value));
+
+    /// <summary>Quotes the output of a call of <c>print</c>.</summary>
+    public string QuoteOutput(Value[] items, Value separator)
+    {
+        var between = separator.Tag == Tag.Text ? string.Concat(machine.TextOf(separator).Take(MaxLength)) : " ";
+        var text = string.Join(between, items.Take(MaxLength).Select(FormatText));
+        return string.IsNullOrWhiteSpace(text) ? "an empty line" : Sources.Quote(text, MaxLength);
+    }
+
+    /// <summary>Quotes a call, with the names of the arguments that are long or aren't data.</summary>
+    public string QuoteCall(Code code, Value[] arguments)
+    {
+        var texts = arguments.Zip(code.Routine.Parameters, (value, parameter) => (parameter.Name, Value: Unwrap(value)))
+            .SkipWhile(argument => argument.Name == "self")
+            .Select(argument =>
+                IsData(argument.Value) && Format(argument.Value) is { Length: <= MaxArgumentLength } text
+                    ? text
+                    : argument.Name);
+        return Sources.Quote($"{code.Name}({string.Join(", ", texts)})", MaxLength);
+    }
+
+    /// <summary>Gets the value of a variable, which is in a cell if an inner function uses it.</summary>
+    public Value Unwrap(Value variable) =>
+        machine.Heap.KindOf(variable) == Kind.Cell ? machine.Heap[variable, 0] : variable;
+
+    /// <summary>Finds a synchronization primitive's label, such as "Lock 2"; null for other values.</summary>
+    public string? FindLabel(Value value)
+    {
+        if (FindStatus(value) is null || _watched.GetOrAdd(value) is not { } index)
+        {
+            return null;
+        }
+
+        if (!_labels.TryGetValue(index, out var label))
+        {
+            var className = machine.ClassOf(value).Name;
+            _countsByClass[className] = _countsByClass.GetValueOrDefault(className) + 1;
+            label = $"{className} {_countsByClass[className]}";
+            _labels.Add(index, label);
+        }
+
+        return label;
+    }
+
+    private string? FormatPrimitive(Value value) =>
+        FindLabel(value) is { } label ? $"{label} ({FindStatus(value)})" : null;
+
+    private string? FormatInstance(Value value)
+    {
+        var type = machine.ClassOf(value);
+        if (machine.Heap.KindOf(value) != Kind.Instance || type.Author != Author.Learner
+            || Array.Exists(type.Order, ancestor => ancestor is { Author: not Author.Learner, Body: not null }))
+        {
+            return null;
+        }
+
+        var attributes = GetAttributes(value).Take(MaxAttributes + 1).Select((attribute, index) =>
+            index == MaxAttributes ? "…" : $"{attribute.Name}={machine.Describe(attribute.Value, FormatPrimitive)}");
+        return $"{type.Name}({string.Join(", ", attributes)})";
+    }
+
+    /// <summary>Describes what a synchronization primitive means to the threads; null for other values.</summary>
+    private string? FindStatus(Value value)
+    {
+        // Every formatted item passes through here, so this bounds the work for deeply nested data.
+        machine.Budget.Spend(10);
+        Value Own(string name) => machine.Own(value, machine.Pool.Text(name));
+        if (machine.ClassOf(value).Author != Author.Library || machine.Heap.KindOf(value) != Kind.Instance)
+        {
+            return null;
+        }
+
+        var sleepers = machine.Heap.KindOf(Own("_sleepers")) == Kind.Tuple
+            ? Array.ConvertAll(machine.Elements(Own("_sleepers")), number => cast[number.Payload])
+            : [];
+        var waiting = sleepers.Length == 0 ? "" : $"; waiting: {string.Join(", ", sleepers)}";
+        var holder = Own("_guard").IsSet ? machine.Own(Own("_guard"), machine.Pool.Text("_holder")) : Own("_holder");
+        return holder.IsSet ? (holder == Value.None ? "free" : $"held by {cast[holder.Payload]}") + waiting
+            : Own("_flag").IsSet ? (Own("_flag") == Value.True ? "set" : "clear") + waiting
+            : Own("_permits") is { IsSet: true } permits ? $"permits: {machine.Describe(permits)}"
+            : Own("queue") is { IsSet: true } items ? machine.Describe(items)
+            : null;
+    }
+}
