@@ -83,6 +83,18 @@ public sealed class RunScriptTests
         Assert.Empty(listing.QuerySelectorAll("pre :not(span, i)"));
     }
 
+    [Fact]
+    public void The_details_of_a_call_are_folded_under_its_summary()
+    {
+        var summary = Step(0) with { Details = [Step(0), Step(0)] };
+        var judgment = Broken(summary, Step(0, matters: false), Step(0, matters: false), Step(0));
+
+        var steps = CodeRunModel.Of(judgment, "", null).Steps;
+
+        Assert.Equal([null, 0, 0, 3, 3, null], steps.Select(step => step.Fold));
+        Assert.Equal([1, 1, 1, 2, 3, 4], steps.Select(step => step.Number));
+    }
+
     private static RunStep Step(int thread, bool matters = true) =>
         new(thread, new(Source.Code, 1), "Does", "It does.") { Matters = matters };
 
