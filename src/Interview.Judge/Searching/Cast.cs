@@ -16,7 +16,10 @@ internal sealed class Cast(Machine machine)
     /// <summary>The line that a story names: outside of what is one step, and the learner's if there is one.</summary>
     public static Position? Site(IEnumerable<Position> calls)
     {
-        var outside = calls.Reverse().TakeWhile(call => !call.Code.IsAtomic).Reverse().ToList();
+        var inward = calls.Reverse().ToList();
+        var entry = inward.FindIndex(call => call.Code.Author == Author.Learner);
+        var start = entry >= 0 && !inward[entry].Code.IsAtomic ? entry : 0;
+        var outside = inward.Skip(start).TakeWhile(call => !call.Code.IsAtomic).Reverse().ToList();
         return outside.Where(call => call.Code.Author != Author.Library)
             .OrderBy(call => call.Code.Author).Select(call => (Position?)call).FirstOrDefault();
     }

@@ -65,6 +65,10 @@ internal sealed class Scene(Machine machine, Sources sources, ValueFormatter val
             .Select(local => (local.Name, values.Format(local.Value))),
     ];
 
+    /// <summary>Finds an object's label, if the run has to tell it from others of its class.</summary>
+    public string? FindLabel(Value instance) => _objects.Where(index => _watched[index] == instance)
+        .Select(GetLabel).FirstOrDefault(label => label != machine.ClassOf(instance).Name);
+
     private bool ShouldShow(Value instance)
     {
         if (!machine.HasAttributes(instance) || machine.ClassOf(instance).IsError)
@@ -98,6 +102,7 @@ internal sealed class Scene(Machine machine, Sources sources, ValueFormatter val
         }
 
         return shown.Order().SelectMany(index => GetShownAttributes(_watched[index])
+            .Where(field => field.Name != "name")
             .Select(field => ($"{GetLabel(index)}.{field.Name}", values.Format(field.Value))));
     }
 
@@ -106,14 +111,9 @@ internal sealed class Scene(Machine machine, Sources sources, ValueFormatter val
         var instance = _watched[index];
         var type = machine.ClassOf(instance);
         var peers = _objects.FindAll(other => machine.ClassOf(_watched[other]) == type);
-        if (peers.Count == 1)
-        {
-            return type.Name;
-        }
-
-        var name = values.GetAttributes(instance).FirstOrDefault(field => field.Name is "name" or "_name").Value;
-        var suffix = name.IsSet ? Sources.Shorten(values.FormatText(name)) : $"{peers.Count(other => other <= index)}";
-        return suffix.Contains(type.Name, StringComparison.OrdinalIgnoreCase) ? suffix : $"{type.Name} {suffix}";
+        return peers.Count == 1
+            ? type.Name
+            : values.FindName(instance) ?? $"{type.Name} {peers.Count(other => other <= index)}";
     }
 
     private IEnumerable<(string Name, Value Value)> GetShownAttributes(Value instance)

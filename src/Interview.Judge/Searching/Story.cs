@@ -27,12 +27,19 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
 
     public string Outline => Advice.Length > 0 ? $"{_outline} system clock" : _outline.ToString();
 
-    /// <summary>The running instruction, if it's the judged code's own and other threads can run around it.</summary>
-    private Position? Direct => IsListening && !machine.IsAtomic
+    /// <summary>False inside an atomic call, unless the check has put that call around the judged code.</summary>
+    private bool IsNarrating => IsListening && (!machine.IsAtomic || IsInAtomicCheck);
+
+    private bool IsInAtomicCheck =>
+        machine.Calls().SkipWhile(call => !call.Code.IsAtomic).ToList() is [{ Code.Author: Author.Check }, ..] outer
+        && outer.TrueForAll(call => call.Code.Author != Author.Learner);
+
+    /// <summary>The running instruction, if it's the judged code's own.</summary>
+    private Position? Direct => IsNarrating
         && machine.Calls().FirstOrDefault() is { Code.Author: Author.Learner } call ? call : null;
 
     /// <summary>The same, or the judged code's call of the library that is running.</summary>
-    private Position? Caller => IsListening && !machine.IsAtomic
+    private Position? Caller => IsNarrating
         && machine.Calls().FirstOrDefault(call => call.Code.Author != Author.Library)
             is { Code.Author: Author.Learner } call
         ? call
@@ -129,6 +136,8 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
         var callers = machine.Calls().Skip(1);
         if (code.Author == Author.Check && callers.FirstOrDefault() is { Code.Author: Author.Learner } caller)
         {
+            transcript.SeparateRepeatedCall(caller);
+
             // Other threads can run before a callback returns, so its start is a step.
             if (!machine.IsAtomic)
             {
@@ -140,7 +149,9 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
         else if (Direct is not null && callers.All(call => call.Code.Author != Author.Learner))
         {
             var isPublic = code.Routine.Kind == RoutineKind.Function && code.Name is not ['_' or '<', ..];
-            transcript.CurrentCall = isPublic ? new(values.QuoteCall(code, arguments.ToArray())) : null;
+            var target = arguments is [var first, ..] && code.Routine.Parameters[0].Name == "self"
+                && scene.FindLabel(values.Unwrap(first)) is { } label ? $" on {label}" : "";
+            transcript.CurrentCall = isPublic ? new(values.QuoteCall(code, arguments.ToArray()) + target) : null;
         }
     }
 
@@ -154,13 +165,19 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
             && Caller is { } at)
         {
             var wasInterrupted = EndServiceCall(at);
-            var phrase = wasInterrupted && result == Value.None ? $"finishes {Quote(at)}" : Calling(at, result);
+            var phrase = wasInterrupted && !HasResult(at, result) ? $"finishes {Quote(at)}" : Calling(at, result);
             Add(at, Weight.Change, phrase, outline: from.Code.Name);
         }
-        else if (from.Code is { Author: Author.Learner, IsGenerator: false } && IsListening
-            && !machine.IsAtomic && machine.Calls().FirstOrDefault() is { Code.Author: Author.Check })
+        else if (from.Code is { Author: Author.Learner, IsGenerator: false } && IsNarrating
+            && machine.Calls().FirstOrDefault() is { Code.Author: Author.Check })
         {
             ReturnToCheck(from, result);
+        }
+        else if (from.Code is { Author: Author.Check, IsAtomic: true } && IsNarrating
+            && Cast.Site(machine.Calls()) is { } site)
+        {
+            // What a callback changes belongs to its step, and not to the next thread's.
+            transcript.FindOpenLine(site.Place)?.Fields = scene.GetFields();
         }
     }
 
@@ -292,8 +309,12 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
         return values.FindLabel(receiver) is { } label ? $"{quote} ({label})" : quote;
     }
 
+    /// <summary>Whether a call's result is worth mentioning; <c>None</c> is only if the code uses it.</summary>
+    private static bool HasResult(Position at, Value result) => result != Value.None
+        || (at.Syntax is Call && at.Code.Instructions[at.Index + 1].Op is not (Op.Pop or Op.Return));
+
     private string Calling(Position at, Value result) =>
-        result == Value.None ? $"calls {Quote(at)}" : $"gets {values.Quote(result)} from {Quote(at)}";
+        HasResult(at, result) ? $"gets {values.Quote(result)} from {Quote(at)}" : $"calls {Quote(at)}";
 
     private string Quote(Position at) => _quoter.Quote(transcript.CurrentThread, at);
 

@@ -8,6 +8,7 @@ internal sealed class Transcript(Machine machine, Cast cast, Scene scene)
     private readonly List<Line> _lines = [];
     private readonly List<Line> _changed = [];
     private readonly Dictionary<int, EntryCall?> _calls = [];
+    private Position _lastServiceCall;
 
     public IReadOnlyList<Line> Lines => _lines;
 
@@ -32,11 +33,30 @@ internal sealed class Transcript(Machine machine, Cast cast, Scene scene)
         return line;
     }
 
+    /// <summary>Gives each call of a service its own line when a loop repeats it.</summary>
+    public void SeparateRepeatedCall(Position position)
+    {
+        if (position == _lastServiceCall with { Frame = position.Frame })
+        {
+            FindOpenLine(position.Place)?.IsClosed = true;
+        }
+
+        _lastServiceCall = position;
+    }
+
     public void AddEvent(Position position, string text)
     {
         if (position.Place.Source == Source.Check)
         {
             CurrentCall = null;
+        }
+        else if (CurrentCall is { IsAnnounced: false })
+        {
+            // The event has already changed the data, but the thread entered before that.
+            var before = _lines.LastOrDefault()?.Fields;
+            var entry = GetLine(position);
+            entry.Fields = before ?? entry.Fields;
+            Announce(entry);
         }
 
         CurrentCall?.CanFold = false;

@@ -9,18 +9,22 @@ namespace Interview.Judge.Searching;
 internal sealed class ValueFormatter(Machine machine, Cast cast)
 {
     private const int MaxLength = 200;
-    private const int MaxAttributes = 4;
+    private const int MaxAttributes = 6;
     private const int MaxArgumentLength = 40;
 
     private readonly WatchList _watched = new(machine);
     private readonly Dictionary<int, string> _labels = [];
     private readonly Dictionary<string, int> _countsByClass = new(StringComparer.Ordinal);
 
+    /// <summary>The classes of services that have appeared in data, such as in a list of replicas.</summary>
+    private readonly HashSet<Class> _namedServices = [];
+
     /// <summary>Whether a value is worth showing, unlike a function, a class, or a service of the check.</summary>
     public bool IsData(Value value) => value is { IsSet: true, Tag: not Tag.Definition }
         && machine.ClassOf(value) != machine.Types.Function
         && (machine.ClassOf(value).Author != Author.Check
-            || !machine.Describe(value).EndsWith("()", StringComparison.Ordinal));
+            || !machine.Describe(value).EndsWith("()", StringComparison.Ordinal)
+            || _namedServices.Contains(machine.ClassOf(value)));
 
     public IEnumerable<(string Name, Value Value)> GetAttributes(Value instance) => machine.Attributes(instance)
         .ToArray().Chunk(2)
@@ -83,19 +87,42 @@ internal sealed class ValueFormatter(Machine machine, Cast cast)
         return label;
     }
 
+    /// <summary>Labels an object by its own name or number, such as "Replica EU"; null if it has none.</summary>
+    public string? FindName(Value instance)
+    {
+        var value = GetAttributes(instance)
+            .FirstOrDefault(attribute => attribute.Name.TrimStart('_') is "name" or "number").Value;
+        if (!value.IsSet || value.Tag is not (Tag.Text or Tag.SmallInt))
+        {
+            return null;
+        }
+
+        var name = Sources.Shorten(FormatText(value));
+        var className = machine.ClassOf(instance).Name;
+        return name.Contains(className, StringComparison.OrdinalIgnoreCase) ? name : $"{className} {name}";
+    }
+
     private string? FormatPrimitive(Value value) =>
         FindLabel(value) is { } label ? $"{label} ({FindStatus(value)})" : null;
 
     private string? FormatInstance(Value value)
     {
         var type = machine.ClassOf(value);
-        if (machine.Heap.KindOf(value) != Kind.Instance || type.Author != Author.Learner
-            || Array.Exists(type.Order, ancestor => ancestor is { Author: not Author.Learner, Body: not null }))
+        if (machine.Heap.KindOf(value) != Kind.Instance || type.Author == Author.Library
+            || Array.Exists(type.Order, ancestor => ancestor is { Author: Author.Library, Body: not null }))
         {
             return null;
         }
 
-        var attributes = GetAttributes(value).Take(MaxAttributes + 1).Select((attribute, index) =>
+        var visible = GetAttributes(value)
+            .Where(attribute => type.Author == Author.Learner || attribute.Name is not ['_', ..]).ToList();
+        if (visible.Count == 0 && FindName(value) is { } name)
+        {
+            _namedServices.Add(type);
+            return name;
+        }
+
+        var attributes = visible.Take(MaxAttributes + 1).Select((attribute, index) =>
             index == MaxAttributes ? "…" : $"{attribute.Name}={machine.Describe(attribute.Value, FormatPrimitive)}");
         return $"{type.Name}({string.Join(", ", attributes)})";
     }
