@@ -19,7 +19,8 @@ def insort_right(items, item, lo=0, hi=None, *, key=None):
 
 
 def _search(items, goes_before, low, high, key):
-    high = len(items) if high is None else high
+    low = _count(low)
+    high = len(items) if high in (None, -1) else vm_int(high)
     while low < high:
         middle = (low + high) // 2
         if goes_before(key(items[middle]) if key else items[middle]):

@@ -6,10 +6,13 @@
 def _derive(body, bases):
     """A class statement with bases. A class of the library may have a hook for its subclasses."""
     for base in bases:
-        if vm_has(base, "__derived__"):
+        if vm_unavailable_base(base) is None and vm_has(base, "__derived__"):
             made = body(tuple([other for other in bases if other is not str and other is not int]))
             base._class__derived__(made, bases)
             return made
+    for base in bases:
+        if (placeholder := vm_unavailable_base(base)) is not None:
+            return placeholder
     return body(bases)
 
 
@@ -21,10 +24,14 @@ class BaseException:
         return self
 
     def add_note(self, note):
-        pass
+        vm_str(note)
 
 
-BaseException.__traceback__ = BaseException.__cause__ = None
+class _Traceback: pass
+
+
+BaseException.__traceback__ = _Traceback
+BaseException.__cause__ = None
 
 
 class Exception(BaseException): pass
@@ -38,6 +45,7 @@ class AssertionError(Exception): pass
 class AttributeError(Exception): pass
 class EOFError(Exception): pass
 class ImportError(Exception): pass
+class ModuleNotFoundError(ImportError): pass
 class LookupError(Exception): pass
 class IndexError(LookupError): pass
 class KeyError(LookupError): pass
@@ -61,9 +69,14 @@ class RecursionError(RuntimeError): pass
 class StopIteration(Exception): pass
 class TypeError(Exception): pass
 class ValueError(Exception): pass
+class Warning(Exception): pass
+class DeprecationWarning(Warning): pass
+class RuntimeWarning(Warning): pass
+class UserWarning(Warning): pass
 
 
 class Ellipsis: pass
+class _Omitted: pass
 
 
 IOError = OSError
@@ -81,6 +94,11 @@ def _caused(error, cause):
     error = error() if type(error) is type else error
     error.__cause__ = cause
     return error
+
+
+def _active_error():
+    error = vm_handled_error()
+    return RuntimeError("No active exception to reraise") if error is None else error
 
 
 def _truth(value):
@@ -121,7 +139,7 @@ def _each(source):
 
 def _parts(subject, count, star):
     """The items of a sequence for the parts of a pattern, or None if it doesn't fit."""
-    if not isinstance(subject, (list, tuple, range)) and not hasattr(subject, "_fields"):
+    if not isinstance(subject, (list, tuple, range)):
         return None
     items = tuple(subject)
     if star < 0 or len(items) < count - 1:
@@ -140,7 +158,7 @@ def _argument(subject, cls, at):
 
 def iter(source, *sentinel):
     if sentinel:
-        return _results(source, sentinel[0])
+        return _results(source, *sentinel)
     if vm_is_iterator(source):
         return source
     return _each(source) if vm_has(source, "__iter__") else vm_iterator(source)
@@ -152,6 +170,8 @@ def _results(function, sentinel):
 
 
 def next(iterator, *default):
+    if len(default) > 1:
+        raise TypeError("next expected at most 2 arguments")
     if vm_is_iterator(iterator):
         for item in iterator:
             return item
@@ -182,6 +202,7 @@ def all(items):
 
 
 def enumerate(iterable, start=0):
+    start = vm_int(start)
     for item in iterable:
         yield start, item
         start += 1
@@ -217,18 +238,26 @@ def divmod(a, b):
 
 
 def pow(base, exp, mod=None):
-    return base ** exp if mod is None else base ** exp % mod
+    if mod is not None and vm_int(exp) < 0:
+        vm_refuse("The judge has no modular inverse.")
+    return base ** exp if mod is None else vm_int(base) ** exp % vm_int(mod)
 
 
 def bin(number):
-    return "-" * (number < 0) + f"0b{abs(number):b}"
+    return "-" * (number < 0) + f"0b{abs(vm_int(number)):b}"
+
+
+def oct(number):
+    return "-" * (number < 0) + f"0o{abs(vm_int(number)):o}"
 
 
 def hex(number):
-    return "-" * (number < 0) + f"0x{abs(number):x}"
+    return "-" * (number < 0) + f"0x{abs(vm_int(number)):x}"
 
 
 def getattr(value, name, *default):
+    if len(default) > 1:
+        raise TypeError("getattr expected at most 3 arguments")
     try:
         return vm_get(value, name)
     except AttributeError:
@@ -238,6 +267,9 @@ def getattr(value, name, *default):
 
 
 def hasattr(value, name):
+    # Functions, methods, and partials share a class here, but not their attributes.
+    if vm_lacks(value, name) and type(value) is not type(len):
+        return True
     try:
         vm_get(value, name)
     except AttributeError:
@@ -253,12 +285,18 @@ def delattr(value, name):
     vm_set(value, name)
 
 
-def vars(value):
+def vars(value=None):
+    if vm_is_builtin(type(value)):
+        vm_refuse("The judge's `vars` needs an instance of your own class.")
     return {name: vm_get(value, name) for name in vm_attributes(value)}
 
 
 def _set_plainly(self, name, value):
     vm_put(self, name, value)
+
+
+def _delete_plainly(self, name):
+    vm_put(self, name)
 
 
 def _from_keys(keys, value=None):
@@ -276,38 +314,86 @@ def _close(generator):
 
 type(_each(None)).close = _close
 object.__setattr__ = _set_plainly
+object.__delattr__ = _delete_plainly
 dict.fromkeys = _from_keys
 
 
-class _Bytes:
-    """Encoded text: enough to hash it, compare it, and decode it again."""
+class bytes:
+    """It keeps one character for each byte."""
 
-    def __init__(self, text):
-        self._text = text
+    def __init__(self, source=None, encoding=None):
+        if not isinstance(source, str):
+            vm_refuse("The judge makes `bytes` only from a literal or a string.")
+        self._octets = source.encode(encoding)._octets
 
-    def decode(self, encoding="utf-8"): return self._text
-    def __add__(self, other): return _Bytes(self._text + other._text)
-    def __eq__(self, other): return isinstance(other, _Bytes) and self._text == other._text
-    def __hash__(self): return hash(self._text)
-    def __repr__(self): return "b" + repr(self._text)
+    def decode(self, encoding="utf-8"):
+        _require_utf8(encoding)
+        return vm_decode(self._octets)
+
+    def hex(self): return "".join([f"{ord(octet):02x}" for octet in self._octets])
+    def __len__(self): return len(self._octets)
+    def __add__(self, other): return _bytes(self._octets + _octets(other))
+    def __eq__(self, other): return isinstance(other, bytes) and self._octets == other._octets
+    def __hash__(self): return hash(self._octets)
+    def __repr__(self): return "b" + repr(self._octets)
+
+
+def _bytes(octets):
+    value = vm_new(bytes)
+    vm_put(value, "_octets", octets)
+    return value
+
+
+def _octets(value):
+    if not isinstance(value, bytes):
+        raise TypeError(f"a bytes-like object is required, not '{type(value).__name__}'")
+    return value._octets
+
+
+def _from_hex(digits):
+    return "".join([chr(int(digits[at:at + 2], 16)) for at in range(0, len(digits), 2)])
+
+
+def _require_utf8(encoding):
+    if vm_str(encoding).lower() not in ("utf-8", "utf8", "ascii"):
+        vm_refuse("The judge's only encoding is UTF-8.")
+
+
+def _count(value):
+    """Validates an argument that counts something."""
+    if vm_int(value) < 0:
+        raise ValueError("the argument must be non-negative")
+    return value
+
+
+def _function(value):
+    if not callable(value):
+        raise TypeError(f"'{type(value).__name__}' object is not callable")
+    return value
+
+
+def _unique_hex():
+    """128 digits that differ for each call. Threads count their own calls, so the order of calls adds no states."""
+    return vm_digest("SHA512", f"{vm_me()} {vm_uuid()}")
 
 
 class _Text:
     """More methods of str."""
 
     def encode(self, encoding="utf-8"):
-        return _Bytes(self)
+        _require_utf8(encoding)
+        return _bytes(vm_encode(self))
 
     def replace(self, old, new, count=-1):
-        if not old:
+        if not vm_str(old):
             return new + "".join([character + new for character in self])
-        return new.join(self.split(old, count))
+        return vm_str(new).join(self.split(old, count))
 
     def count(self, part):
-        return len(self.split(part)) - 1 if part else len(self) + 1
+        return len(self.split(part)) - 1 if vm_str(part) else len(self) + 1
 
-    def index(self, part, start=0):
-        at = self.find(part, start)
+    def index(self, part, start=0, end=None):
+        at = self.find(part, start, end)
         if at < 0:
             raise ValueError("substring not found")
         return at
@@ -323,11 +409,11 @@ class _Text:
         return self.replace("\r\n", "\n").removesuffix("\n").split("\n") if self else []
 
     def partition(self, sep):
-        parts = self.split(sep, 1)
+        parts = self.split(vm_str(sep), 1)
         return (parts[0], sep, parts[1]) if len(parts) == 2 else (self, "", "")
 
     def rpartition(self, sep):
-        parts = self.rsplit(sep, 1)
+        parts = self.rsplit(vm_str(sep), 1)
         return (parts[0], sep, parts[1]) if len(parts) == 2 else ("", "", self)
 
     def removeprefix(self, prefix):
@@ -343,10 +429,10 @@ class _Text:
         return "".join([c.lower() if before.isalpha() else c.upper() for before, c in zip(" " + self, self)])
 
     def ljust(self, width, fill=" "):
-        return self + fill * (width - len(self))
+        return self + chr(ord(fill)) * (width - len(self))
 
     def rjust(self, width, fill=" "):
-        return fill * (width - len(self)) + self
+        return chr(ord(fill)) * (width - len(self)) + self
 
     def center(self, width, fill=" "):
         room = width - len(self)

@@ -8,10 +8,16 @@ class OrderedDict(dict):
             dict.clear(self)
         dict.update(self, {**entry, **rest})
 
+    def fromkeys(iterable, value=None):
+        return OrderedDict(dict.fromkeys(iterable, value))
+
+    def __eq__(self, other):
+        return list(self.items()) == list(other.items()) if isinstance(other, OrderedDict) else NotImplemented
+
 
 class defaultdict(dict):
-    def __init__(self, default_factory=None, *args, **kwargs):
-        self.default_factory = default_factory
+    def __init__(self, default_factory=None, /, *args, **kwargs):
+        self.default_factory = None if default_factory is None else _function(default_factory)
         dict.__init__(self, *args, **kwargs)
 
     def __missing__(self, key):
@@ -26,35 +32,50 @@ class defaultdict(dict):
 
 
 class Counter(dict):
-    def __init__(self, items=(), **named):
+    def __init__(self, items=None, /, **named):
         self.update(items, **named)
 
     def __missing__(self, key):
         return 0
 
-    def update(self, items=(), **named):
+    def update(self, items=None, /, **named):
         self.__count(items, 1)
         self.__count(named, 1)
 
-    def subtract(self, items=()):
+    def subtract(self, items=None, /, **named):
         self.__count(items, -1)
+        self.__count(named, -1)
 
     def __count(self, items, sign):
-        for key in items:
+        for key in () if items is None else items:
             self[key] += sign * (items[key] if isinstance(items, dict) else 1)
 
     def total(self):
         return sum(self.values())
 
     def most_common(self, n=None):
-        return sorted(self.items(), key=lambda entry: entry[1], reverse=True)[:n]
+        return sorted(self.items(), key=lambda entry: entry[1], reverse=True)[:None if n is None else max(n, 0)]
 
     def elements(self):
         return (key for key in self for _ in range(self[key]))
 
     def __mixed(self, other, mix):
+        if not isinstance(other, Counter):
+            return NotImplemented
         return Counter({key: count for key in {**self, **other} if (count := mix(self[key], other[key])) > 0})
 
+    def __mix_in(self, other, mix):
+        for key, count in other.items():
+            self[key] = mix(self[key], count)
+        for key in [key for key, count in self.items() if count <= 0]:
+            del self[key]
+        return self
+
+    def __iadd__(self, other): return self.__mix_in(other, lambda a, b: a + b)
+    def __isub__(self, other): return self.__mix_in(other, lambda a, b: a - b)
+    def __ior__(self, other): return self.__mix_in(other, max)
+    def __iand__(self, other): return self.__mix_in({key: other[key] for key in self}, min)
+    def __delitem__(self, key): self.pop(key, None)
     def __pos__(self): return self.__mixed(Counter(), lambda a, _: a)
     def __neg__(self): return self.__mixed(Counter(), lambda a, _: -a)
     def __eq__(self, other): return self <= other <= self if isinstance(other, Counter) else dict(self) == other
@@ -67,14 +88,16 @@ class Counter(dict):
 
 
 class _Record:
-    """A named tuple: it acts as a tuple, though isinstance doesn't say so. Its class has the defaults."""
+    """A named tuple. Its class has the defaults."""
+
+    _primitive_type = tuple
 
     def __init__(self, *args, **named):
         fields, cls = self._fields, type(self)
         if len(args) > len(fields) or [name for name in named if name not in fields[len(args):]]:
             raise TypeError(f"{cls.__name__}() takes the arguments {', '.join(fields)}")
         for at, name in enumerate(fields):
-            if at >= len(args) and name not in named and not hasattr(cls, name):
+            if at >= len(args) and name not in named and (vm_lacks(cls, name) or not hasattr(cls, name)):
                 raise TypeError(f"{cls.__name__}() is missing the argument '{name}'")
             vm_put(self, name, args[at] if at < len(args) else named[name] if name in named else vm_get(cls, name))
 
@@ -88,12 +111,8 @@ class _Record:
     def __len__(self): return len(self._fields)
     def __getitem__(self, at): return self._items()[at]
     def __hash__(self): return hash(self._items())
-    def __add__(self, other): return self._items() + _plain(other)
     def __eq__(self, other): return self._items() == _plain(other)
-    def __lt__(self, other): return self._items() < _plain(other)
-    def __le__(self, other): return self._items() <= _plain(other)
-    def __gt__(self, other): return self._items() > _plain(other)
-    def __ge__(self, other): return self._items() >= _plain(other)
+    _as_primitive = _items
 
     def __repr__(self):
         return f"{type(self).__name__}({', '.join([f'{name}={vm_get(self, name)!r}' for name in self._fields])})"
@@ -122,3 +141,6 @@ class NamedTuple(_Record):
         if NamedTuple in bases:
             cls._fields = vm_member(cls, "__annotations__", ())
             cls._make = classmethod(_make)
+
+
+vm_construct(NamedTuple, lambda _, typename, fields=None: namedtuple(typename, [name for name, _ in fields or ()]))

@@ -84,7 +84,9 @@ class Future:
 
     @atomic
     def set_running_or_notify_cancel(self):
-        if self.__poll() == "pending":
+        if self.__poll() in ("running", "finished"):
+            raise RuntimeError("Future in unexpected state")
+        if self._stage == "pending":
             self._stage = "running"
         return self._stage == "running"
 

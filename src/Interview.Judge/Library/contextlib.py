@@ -43,8 +43,11 @@ class suppress(AbstractContextManager):
     def __init__(self, *kinds):
         self.__kinds = kinds
 
+    def __enter__(self):
+        pass
+
     def __exit__(self, kind, error, traceback):
-        return isinstance(error, self.__kinds)
+        return error is not None and isinstance(error, self.__kinds)
 
 
 class nullcontext:

@@ -17,7 +17,7 @@ def dataclass(cls=None, *, init=True, repr=True, eq=True, order=False, frozen=Fa
               kw_only=False):
     if cls is None:
         return lambda cls: dataclass(cls, init=init, repr=repr, eq=eq, order=order, frozen=frozen,
-                                     unsafe_hash=unsafe_hash, kw_only=kw_only)
+                                     unsafe_hash=unsafe_hash, slots=slots, kw_only=kw_only)
     found = {row[0]: row for base in vm_ancestors(cls)[::-1] for row in vm_member(base, "__fields__", ())}
     for name in vm_member(cls, "__annotations__", ()):
         if name == "_":    # that's how KW_ONLY is written
@@ -25,6 +25,8 @@ def dataclass(cls=None, *, init=True, repr=True, eq=True, order=False, frozen=Fa
         else:
             found[name] = _row(cls, name, kw_only)
     cls.__fields__ = tuple(found.values())
+    if slots:
+        cls.__slots__ = tuple(found)
     for name, method, is_wanted in (("__init__", _init, init), ("__repr__", _repr, repr), ("__eq__", _eq, eq),
                                     ("__lt__", _lt, order), ("__le__", _le, order), ("__setattr__", _frozen, frozen),
                                     ("__hash__", _hash, unsafe_hash or eq and frozen)):

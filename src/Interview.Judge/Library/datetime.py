@@ -1,4 +1,4 @@
-# Durations, and moments that can be compared and subtracted. There's no calendar.
+# Durations, and moments that can be compared and subtracted. Local time is UTC.
 
 from time import time as _time
 
@@ -39,26 +39,52 @@ class datetime(_Ordered):
     def __init__(self, *date, **named):
         vm_refuse("The judge has no calendar. Use `datetime.now()`, or the clock that the task gives you.")
 
-    def fromtimestamp(seconds, tz=None): return _at(round(seconds * 10**6))
-    def now(tz=None): return datetime.fromtimestamp(_time())
+    def fromtimestamp(seconds, tz=None): return _at(round(vm_float(seconds) * 10**6), tz)
+    def now(tz=None): return datetime.fromtimestamp(_time(), tz)
+    def utcnow(): return datetime.now()
     def timestamp(self): return self._micros / 10**6
-    def __add__(self, duration): return _at(self._micros + duration._micros)
+    def __add__(self, duration): return _at(self._micros + duration._micros, self.tzinfo)
 
     def __sub__(self, other):
         return timedelta(0, 0, self._micros - other._micros) if type(other) is datetime else self + -other
 
-    utcnow = now
+    def isoformat(self, sep="T"):
+        since = timedelta(0, 0, self._micros)
+        clock = f"{since.seconds // 3600:02}:{since.seconds // 60 % 60:02}:{since.seconds % 60:02}"
+        fraction = f".{since.microseconds:06}" if since.microseconds else ""
+        return _date(since.days) + sep + clock + fraction + ("+00:00" if self.tzinfo else "")
+
+    def __str__(self): return self.isoformat(" ")
+    def __format__(self, spec): return self.strftime(spec) if spec else str(self)
+
     __radd__ = __add__
 
 
-def _at(micros):
+def _date(days):
+    if not 0 <= days < 47_000:    # in these years, every fourth is a leap year
+        vm_refuse("The judge's dates run from 1970 to 2098.")
+    cycles, days = divmod(days, 4 * 365 + 1)
+    for year in range(1970 + 4 * cycles, 2100):
+        for month, length in enumerate((31, 28 if year % 4 else 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31), 1):
+            if days < length:
+                return f"{year}-{month:02}-{days + 1:02}"
+            days -= length
+
+
+def _at(micros, tz):
+    if tz not in (None, UTC):
+        raise TypeError("tzinfo argument must be None or of a tzinfo subclass")
     moment = vm_new(datetime)
     vm_put(moment, "_micros", micros)
+    vm_put(moment, "tzinfo", tz)
     return moment
 
 
 class timezone:
     utc = "UTC"
+
+    def __init__(self, offset, name=None):
+        vm_refuse("The judge's only time zone is `timezone.utc`.")
 
 
 UTC = timezone.utc

@@ -30,6 +30,9 @@ class Enum:
         if "_mixed" in vm_members(cls):    # one of the kinds below
             return
         cls._mixed = str in bases or int in bases or cls._mixed
+        if cls._mixed:
+            cls._primitive_type = str if str in bases or issubclass(cls, StrEnum) else int
+            cls._as_primitive = lambda member: member.value
         members, last = (), 0
         for name in vm_members(cls):
             value = vm_member(cls, name, _by_value)
@@ -48,6 +51,7 @@ class Enum:
     def _class__getitem__(cls, name): return {member.name: member for member in cls}[name]
     def __str__(self): return f"{type(self).__name__}.{self.name}"
     def __repr__(self): return f"<{type(self).__name__}.{self.name}: {self.value!r}>"
+    def __format__(self, spec): return format(str(self), spec)
     def __hash__(self): return hash(self.value)
 
     def __eq__(self, other):
@@ -83,13 +87,8 @@ class IntEnum(Enum):
     _mixed = True
 
     def __str__(self): return str(self.value)
-    def __int__(self): return self.value
-    def __add__(self, other): return self.value + other
-    def __radd__(self, other): return other + self.value
-    def __lt__(self, other): return self.value < other
-    def __le__(self, other): return self.value <= other
-    def __gt__(self, other): return self.value > other
-    def __ge__(self, other): return self.value >= other
+    def __format__(self, spec): return format(self.value, spec)
+    def __bool__(self): return self.value != 0
 
 
 class Flag(Enum):
@@ -103,4 +102,6 @@ class Flag(Enum):
 
 
 def unique(cls):
+    if len([name for name in vm_members(cls) if isinstance(vm_member(cls, name, None), cls)]) > len(cls):
+        raise ValueError(f"duplicate values found in {cls.__name__}")
     return cls

@@ -1,16 +1,22 @@
-def partial(function, *args, **kwargs):
+def partial(function, /, *args, **kwargs):
+    _function(function)
     return lambda *more, **named: function(*args, *more, **{**kwargs, **named})
 
 
-def wraps(function):
-    return _unchanged
+def wraps(wrapped):
+    return lambda wrapper: update_wrapper(wrapper, wrapped)
 
 
-def _unchanged(wrapper):
+def update_wrapper(wrapper, wrapped):
+    if hasattr(wrapped, "__name__"):
+        setattr(wrapper, "__name__", wrapped.__name__)
+    setattr(wrapper, "__wrapped__", wrapped)
     return wrapper
 
 
 def reduce(function, items, *initial):
+    if len(initial) > 1:
+        raise TypeError("reduce expected at most 3 arguments")
     for item in items:
         initial = (function(initial[0], item) if initial else item,)
     if not initial:
@@ -43,11 +49,41 @@ class cached_property:
 
 
 def cache(function):
+    return _cached(function, None, False)
+
+
+def lru_cache(maxsize=128, typed=False):
+    if callable(maxsize):
+        return _cached(maxsize, 128, typed)
+    limit = None if maxsize is None else vm_int(maxsize)
+    return lambda function: _cached(function, limit, typed)
+
+
+def _cached(function, limit, typed):
+    """As in CPython, two threads that miss at the same time both call the function."""
     results = {}
 
     def remembering(*args, **kwargs):
-        key = args, tuple(kwargs.items())
-        if key not in results:
-            results[key] = function(*args, **kwargs)
-        return results[key]
-    return remembering
+        key = args, tuple(kwargs.items()), typed and vm_frozen([type(value) for value in (*args, *kwargs.values())])
+        found = _look_up(results, key, limit) or _store(results, key, limit, (function(*args, **kwargs),))
+        return found[0]
+
+    setattr(remembering, "cache_clear", results.clear)
+    return update_wrapper(remembering, _function(function))
+
+
+@atomic
+def _look_up(results, key, limit):
+    """looks in the cache of {}"""
+    if limit is not None and key in results:
+        results[key] = results.pop(key)
+    return results.get(key)
+
+
+@atomic
+def _store(results, key, limit, found):
+    """caches the result of {}"""
+    results[key] = found
+    if limit is not None and len(results) > limit:
+        del results[next(iter(results))]
+    return found

@@ -3,14 +3,14 @@
 @atomic
 def heappush(heap, item):
     """pushes onto a heap"""
-    heap.append(item)
+    list.append(heap, item)
     _rise(heap, 0, len(heap) - 1)
 
 
 @atomic
 def heappop(heap):
     """pops from a heap"""
-    last = heap.pop()
+    last = list.pop(heap)
     return heapreplace(heap, last) if heap else last
 
 
@@ -23,12 +23,12 @@ def heapreplace(heap, item):
 
 @atomic
 def heappushpop(heap, item):
-    return heapreplace(heap, item) if heap and heap[0] < item else item
+    return heapreplace(heap, item) if list.__len__(heap) and heap[0] < item else item
 
 
 @atomic
 def heapify(heap):
-    for at in range(len(heap) // 2 - 1, -1, -1):
+    for at in range(list.__len__(heap) // 2 - 1, -1, -1):
         _sink(heap, at)
 
 

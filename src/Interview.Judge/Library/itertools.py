@@ -1,15 +1,16 @@
 class count:
     def __init__(self, start=0, step=1):
-        self.__next = start
-        self.__step = step
+        self.__next = +start
+        self.__step = +step
 
     def __iter__(self):
         return self
 
     @atomic
     def __next__(self):
+        value = self.__next
         self.__next += self.__step
-        return self.__next - self.__step
+        return value
 
 
 class chain:
@@ -33,8 +34,8 @@ def cycle(items):
         yield from items
 
 
-def repeat(item, times=None):
-    while times is None:
+def repeat(item, times=_Omitted):
+    while times is _Omitted:
         yield item
     for _ in range(times):
         yield item
@@ -42,6 +43,11 @@ def repeat(item, times=None):
 
 def islice(items, first, *rest):
     start, stop, step = ((first or 0,) + rest + (1,))[:3] if rest else (0, first, 1)
+    if len(rest) > 2:
+        raise TypeError("islice expected at most 4 arguments")
+    for bound in (first,) + rest:
+        if bound is not None and (not isinstance(bound, int) or bound < 0 or step == 0):
+            raise ValueError("Indices for islice() must be None or non-negative integers")
     if stop != 0:
         for at, item in enumerate(items):
             if at >= start and (at - start) % (step or 1) == 0:
@@ -105,14 +111,14 @@ def zip_longest(*sources, fillvalue=None):
 
 def product(*sources, repeat=1):
     rows = ((),)
-    for source in tuple([tuple(source) for source in sources]) * repeat:
+    for source in tuple([tuple(source) for source in sources]) * _count(repeat):
         rows = tuple([row + (item,) for row in rows for item in source])
     return iter(rows)
 
 
 def combinations(items, r):
     items = tuple(items)
-    if r == 0:
+    if _count(r) == 0:
         yield ()
     for at in range(len(items) if r else 0):
         for rest in combinations(items[at + 1:], r - 1):
@@ -122,7 +128,7 @@ def combinations(items, r):
 def permutations(items, r=None):
     items = tuple(items)
     r = len(items) if r is None else r
-    if r == 0:
+    if _count(r) == 0:
         yield ()
     for at in range(len(items) if r else 0):
         for rest in permutations(items[:at] + items[at + 1:], r - 1):

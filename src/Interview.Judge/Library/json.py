@@ -3,9 +3,12 @@ class JSONDecodeError(ValueError):
 
 
 @atomic
-def dumps(value, *, sort_keys=False, separators=(", ", ": "), default=None, indent=None, ensure_ascii=True):
+def dumps(value, *, sort_keys=False, separators=None, default=None, indent=None, ensure_ascii=True):
     # The text is always on one line.
+    separators = (", ", ": ") if separators is None else separators
+
     def written(item):
+        item = item.value if vm_has(item, "_as_primitive") and not isinstance(item, tuple) else item
         if item is None or isinstance(item, (bool, int, float)):
             return {"None": "null", "True": "true", "False": "false"}.get(repr(item), repr(item))
         if isinstance(item, str):
@@ -13,10 +16,10 @@ def dumps(value, *, sort_keys=False, separators=(", ", ": "), default=None, inde
         if isinstance(item, dict):
             keys = sorted(item) if sort_keys else item
             return "{" + separators[0].join([name(key) + separators[1] + written(item[key]) for key in keys]) + "}"
-        if isinstance(item, (list, tuple)) or hasattr(item, "_fields"):
+        if isinstance(item, (list, tuple)):
             return "[" + separators[0].join([written(part) for part in item]) + "]"
-        if getattr(item, "_mixed", False) or default:
-            return written(item.value if getattr(item, "_mixed", False) else default(item))
+        if default:
+            return written(default(item))
         raise TypeError(f"Object of type {type(item).__name__} is not JSON serializable")
 
     def name(key):
@@ -39,6 +42,7 @@ def _escaped(character, only_ascii):
 
 @atomic
 def loads(text):
+    text = text.decode() if isinstance(text, bytes) else text
     if not isinstance(text, str):
         raise TypeError(f"the JSON object must be str, not {type(text).__name__}")
     try:

@@ -1,12 +1,20 @@
-def itemgetter(*keys):
+def itemgetter(first, *rest):
+    keys = (first,) + rest
     return lambda value: value[keys[0]] if len(keys) == 1 else tuple([value[key] for key in keys])
 
 
-def attrgetter(*names):
-    return lambda value: getattr(value, names[0]) if len(names) == 1 else tuple([getattr(value, n) for n in names])
+def attrgetter(first, *rest):
+    names = (first,) + rest
+    return lambda value: _follow(value, names[0]) if len(names) == 1 else tuple([_follow(value, n) for n in names])
 
 
-def methodcaller(name, *args, **kwargs):
+def _follow(value, path):
+    for name in path.split("."):
+        value = getattr(value, name)
+    return value
+
+
+def methodcaller(name, /, *args, **kwargs):
     return lambda value: getattr(value, name)(*args, **kwargs)
 
 

@@ -24,6 +24,8 @@ class Queue:
     @atomic
     def put(self, item, block=True, timeout=None):
         """puts an item into {}"""
+        if timeout is not None and block and self.maxsize > 0 and timeout < 0:
+            raise ValueError("'timeout' must be a non-negative number")
         if self.full():
             if block:
                 vm_wait("room in a queue", timeout)
@@ -34,6 +36,8 @@ class Queue:
     @atomic
     def get(self, block=True, timeout=None):
         """takes an item from {}"""
+        if timeout is not None and block and timeout < 0:
+            raise ValueError("'timeout' must be a non-negative number")
         if not self._qsize():
             if block:
                 vm_wait("an item in a queue", timeout)
@@ -73,6 +77,9 @@ class Queue:
 
 
 class SimpleQueue(Queue):
+    def __init__(self):
+        super().__init__()
+
     @atomic
     def put(self, item, block=True, timeout=None):
         """puts an item into {}"""

@@ -33,6 +33,15 @@ def _without(sleepers, number):
     return vm_frozen([other for other in sleepers if other != number])
 
 
+def _validate_attempt(blocking, timeout):
+    if not vm_int(blocking) and timeout != -1:
+        raise ValueError("can't specify a timeout for a non-blocking call")
+    if timeout < 0 and timeout != -1:
+        raise ValueError("timeout value must be positive")
+    if not blocking or timeout >= 0:
+        vm_disable("Locks")
+
+
 class Lock:
     """Any thread can release it; it only knows its holder for the story."""
 
@@ -42,8 +51,8 @@ class Lock:
     @atomic
     def acquire(self, blocking=True, timeout=-1):
         """takes {}|doesn't get {}"""
-        if not blocking or timeout >= 0:
-            vm_disable("Locks")
+        if blocking is not True or timeout is not -1:
+            _validate_attempt(blocking, timeout)
         if self._holder is not None:
             return vm_wait("a lock", timeout if timeout >= 0 else None) if blocking else False
         self._holder = vm_owner()
@@ -52,6 +61,8 @@ class Lock:
     @atomic
     def release(self, *error):
         """releases {}"""
+        if len(error) == 1:
+            raise TypeError("release() takes no arguments")
         if not self._is_mine():
             raise RuntimeError("release unlocked lock")
         self._holder = None
@@ -87,8 +98,8 @@ class RLock:
     @atomic
     def acquire(self, blocking=True, timeout=-1):
         """takes {}|doesn't get {}"""
-        if not blocking or timeout >= 0:
-            vm_disable("Locks")
+        if blocking is not True or timeout is not -1:
+            _validate_attempt(blocking, timeout)
         if self._holder is not None and self._holder is not vm_owner():
             return vm_wait("a lock", timeout if timeout >= 0 else None) if blocking else False
         self._holder = vm_owner()
@@ -98,6 +109,8 @@ class RLock:
     @atomic
     def release(self, *error):
         """releases {}"""
+        if len(error) == 1:
+            raise TypeError("release() takes no arguments")
         if self._holder is not vm_owner():
             raise RuntimeError("cannot release un-acquired lock")
         self.__depth -= 1
@@ -130,7 +143,10 @@ class Condition:
     def acquire(self, blocking=True, timeout=-1):
         return self._guard.acquire(blocking, timeout)
 
-    def release(self, *error):
+    def release(self):
+        self._guard.release()
+
+    def __exit__(self, *error):
         self._guard.release()
 
     def wait(self, timeout=None):
@@ -174,7 +190,7 @@ class Condition:
         if not self._guard._is_mine():
             raise RuntimeError("cannot notify on un-acquired lock")
         had_sleepers = self._sleepers != ()
-        if n is None or n >= len(self._sleepers):
+        if n is None or not had_sleepers or n >= len(self._sleepers):
             self._sleepers = ()
         else:
             for _ in range(n):
@@ -183,7 +199,6 @@ class Condition:
 
     notifyAll = notify_all
     __enter__ = acquire
-    __exit__ = release
 
 
 class Semaphore:
@@ -197,6 +212,8 @@ class Semaphore:
         """takes a permit from {}|gets no permit from {}"""
         if not blocking or timeout is not None:
             vm_disable("Permits")
+            if not blocking and timeout is not None:
+                raise ValueError("can't specify timeout for non-blocking acquire")
         if not self._permits:
             return vm_wait("a permit", timeout) if blocking else False
         self._permits -= 1
@@ -205,7 +222,7 @@ class Semaphore:
     @atomic
     def release(self, n=1):
         """adds a permit to {}"""
-        if n < 1:
+        if vm_int(n) < 1:
             raise ValueError("n must be one or more")
         self._permits += n
 
@@ -341,6 +358,8 @@ class Barrier:
 
 class Thread:
     def __init__(self, group=None, target=None, name=None, args=(), kwargs=None, *, daemon=None):
+        if group is not None:
+            raise AssertionError("group argument must be None for now")
         self.__number = vm_number()
         self.ident = None
         self.name = f"Thread-{self.__number}" if name is None else str(name)
@@ -368,6 +387,7 @@ class Thread:
         """joins {}"""
         if timeout is not None or self.ident is None:
             vm_disable("Joins")
+            vm_float(timeout or 0)
         if vm_join(self):
             if self.ident == vm_owner() + 1:
                 raise RuntimeError("cannot join current thread")
@@ -380,9 +400,13 @@ class Thread:
         return vm_alive(self)
 
     def getName(self): return self.name
-    def setName(self, name): setattr(self, "name", name)
+    def setName(self, name): setattr(self, "name", str(name))
     def isDaemon(self): return self.daemon
-    def setDaemon(self, daemon): setattr(self, "daemon", daemon)
+
+    def setDaemon(self, daemonic):
+        if self.ident is not None:
+            raise RuntimeError("cannot set daemon status of active thread")
+        setattr(self, "daemon", daemonic)
 
 
 def _run(thread):
@@ -414,15 +438,54 @@ class Timer(Thread):
 
 
 class local:
-    """Each thread's attributes have its number in their names."""
+    """Each thread's attributes have its number in their names. A subclass's __init__ runs once in each thread."""
+
+    _local_arguments = None
+
+    def _class__derived__(cls, bases):
+        for name in vm_members(cls):
+            value = vm_member(cls, name, len)
+            if not name.startswith((".", "__")) and not callable(value) and not isinstance(value, property):
+                setattr(cls, name, _LocalDefault(name, value))
+        vm_construct(cls, _new_local)
+
+    def _local_key(self, name):
+        if self._local_arguments and not hasattr(self, f"{vm_me()} "):
+            vm_put(self, f"{vm_me()} ", True)
+            vm_apply(self.__init__, self._local_arguments[0], dict(self._local_arguments[1]))
+        return f"{vm_me()} {name}"
 
     def __getattr__(self, name):
         if name[0].isdigit():
             raise AttributeError(f"'local' object has no attribute '{name.split(' ')[1]}'")
-        return vm_get(self, f"{vm_me()} {name}")
+        return vm_get(type(self), name) if vm_lacks(self, name) else vm_get(self, local._local_key(self, name))
 
     def __setattr__(self, name, value):
-        vm_put(self, f"{vm_me()} {name}", value)
+        is_property = any(isinstance(vm_member(cls, name, None), property) for cls in vm_ancestors(type(self)))
+        vm_put(self, name if is_property else local._local_key(self, name), value)
+
+    def __delattr__(self, name):
+        vm_put(self, local._local_key(self, name))
+
+
+class _LocalDefault:
+    """A class attribute of a subclass of local, which each thread can override."""
+
+    def __init__(self, name, value):
+        self.__name = name
+        self.__value = value
+
+    def __get__(self, instance, owner):
+        if instance is None:
+            return self.__value
+        return getattr(instance, local._local_key(instance, self.__name), self.__value)
+
+
+def _new_local(cls, /, *args, **kwargs):
+    instance = vm_new(cls)
+    vm_put(instance, "_local_arguments", (args, tuple(kwargs.items())))
+    local._local_key(instance, "")
+    return instance
 
 
 def _main_thread():

@@ -11,4 +11,10 @@ class SimpleNamespace:
 
 
 def MappingProxyType(mapping):
+    if isinstance(mapping, (list, tuple)) or not hasattr(mapping, "__getitem__"):
+        raise TypeError(f"mappingproxy() argument must be a mapping, not {type(mapping).__name__}")
     return mapping
+
+
+def GenericAlias(origin, arguments):
+    return origin

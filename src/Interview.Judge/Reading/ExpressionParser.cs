@@ -66,7 +66,11 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
         {
             var own = tokens.Takes("**") ? ParameterKind.Keywords : tokens.Takes("*") ? ParameterKind.Rest : kind;
             kind = own == ParameterKind.Positional ? kind : ParameterKind.KeywordOnly;
-            if (!tokens.Takes("/") && (own != ParameterKind.Rest || !tokens.Sees(",")))
+            if (tokens.Takes("/"))
+            {
+                parameters = parameters.ConvertAll(parameter => parameter with { IsPositionalOnly = true });
+            }
+            else if (own != ParameterKind.Rest || !tokens.Sees(","))
             {
                 var name = tokens.TakeName();
                 _ = end == ")" && tokens.Takes(":") ? Item() : null;
@@ -178,6 +182,11 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
 
     private Expression? Infix(Expression left, int level)
     {
+        if (tokens.Next.Text is "@" or "@=" || (left is Literal && tokens.Next.Text is "j" or "J"))
+        {
+            throw tokens.Unsupported("The judge has no matrices or complex numbers.");
+        }
+
         if (tokens.Next.Kind != TokenKind.Symbol)
         {
             return null;

@@ -37,7 +37,10 @@ internal sealed record Member(Expression Of, string Name) : Expression;
 internal sealed record Subscript(Expression Of, Expression Key) : Expression;
 
 /// <summary>The last arguments are those with keywords.</summary>
-internal sealed record Call(Expression Function, List<Expression> Arguments, List<string> Keywords) : Expression;
+internal sealed record Call(Expression Function, List<Expression> Arguments, List<string> Keywords) : Expression
+{
+    public bool IsDecorator { get; init; }
+}
 
 internal sealed record Not(Expression Operand) : Expression;
 
@@ -66,7 +69,10 @@ internal enum RoutineKind
 }
 
 internal sealed record Parameter(
-    string Name, ParameterKind Kind = ParameterKind.Positional, Expression? Default = null);
+    string Name, ParameterKind Kind = ParameterKind.Positional, Expression? Default = null)
+{
+    public bool IsPositionalOnly { get; init; }
+}
 
 internal enum ParameterKind
 {

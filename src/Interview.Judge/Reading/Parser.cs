@@ -51,6 +51,13 @@ internal sealed partial class Parser
             return false;
         }
 
+        SkipBlock();
+        return true;
+    }
+
+    /// <summary>Skips a line and the block below it.</summary>
+    private void SkipBlock()
+    {
         var depth = 0;
         while (_tokens.Ahead(0).Kind is var kind and not TokenKind.End)
         {
@@ -62,8 +69,6 @@ internal sealed partial class Parser
                 break;
             }
         }
-
-        return true;
     }
 
     private List<Node> Block()
@@ -89,7 +94,7 @@ internal sealed partial class Parser
         : _tokens.Takes("for") ? For()
         : _tokens.Takes("try") ? Try()
         : _tokens.Takes("with") ? With(_tokens.Sees("(") && HasParenthesizedItems() && _tokens.Takes("("))
-        : _tokens.Sees("def") || _tokens.Sees("class") || _tokens.Sees("@") ? Definition()
+        : _tokens.Sees("def") || _tokens.Sees("class") || _tokens.Sees("@") || SeesAsyncDef() ? Definition()
         : SeesMatch() ? Match()
         : null;
 
@@ -146,6 +151,11 @@ internal sealed partial class Parser
         var (at, body, handlers) = (_tokens.Next.At, Block(), new List<Handler>());
         while (_tokens.Next.At is var start && _tokens.Takes("except"))
         {
+            if (_tokens.Sees("*"))
+            {
+                throw _tokens.Unsupported("The judge has no `except*`. Catch one exception at a time.");
+            }
+
             var caught = _tokens.Sees(":") ? null : _expressions.One();
             var target = _tokens.Takes("as") ? new Name(_tokens.TakeName()) : null;
             handlers.Add(new(caught, target, Block()) { At = start });
@@ -196,7 +206,34 @@ internal sealed partial class Parser
             var decorator = _expressions.One();
             EndLine();
             var inner = Definition();
-            return inner with { Value = new Call(decorator, [inner.Value], []) { At = decorator.At } };
+            decorator = decorator is Call factory ? factory with { IsDecorator = true } : decorator;
+            var decorated = new Call(decorator, [inner.Value], []) { At = decorator.At, IsDecorator = true };
+            return inner with { Value = decorated };
+        }
+
+        var position = _tokens.Position;
+        var name = _tokens.Ahead(SeesAsyncDef() ? 2 : 1).Text;
+        try
+        {
+            return FunctionOrClass(start);
+        }
+        catch (UnsupportedException gap)
+        {
+            // It's refused only if it's used.
+            _tokens.Position = position;
+            SkipBlock();
+            var placeholder = Library("vm_unavailable", name, gap.Message);
+            return new([new Name(name)], placeholder with { At = start with { Line = gap.Line } }) { At = start };
+        }
+    }
+
+    private bool SeesAsyncDef() => _tokens.Sees("async") && _tokens.Ahead(1).Text == "def";
+
+    private Assign FunctionOrClass(Extent start)
+    {
+        if (SeesAsyncDef())
+        {
+            throw _tokens.Unsupported("The judge has no `async` or `await`. Use threads.");
         }
 
         var isClass = _tokens.Takes("class") || (_tokens.Takes("def") ? false : throw _tokens.Unexpected("`def`"));
@@ -233,6 +270,15 @@ internal sealed partial class Parser
         }
 
         var body = new Routine(RoutineKind.Class, name, [new(".bases")], Block()) { At = start };
+        foreach (var member in body.Body.OfType<Assign>())
+        {
+            if (member.Targets is [Name("__new__" or "__init_subclass__" or "__getattribute__" or "__delete__") hook])
+            {
+                throw new UnsupportedException(
+                    $"The judge doesn't call `{hook.Id}`. Use `__init__` or `@property`.", member.At.Line);
+            }
+        }
+
         return new(bases.Count == 0 ? body : new Intrinsic("_derive"), [
             .. bases.Count == 0 ? [] : new[] { body }, new Display(DisplayKind.Tuple, bases)], []);
     }

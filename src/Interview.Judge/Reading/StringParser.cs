@@ -22,7 +22,7 @@ internal sealed class StringParser(string source, TokenReader tokens)
             _isRaw = prefix.Contains('r', StringComparison.Ordinal);
             parts.AddRange(
                 prefix.Contains('b', StringComparison.Ordinal)
-                    ? [new Call(new Intrinsic("_Bytes"), [Text(source[_at.._end])], [])]
+                    ? [new Call(new Intrinsic("_bytes"), [Text(source[_at.._end])], [])]
                 : prefix.Contains('f', StringComparison.Ordinal) ? Parts(isSpec: false)
                 : [Text(source[_at.._end])]);
         }

@@ -22,6 +22,11 @@ internal sealed partial class Machine
             return Push(Modules.Use(of, name));
         }
 
+        if (this.FunctionAttribute(of, name) is { IsSet: true } attribute)
+        {
+            return Reads(Value.Unset, name, attribute) && Push(attribute);
+        }
+
         var self = Heap.KindOf(of) == Kind.Super ? Heap[of, 1] : of;
         var owner = this.AsOwner(self);
         if (owner.Author == Author.Check && (isComputed || _code.Author == Author.Learner))
@@ -44,6 +49,7 @@ internal sealed partial class Machine
     /// <summary>Pushes what a member of a class means for an object, or for the class itself.</summary>
     private bool PushMember(Value member, Value self, Class owner) => Heap.KindOf(member) switch
     {
+        _ when member == self => Push(member),
         Kind.StaticMethod => Push(Heap[member, 0]),
         Kind.ClassMethod => Push(Heap.New(Kind.Method, Heap[member, 0], owner.Value)),
         Kind.Instance when this.Hook(member, "__get__") is { IsSet: true } hook =>
@@ -63,12 +69,23 @@ internal sealed partial class Machine
         }
 
         var text = this.TextOf(name);
-        var isLibrary = owner.Author == Author.Library || text is "__dict__" or "__mro__" or "__context__";
-        return _code.Author != Author.Library && isLibrary && Lacking.Attribute(owner.Name, text) is { } reason
-            ? throw new UnsupportedException(reason)
-            : Unwind(text == "__enter__"
-                ? this.NewError("TypeError", Pool.Text($"'{owner.Name}' object does not support `with`"))
-                : this.NewError("AttributeError", Pool.Text($"'{owner.Name}' object has no attribute '{text}'")));
+        if (this.Unwrap(of) is var primitive && Find(this.ClassOf(primitive), name) is { IsSet: true } method
+            && primitive != of)
+        {
+            return PushMember(method, primitive, this.ClassOf(primitive));
+        }
+
+        if (Heap.KindOf(of) == Kind.Super ? PythonNames.IsAttribute(owner, text) : this.Lacks(of, text))
+        {
+            throw new UnsupportedException(Lacking.Attribute(owner.Name, text));
+        }
+
+        var hint = owner.Author == Author.Learner && Actor() == Author.Check
+            ? $". The check expects `{owner.Name}` to have `{text}`, with exactly this name."
+            : "";
+        return Unwind(text == "__enter__"
+            ? this.NewError("TypeError", Pool.Text($"'{owner.Name}' object does not support `with`"))
+            : this.NewError("AttributeError", Pool.Text($"'{owner.Name}' object has no attribute '{text}'{hint}")));
     }
 
     private bool StoreAttribute(Value name, bool bypassesHook)
@@ -93,23 +110,62 @@ internal sealed partial class Machine
             return Call(hook, new(of, []), Then.Drop);
         }
 
-        if (!this.HasAttributes(of) || owner.Body is null)
+        if (of.Tag == Tag.Definition || Heap.KindOf(of) == Kind.Function)
         {
-            throw of.Tag == Tag.Definition || Heap.KindOf(of) == Kind.Function
-                ? new RefusedException("The judge can't set attributes on functions, modules, or library classes. "
-                    + "Keep the value in a variable or an object of your own.")
-                : this.Error("AttributeError", $"'{owner.Name}' object has no attribute '{this.TextOf(name)}'");
+            return StoreOnDefinition(of, name, value);
         }
 
-        return StoreOwn(of, owner, name, value, bypassesHook);
+        return this.HasAttributes(of) && owner.Body is not null
+            ? StoreOwn(of, owner, name, value, bypassesHook)
+            : throw NoAttribute(owner, name);
+    }
+
+    private bool StoreOnDefinition(Value of, Value name, Value value)
+    {
+        this.RequireAvailable(of);
+        if (CodeOfFunction(of) is null)
+        {
+            throw new RefusedException("The judge can't set attributes on modules or library classes. "
+                + "Keep the value in a variable or an object of your own.");
+        }
+
+        var old = this.FunctionAttribute(of, name).Or(this.BuiltInAttribute(of, name));
+        if (!Writes(Value.Unset, name, isAgain: old.IsSet))
+        {
+            return false;
+        }
+
+        this.SetFunctionAttribute(of, name, value);
+        return HasWritten(Value.Unset, value);
+    }
+
+    private PythonException NoAttribute(Class owner, Value name) =>
+        this.Error("AttributeError", $"'{owner.Name}' object has no attribute '{this.TextOf(name)}'");
+
+    /// <summary>Whether instances can have an attribute. Locks and classes with <c>__slots__</c> limit that.</summary>
+    private bool Allows(Class owner, Value name)
+    {
+        if (owner.Author != Author.Learner)
+        {
+            return _code.Author != Author.Learner || !this.Hook(owner.Value, "__native__").IsSet;
+        }
+
+        return Array.Exists(owner.Order, ancestor => ancestor.Body is not null && HasSlot(ancestor, this.TextOf(name)));
+    }
+
+    private bool HasSlot(Class owner, string name)
+    {
+        var slots = MemberOf(owner, Pool.Text("__slots__"));
+        return !slots.IsSet || (slots.Tag == Tag.Text ? [slots] : this.Elements(slots)).Select(this.TextOf)
+            .Any(slot => slot == name || slot == "__dict__" || $"_{owner.Name.TrimStart('_')}{slot}" == name);
     }
 
     private bool StoreOwn(Value of, Class owner, Value name, Value value, bool bypassesHook)
     {
-        if (!bypassesHook && value.IsSet && Find(owner, Names.SetAttr) is var hook
-            && hook != MemberOf(Types.Object, Names.SetAttr))
+        var hookName = value.IsSet ? Names.SetAttr : Pool.Text("__delattr__");
+        if (!bypassesHook && Find(owner, hookName) is var hook && hook != MemberOf(Types.Object, hookName))
         {
-            return Call(hook, new(of, [name, value]), Then.Drop);
+            return Call(hook, new(of, value.IsSet ? [name, value] : [name]), Then.Drop);
         }
 
         var (own, member) = (this.Own(of, name), Find(owner, name));
@@ -123,6 +179,11 @@ internal sealed partial class Machine
             return Heap[member, 1].IsGiven && value.IsSet
                 ? Call(Heap[member, 1], new(of, [value]), Then.Drop)
                 : throw this.Error("AttributeError", $"property '{this.TextOf(name)}' has no setter");
+        }
+
+        if (!own.IsSet && !Allows(owner, name))
+        {
+            throw NoAttribute(owner, name);
         }
 
         if (!Writes(of, name, isAgain: own.IsSet || member.IsSet))

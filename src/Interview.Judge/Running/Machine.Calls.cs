@@ -1,3 +1,4 @@
+using Interview.Judge.Reading;
 using Interview.Judge.Running.Builtins;
 using Interview.Judge.Running.Compiling;
 using Interview.Judge.Running.Values;
@@ -12,6 +13,26 @@ internal sealed partial class Machine
     private const int MostNesting = 150;
 
     private int _nesting;
+
+    /// <summary>Whether any run has made an object with a <c>__del__</c>, which the judge never calls.</summary>
+    public bool SkipsFinalizer { get; private set; }
+
+    /// <summary>The exception that the running thread is handling, or None.</summary>
+    public Value HandledError()
+    {
+        var frame = _frame;
+        foreach (var (code, index) in Calls())
+        {
+            if (code.HandledErrors.Length > 0 && code.HandledErrors[index] is >= 0 and var variable)
+            {
+                return Heap[frame, Frame.Count + variable].Or(Value.None);
+            }
+
+            frame = Heap[frame, Frame.Caller];
+        }
+
+        return Value.None;
+    }
 
     /// <summary>Calls a function from built-in code, within the current step.</summary>
     public Value CallQuietly(Value function, params ReadOnlySpan<Value> arguments)
@@ -63,6 +84,7 @@ internal sealed partial class Machine
             Code code => CallCode(function, code, arguments, then, result),
             Native native => CallNative(native, arguments, then, result),
             Class made => Instantiate(made, arguments, then),
+            Unavailable when _code.Sites[_next - 1] is Call { IsDecorator: true } => Deliver(function, then),
             Unavailable missing => throw missing.Refusal,
             _ => this.Hook(function, "__call__") is { IsSet: true } hook
                 ? CallNested(hook, arguments.After(function), then, result)
@@ -104,7 +126,7 @@ internal sealed partial class Machine
         var frame = Heap.Allocate(Kind.Record, code.FrameLength);
         Heap[frame, Frame.Code] = code.Value;
         var slots = Heap.FieldsOf(frame)[Frame.Count..];
-        code.Signature.Bind(this, code.Name, arguments, slots);
+        code.Signature.Bind(this, code, arguments, slots);
         var closure = function.Tag == Tag.Object ? Heap.FieldsOf(function)[1..] : [];
         for (var i = 0; i < code.Signature.Count; i++)
         {
@@ -188,6 +210,7 @@ internal sealed partial class Machine
             this.SetOwn(instance, Names.Args, this.NewTuple(arguments.All().AsSpan(0, arguments.Count)));
         }
 
+        SkipsFinalizer |= made.Author == Author.Learner && this.Hook(instance, "__del__").IsSet;
         Observer?.Used(instance);
         return CallNested(Find(made, Names.Init), arguments.After(instance), then, instance);
     }

@@ -146,7 +146,7 @@ internal sealed partial class Machine
     {
         if (_atomic > 0 && _atomicAuthor == Author.Library && _code.Author == Author.Learner && !IsLoading)
         {
-            throw new RefusedException(
+            throw new UnsupportedException(
                 "The judge runs a `key` function or a method like `__eq__` as one step, so it can't change shared "
                 + "data or call a service. Do that before or after.");
         }

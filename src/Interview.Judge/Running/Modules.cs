@@ -12,14 +12,14 @@ internal sealed class Modules
 {
     /// <summary>The Python files in Library that every program gets, each after those that it imports.</summary>
     private static readonly ImmutableArray<string> Always =
-        ["builtins", "collections", "heapq", "typing", "time", "uuid", "threading", "queue", "interview"];
+        ["builtins", "collections", "heapq", "typing", "time", "threading", "queue", "interview"];
 
     /// <summary>The others, which are loaded if a program has their name in it.</summary>
     private static readonly ImmutableArray<string> OnDemand =
     [
         "abc", "bisect", "concurrent.futures", "contextlib", "copy", "dataclasses", "datetime", "enum", "functools",
         "hashlib", "itertools", "json", "logging", "math", "operator", "random", "secrets", "sys", "traceback", "types",
-        "warnings",
+        "warnings", "fractions", "os", "string", "urllib.parse", "uuid",
     ];
 
     private static readonly ConcurrentDictionary<string, Routine> Parsed = new(StringComparer.Ordinal);
@@ -28,13 +28,15 @@ internal sealed class Modules
     private static readonly ImmutableArray<string> Implied = ["threading", "collections", "queue", "heapq", "typing"];
 
     private readonly Machine _machine;
+    private readonly SortedSet<string> _starImports = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _loaded = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Module> _library = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Unavailable> _unavailable = new(StringComparer.Ordinal);
 
     public Modules(Machine machine)
     {
         _machine = machine;
-        foreach (var name in Always.Concat(OnDemand).Concat(["concurrent", "collections.abc"]))
+        foreach (var name in Always.Concat(OnDemand).Concat(["concurrent", "collections.abc", "urllib"]))
         {
             _library[name] = machine.Pool.Define(new Module(name, Author.Library));
         }
@@ -70,8 +72,7 @@ internal sealed class Modules
         Natives.Define(_machine);
         foreach (var name in Always.Concat(OnDemand.Where(name => isMentioned(name.Split('.')[0]))))
         {
-            var syntax = Parsed.GetOrAdd(name, file => Parser.Parse(Resource(file)));
-            _machine.CallQuietly(Compile(_library[name], syntax).Value);
+            Load(name);
         }
     }
 
@@ -106,30 +107,35 @@ internal sealed class Modules
         var word = module == Check || LearnerChecks ? _machine.MemberOf(_library["interview"], name) : Value.Unset;
         return word.IsSet ? word
             : module == Check ? _machine.MemberOf(Learner, name)
-            : _library.ContainsKey(text) ? Import(text)
+            : _library.ContainsKey(text) && text != "string" ? Import(text)
             : Implied.FirstOrDefault(each => Exports(_library[each], name)) is { } home ? Import(home, text)
-            : Value.Unset;
+            : FromStarImports(text);
     }
 
     public Exception Undefined(Module module, Value name) => Lacking.Builtin(_machine.TextOf(name)) is { } reason
         ? new UnsupportedException(reason)
         : _machine.Error("NameError", $"name '{_machine.TextOf(name)}' is not defined"
-            + (module == Check ? ". The check expects your code to define it." : ""));
+            + (module == Check ? ". The check expects your code to define it, with exactly this name." : ""));
 
     public Value Intrinsic(Value name) =>
         Builtins.Constants.TryGetValue(name.Bits, out var value) || Words.Constants.TryGetValue(name.Bits, out value)
             ? value
             : throw Undefined(Builtins, name);
 
-    public Value Import(string module) => _library.TryGetValue(module, out var found)
-        && (module != "interview" || LearnerChecks || _machine.Actor() != Author.Learner)
-        ? found.Value
-        : Missing(module, module == "interview"
-            ? new RefusedException(Lacking.Import(module))
-            : new UnsupportedException(Lacking.Import(module)));
+    public Value Import(string module)
+    {
+        // One library module may need another that the program doesn't mention.
+        if (_machine.IsLoading && OnDemand.Contains(module))
+        {
+            Load(module);
+        }
+
+        var isAllowed = module != "interview" || LearnerChecks || _machine.Actor() != Author.Learner;
+        return isAllowed && _library.TryGetValue(module, out var found) ? found.Value : MissingModule(module);
+    }
 
     /// <summary>A member of a module; if it can't be had, a value whose use is refused.</summary>
-    public Value Import(string module, string member)
+    public Value Import(string module, string member, string error = "ImportError")
     {
         var (name, whole) = (_machine.Pool.Text(member), $"{module}.{member}");
         if (_machine.Pool[Import(module)] is not Module home || _library.ContainsKey(whole))
@@ -137,14 +143,10 @@ internal sealed class Modules
             return Import(_library.ContainsKey(whole) ? whole : module);
         }
 
-        // Whatever else these two have is only good for annotations.
-        var isForAnnotations = module is "typing" or "collections.abc";
-        var value = Exports(home, name) ? _machine.MemberOf(home, name)
-            : isForAnnotations ? _machine.MemberOf(_library["typing"], _machine.Pool.Text("Any"))
-            : Missing(whole, new UnsupportedException(Lacking.Import(whole)));
+        var value = Exports(home, name) ? _machine.MemberOf(home, name) : MissingMember(module, member, error);
         return Without.FirstOrDefault(banned => Covers(banned, module, value)) is { } answer
             && _machine.Actor() == Author.Learner
-            ? Missing(whole, new($"This exercise doesn't allow `{answer}`. Build it from simpler parts."))
+            ? Forbidden(answer)
             : value;
     }
 
@@ -152,6 +154,7 @@ internal sealed class Modules
     public void ImportAll(string module)
     {
         var into = _machine.Calls().First().Code.Module;
+        _starImports.Add(module);
         var names = _machine.Pool[Import(module)] is Module home ? home.Constants.Keys.ToList() : [];
         foreach (var name in names.Select(bits => new Value(bits)).Where(name => Exports(_library[module], name)))
         {
@@ -159,20 +162,78 @@ internal sealed class Modules
         }
     }
 
-    /// <summary>An attribute of a module, which is refused if it can't be had.</summary>
+    /// <summary>An attribute of a module. A missing one is refused, except in definitions that may never run.</summary>
     public Value Use(Value module, Value name)
     {
         _machine.Budget.Spend(20);
-        var member = _machine.Pool[module] is Module home ? Import(home.Name, _machine.TextOf(name)) : module;
-        return _machine.Pool.DefinitionOf(member) is Unavailable missing
+        var member = _machine.Pool[module] is Module home
+            ? Import(home.Name, _machine.TextOf(name), "AttributeError")
+            : module;
+        return _machine.Pool.DefinitionOf(member) is Unavailable missing && !_machine.IsLoading
             ? throw missing.Refusal
             : member;
     }
 
-    private static string Resource(string name)
+    public static string Resource(string name)
     {
         using var reader = new StreamReader(typeof(Modules).Assembly.GetManifestResourceStream(name)!);
         return reader.ReadToEnd().ReplaceLineEndings("\n");
+    }
+
+    private void Load(string name)
+    {
+        if (_loaded.Add(name))
+        {
+            var syntax = Parsed.GetOrAdd(name, file => Parser.Parse(Resource(file)));
+            _machine.CallQuietly(Compile(_library[name], syntax).Value);
+        }
+    }
+
+    /// <summary>A name that an <c>import *</c> may have bound in Python, or unset.</summary>
+    private Value FromStarImports(string name) =>
+        _starImports.FirstOrDefault(module => !_library.ContainsKey(module) || PythonNames.IsMember(module, name))
+            is { } home ? Import(home, name) : Value.Unset;
+
+    private Value MissingModule(string name)
+    {
+        var package = name.Split('.')[0];
+        var isStandard = PythonNames.IsStandardModule(package);
+        var import = _machine.Calls().First();
+        var isOptional = import.Code.Instructions[import.Index].Handler >= 0;
+        if (isOptional && !isStandard && name != "interview")
+        {
+            throw _machine.Error("ModuleNotFoundError", $"No module named '{name}'");
+        }
+
+        if (Without.Contains(name))
+        {
+            return Forbidden(name);
+        }
+
+        return Missing(name, isStandard || PythonNames.IsPopularPackage(package)
+            ? new UnsupportedException(Lacking.Import(name))
+            : new RefusedException(Lacking.Import(name)));
+    }
+
+    private Value Forbidden(string name) =>
+        Missing(name, new($"This exercise doesn't allow `{name}`. Build it from simpler parts."));
+
+    private Value MissingMember(string module, string member, string error)
+    {
+        if (!PythonNames.IsMember(module, member))
+        {
+            throw _machine.Error(error, $"module '{module}' has no attribute '{member}'");
+        }
+
+        // The other types in these two modules are only good for annotations.
+        if (module is "typing" or "collections.abc" && char.IsUpper(member[0]))
+        {
+            var alias = _machine.Pool.Text(member == "Set" ? "AbstractSet" : member);
+            return _machine.MemberOf(_library["typing"], alias).Or(Import("typing", "Any"));
+        }
+
+        var name = $"{module}.{member}";
+        return Missing(name, new UnsupportedException(Lacking.Import(name)));
     }
 
     private bool Exports(Module module, Value name) =>

@@ -38,6 +38,12 @@ internal sealed class Trial(string code, Exercise? exercise, Limits limits, Canc
             judgment = Interrupted(cause is InterruptedException ? cause.InnerException! : cause);
         }
 
+        if (_machine.SkipsFinalizer && judgment.Verdict is Verdict.Broken or Verdict.Stuck or Verdict.TooStrict)
+        {
+            var reason = "The judge doesn't call `__del__`, and your code fails without it. Clean up explicitly.";
+            judgment = Reasons.Refused(new UnsupportedException(reason), place: null);
+        }
+
         return judgment with { States = _system?.States ?? 0, Tried = _tried };
     }
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json;
 
 namespace Interview.Judge.Tests.CPython;
@@ -32,7 +31,7 @@ public sealed class ComparisonTests
 
     private static async Task CompareAsync(string[] programs)
     {
-        var expected = await InCPythonAsync([.. programs.Select(program => Log + program)]);
+        var expected = await Python.RunAsync<string[][]>(Runner, programs.Select(program => Log + program));
         foreach (var (program, lines) in programs.Zip(expected))
         {
             Assert.NotEmpty(lines);
@@ -48,22 +47,5 @@ public sealed class ComparisonTests
 
             Assert.True(judgment.Verdict == Verdict.Holds, $"{judgment.Message}\n\n\n{program}");
         }
-    }
-
-    private static async Task<string[][]> InCPythonAsync(string[] programs)
-    {
-        var cancel = TestContext.Current.CancellationToken;
-        var folders = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator);
-        var python = folders.Select(folder => Path.Combine(folder, "python3")).FirstOrDefault(File.Exists);
-        Assert.SkipWhen(python is null, "python3 (3.11 or later) isn't installed.");
-        using var process = Process.Start(new ProcessStartInfo(python!, ["-I", "-c", Runner])
-        {
-            UseShellExecute = false,
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-        })!;
-        await process.StandardInput.WriteAsync(JsonSerializer.Serialize(programs));
-        process.StandardInput.Close();
-        return JsonSerializer.Deserialize<string[][]>(await process.StandardOutput.ReadToEndAsync(cancel))!;
     }
 }

@@ -19,6 +19,8 @@ internal static class Comparisons
         m.Budget.Spend(1);
         if (left.Tag != Tag.Object && right.Tag != Tag.Object)
         {
+            m.RequireAvailable(left);
+            m.RequireAvailable(right);
             return left.IsNumber && right.IsNumber ? m.Order(left, right) == 0 : left == right;
         }
 
@@ -84,7 +86,7 @@ internal static class Comparisons
 
         return m.IsSetLike(left) && m.IsSetLike(right)
             ? Holds(op, lengths) && (op < Operator.Greater ? m.IsSubset(left, right) : m.IsSubset(right, left))
-            : left.IsNumber && right.IsNumber ? false : throw m.Unsupported(op, left, right);
+            : !(left.IsNumber && right.IsNumber) && m.IsTrue(m.OperateUnwrapped(op, left, right));
     }
 
     public static bool Contains(this Machine m, Value container, Value item)

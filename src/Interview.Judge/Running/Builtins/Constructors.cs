@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Numerics;
+using Interview.Judge.Reading;
 using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running.Builtins;
@@ -11,7 +12,7 @@ internal static class Constructors
     {
         var (types, builtins) = (machine.Types, new Natives(machine, machine.Modules.Builtins));
         builtins
-            .Add("int(x=, base=)", Int, hook: "__int__")
+            .Add("int(x=, /, base=)", Int, hook: "__int__")
             .Add("float(x=)", Float, hook: "__float__")
             .Add("bool(x=)", (m, a) => a[0].IsSet && m.IsTrue(a[0]), hook: "__bool__")
             .Add("str(x=)", (m, a) => m.Pool.Text(a[0].IsSet ? m.Str(a[0]) : ""), hook: "__str__")
@@ -19,7 +20,7 @@ internal static class Constructors
                 : m.NewTuple(a[0].IsSet ? m.Elements(a[0]) : []))
             .Add("range(first, stop=, step=)", Range)
             .Quiet("type(value)", (m, a) => m.ClassOf(a[0]).Value)
-            .Quiet("property(fget, fset=)", (m, a) => m.Heap.New(Kind.Property, a));
+            .Quiet("property(/, fget, fset=)", (m, a) => m.Heap.New(Kind.Property, a));
         Class[] all =
         [
             types.Int, types.Float, types.Bool, types.Str, types.Tuple, types.Range, types.Type, types.Property,
@@ -44,7 +45,7 @@ internal static class Constructors
 
     private static Value Int(Machine m, Value[] a)
     {
-        if (a[0].Tag != Tag.Text)
+        if (a[0].Tag != Tag.Text && !a[1].IsSet)
         {
             return a[0].Tag == Tag.Float
                 ? m.IntOf(Math.Truncate(m.RealOf(a[0])))
@@ -52,6 +53,11 @@ internal static class Constructors
         }
 
         var (text, radix) = (Bare(m, a[0]), a[1].IsSet ? m.IndexOf(a[1]) : 10);
+        if ((radix, text.TrimStart('-')) is (0, _) or (2, ['0', 'b', ..]) or (8 or 16, ['0', 'o' or 'x', ..]))
+        {
+            throw new UnsupportedException("The judge's `int` needs a base, and digits without a prefix.");
+        }
+
         var digits = text[(text is ['-' or '+', ..] ? 1 : 0)..]
             .Select(digit => "0123456789abcdefghijklmnopqrstuvwxyz".IndexOf(digit, StringComparison.Ordinal)).ToList();
         m.Budget.Spend(20L * Pool.RequireBits(3 * digits.Count));

@@ -30,12 +30,18 @@ internal static partial class Formatting
 
     public static string Format(this Machine m, Value value, string spec)
     {
+        if (m.Hook(value, "__format__") is { IsSet: true } hook)
+        {
+            return m.TextOf(m.CallQuietly(hook, value, m.Pool.Text(spec)));
+        }
+
         if (spec.Length == 0)
         {
             return m.Str(value);
         }
 
         m.Budget.Spend(200);
+        value = m.Unwrap(value);
         var match = Spec.Match(spec) is { Success: true } found
             ? found
             : throw new UnsupportedException($"The judge doesn't know the format `{spec}`. Use a simpler one.");
@@ -43,7 +49,7 @@ internal static partial class Formatting
         int? precision = Part("precision") is [_, ..] digits ? int.Parse(digits, null) : null;
         var (sign, text) = value.IsNumber
             ? m.Number(value, Part("type"), precision)
-            : ("", Part("type") is "" or "s" ? m.Str(value) : throw m.BadCode(Part("type"), value));
+            : ("", Part("type") is "" or "s" ? m.TextOf(value) : throw m.BadCode(Part("type"), value));
         sign = sign.Length == 0 && value.IsNumber ? Part("sign").Trim('-') : sign;
         text = value.IsNumber ? Grouped(text, Part("group")) : text[..Math.Min(text.Length, precision ?? text.Length)];
         var fill = (Part("fill") + Part("zero") + " ")[0];

@@ -17,13 +17,13 @@ internal static class Functions
             .Add("repr(value)", (m, a) => m.Pool.Text(m.Repr(a[0])), hook: "__repr__")
             .Add("format(value, spec=)", (m, a) => m.Pool.Text(m.Format(a[0], a[1].IsSet ? m.TextOf(a[1]) : "")))
             .Add("abs(number)", Absolute, hook: "__abs__")
-            .Add("round(number, ndigits=)", (m, a) => m.Round(a[0], a[1]))
+            .Add("round(/, number, ndigits=)", (m, a) => m.Round(m.Unwrap(a[0]), a[1]), hook: "__round__")
             .Add("min([first], *rest, key=, default=)", (m, a) => Extreme(m, a, Operator.Less))
             .Add("max([first], *rest, key=, default=)", (m, a) => Extreme(m, a, Operator.Greater))
-            .Add("sum([items], start=)", (m, a) => m.Elements(a[0])
+            .Add("sum([items], /, start=)", (m, a) => m.Elements(a[0])
                 .Aggregate(a[1].Or(Value.Small(0)), (sum, item) => m.Operate(Operator.Add, sum, item)))
-            .Add("sorted([items], key=, reverse=)", (m, a) => m.NewList(m.Sorted(m.Elements(a[0]), a[1], a[2])))
-            .Add("reversed([items])", (m, a) => m.NewIterator(m.NewTuple([.. Enumerable.Reverse(m.Elements(a[0]))])))
+            .Add("sorted([items], *, key=, reverse=)", (m, a) => m.NewList(m.Sorted(m.Elements(a[0]), a[1], a[2])))
+            .Add("reversed([items])", Reversed, hook: "__reversed__")
             .Add("chr(code)", (m, a) => m.IndexOf(a[0]) is >= 0 and <= 0x10FFFF and (< 0xD800 or > 0xDFFF) and var code
                 ? m.Pool.Text(char.ConvertFromUtf32((int)code))
                 : throw m.ValueError("chr() arg not in range"))
@@ -39,15 +39,37 @@ internal static class Functions
             .Quiet("staticmethod(function)", (m, a) => m.Heap.New(Kind.StaticMethod, a))
             .Quiet("classmethod(function)", (m, a) => m.Heap.New(Kind.ClassMethod, a))
             .Quiet("super(owner, instance)", (m, a) => m.Heap.New(Kind.Super, m.AsClass(a[0]).Value, a[1]));
-        new Natives(machine, machine.Modules["math"])
-            .Add("floor(x)", (m, a) => a[0].IsInt ? m.Pool.Int(m.WholeOf(a[0])) : m.IntOf(Math.Floor(m.RealOf(a[0]))))
-            .Add("sqrt(x)", (m, a) => m.Pool.Float(m.RealOf(a[0]) is >= 0 and var x
-                ? Math.Sqrt(x)
-                : throw m.ValueError("math domain error")));
+        DefineMath(new(machine, machine.Modules["math"]));
     }
 
-    private static Value Absolute(Machine m, Value[] a) =>
-        a[0].IsInt ? m.Pool.Int(BigInteger.Abs(m.WholeOf(a[0]))) : m.Pool.Float(Math.Abs(m.RealOf(a[0])));
+    private static void DefineMath(Natives math) => math
+        .Add("floor(x)", (m, a) => a[0].IsInt ? m.Pool.Int(m.WholeOf(a[0])) : m.IntOf(Math.Floor(m.RealOf(a[0]))))
+        .Add("sqrt(x)", RealFunction(Math.Sqrt))
+        .Add("exp(x)", RealFunction(Math.Exp))
+        .Add("_log(x)", RealFunction(Math.Log))
+        .Add("log2(x)", RealFunction(Math.Log2))
+        .Add("log10(x)", RealFunction(Math.Log10))
+        .Add("sin(x)", RealFunction(Math.Sin))
+        .Add("cos(x)", RealFunction(Math.Cos));
+
+    private static NativeBody RealFunction(Func<double, double> function) => (m, a) => function(m.RealOf(a[0])) switch
+    {
+        double.NaN or double.NegativeInfinity => throw m.ValueError("math domain error"),
+        double.PositiveInfinity when double.IsFinite(m.RealOf(a[0])) =>
+            throw m.Error("OverflowError", "math range error"),
+        var result => m.Pool.Float(result),
+    };
+
+    private static Value Reversed(Machine m, Value[] a) => m.Heap.KindOf(a[0]) is Kind.Set or Kind.Iterator
+        ? throw m.TypeError($"'{m.ClassOf(a[0]).Name}' object is not reversible")
+        : m.NewIterator(m.NewTuple([.. Enumerable.Reverse(m.Elements(a[0]))]));
+
+    private static Value Absolute(Machine m, Value[] a)
+    {
+        var number = m.Unwrap(a[0]);
+        m.RequireOperator(number, "__abs__");
+        return number.IsInt ? m.Pool.Int(BigInteger.Abs(m.WholeOf(number))) : m.Pool.Float(Math.Abs(m.RealOf(number)));
+    }
 
     private static Value Extreme(Machine m, Value[] a, Operator beats)
     {

@@ -12,8 +12,8 @@ internal sealed class Native : Definition
 
     /// <summary>Makes one.</summary>
     /// <param name="header">
-    /// As in Python, such as <c>sorted([items], key=, reverse=)</c>. A parameter with "=" is optional, and one in
-    /// brackets takes any iterable, a generator too.
+    /// As in Python, such as <c>sorted([items], *, key=, reverse=)</c>. A parameter with "=" is optional, and one in
+    /// brackets takes any iterable, a generator too. Only those after a "/" or a "*" can be passed by keyword.
     /// </param>
     /// <param name="body">What it does.</param>
     /// <param name="owner">The class of which it's a method, or null.</param>
@@ -21,15 +21,20 @@ internal sealed class Native : Definition
         : base(header[..header.IndexOf('(', StringComparison.Ordinal)], Author.Library)
     {
         var written = header[(Name.Length + 1)..^1].Split(", ", StringSplitOptions.RemoveEmptyEntries);
-        (Body, Owner, _parameters) = (body, owner, owner is null ? written : ["self", .. written]);
+        written = owner is null ? written : ["self", .. written];
+        Body = body;
+        Owner = owner;
+        _parameters = Array.FindAll(written, each => each is not ("/" or "*"));
         Iterable = Array.FindIndex(_parameters, each => each[0] == '[');
         Rest = Array.FindIndex(_parameters, each => each is ['*', not '*', ..]);
+        var marker = Array.FindIndex(written, each => each[0] is '/' or '*');
         _signature = new([.. _parameters.Select((each, at) => new Parameter(each.Trim('[', ']', '*', '='), each switch
         {
             ['*', '*', ..] => ParameterKind.Keywords,
             ['*', ..] => ParameterKind.Rest,
-            _ => Rest >= 0 && at > Rest ? ParameterKind.KeywordOnly : ParameterKind.Positional,
-        }))]);
+            _ when marker >= 0 && at >= marker && written[marker] != "/" => ParameterKind.KeywordOnly,
+            _ => ParameterKind.Positional,
+        }) { IsPositionalOnly = marker < 0 || at < marker })]);
     }
 
     public NativeBody Body { get; }
@@ -51,7 +56,7 @@ internal sealed class Native : Definition
     public Value[] Bind(Machine machine, in Arguments arguments)
     {
         var slots = new Value[_parameters.Length];
-        _signature.Bind(machine, Name, arguments, slots);
+        _signature.Bind(machine, this, arguments, slots);
         for (var i = 0; i < slots.Length; i++)
         {
             if (!slots[i].IsSet && _parameters[i][^1] != '=')

@@ -73,6 +73,7 @@ internal static class Objects
         {
             "__class__" => m.ClassOf(of).Value,
             "__name__" or "__qualname__" when definition is not null => m.Pool.Text(definition.Name),
+            "__call__" when m.ClassOf(of) == m.Types.Function => of,
             "__doc__" => definition is Code { Docstring: [_, ..] text } ? m.Pool.Text(text) : Value.None,
             _ => Value.Unset,
         };
@@ -82,10 +83,30 @@ internal static class Objects
     /// <remarks>For a class itself, such as an enum, the library writes <c>_class__len__</c>.</remarks>
     public static Value Hook(this Machine m, Value of, string name)
     {
+        m.RequireAvailable(of);
         var hook = m.HasAttributes(of) && m.ClassOf(of) is { Body: not null } owner ? m.Find(owner, m.Pool.Text(name))
             : m.Pool.DefinitionOf(of) is Class { Body: not null } itself ? m.Find(itself, m.Pool.Text("_class" + name))
             : Value.Unset;
         return hook == Value.None || m.Pool.DefinitionOf(hook) is Native ? Value.Unset : hook;
+    }
+
+    public static void RequireAvailable(this Machine m, Value value)
+    {
+        if (m.Pool.DefinitionOf(value) is Unavailable missing)
+        {
+            throw missing.Refusal;
+        }
+    }
+
+    /// <summary>The tuple, int, or string that a named tuple or an enum member is; otherwise the value.</summary>
+    public static Value Unwrap(this Machine m, Value value) => m.Convert(value, "_as_primitive");
+
+    /// <summary>The error for a value that has no special method for an operation.</summary>
+    public static PythonException NoOperator(this Machine m, Value value, string method, string message)
+    {
+        m.RequireAvailable(value);
+        m.RequireOperator(value, method);
+        return m.TypeError(message);
     }
 
     /// <summary>Whether Python has to run to get its items.</summary>
@@ -110,18 +131,22 @@ internal static class Objects
     public static bool IsSubclass(this Machine m, Class child, Value parent)
     {
         using var nested = m.Nest();
-        return m.Heap.KindOf(parent) == Kind.Tuple
-            ? m.Elements(parent).Any(each => m.IsSubclass(child, each))
-            : m.AsClass(parent) is { Name: "Any", Author: Author.Library }
-                ? throw new UnsupportedException("The judge can't test for this type. Name a class, such as `dict`.")
-            : child.Is(m.AsClass(parent));
+        if (m.Heap.KindOf(parent) == Kind.Tuple)
+        {
+            return m.Elements(parent).Any(each => m.IsSubclass(child, each));
+        }
+
+        return child.Is(m.AsClass(parent))
+            || (child.Body is not null && m.Find(child, m.Pool.Text("_primitive_type")) == parent)
+            || (m.Hook(parent, "__subclasscheck__") is { IsSet: true } hook
+                && m.IsTrue(m.CallQuietly(hook, parent, child.Value)));
     }
 
     /// <summary>A class that another can derive from.</summary>
     public static Class BaseClass(this Machine m, Value value) => m.AsClass(value) is var parent
         && parent.Layout != Kind.Immediate
         ? parent
-        : throw new UnsupportedException($"The judge can't subclass `{parent.Name}`. Wrap one in your own class.");
+        : throw new UnsupportedException(Lacking.Subclass(parent.Name));
 
     public static Class AsClass(this Machine m, Value value) => m.Pool.DefinitionOf(value) switch
     {
@@ -134,13 +159,16 @@ internal static class Objects
     public static Value Count(this Machine m, int counter) => m[counter] = Value.Small(m[counter].Payload + 1);
 
     public static string TextOf(this Machine m, Value value) =>
-        value.Tag == Tag.Text ? (string)m.Pool[value] : throw m.TypeError($"must be str, not {m.ClassOf(value).Name}");
+        (value.Tag == Tag.Text ? value : m.Unwrap(value)) is { Tag: Tag.Text } text
+            ? (string)m.Pool[text]
+            : throw m.TypeError($"must be str, not {m.ClassOf(value).Name}");
 
     public static BigInteger WholeOf(this Machine m, Value value) => value.Tag switch
     {
         Tag.SmallInt => value.Payload,
         Tag.BigInt => (BigInteger)m.Pool[value],
         _ when value.IsBool => value == Value.True ? 1 : 0,
+        _ when m.Convert(m.Unwrap(value), "__index__") is { IsInt: true } index => m.WholeOf(index),
         _ => throw m.TypeError($"'{m.ClassOf(value).Name}' object cannot be interpreted as an integer"),
     };
 
@@ -154,8 +182,13 @@ internal static class Objects
         Tag.BigInt => double.Parse(m.WholeOf(value).ToString(null, null), null) is var real && double.IsFinite(real)
             ? real
             : throw m.Error("OverflowError", "int too large to convert to float"),
-        _ => value.IsInt ? m.IndexOf(value) : throw m.TypeError($"must be a number, not {m.ClassOf(value).Name}"),
+        _ when value.IsInt => m.IndexOf(value),
+        _ when m.Convert(m.Unwrap(value), "__float__") is { IsNumber: true } number => m.RealOf(number),
+        _ => throw m.TypeError($"must be a number, not {m.ClassOf(value).Name}"),
     };
+
+    private static Value Convert(this Machine m, Value value, string method) =>
+        m.Hook(value, method) is { IsSet: true } hook ? m.CallQuietly(hook, value) : value;
 
     private static int IndexOfOwn(this Machine m, Value of, Value name)
     {

@@ -31,8 +31,21 @@ internal static class Operators
     public static Value Overloaded(this Machine m, Value left, string method, Value right, string reflected) =>
         m.Ask(left, method, right) is { IsSet: true } answer ? answer : m.Ask(right, reflected, left);
 
-    public static PythonException Unsupported(this Machine m, Operator op, Value left, Value right) => m.TypeError(
-        $"'{Symbols[(int)op]}' isn't supported between '{m.ClassOf(left).Name}' and '{m.ClassOf(right).Name}'");
+    public static PythonException Unsupported(this Machine m, Operator op, Value left, Value right)
+    {
+        m.RequireOperator(right, "__r" + MethodOf(op)[2..]);
+        var operands = $"'{m.ClassOf(left).Name}' and '{m.ClassOf(right).Name}'";
+        return m.NoOperator(left, MethodOf(op), $"'{Symbols[(int)op]}' isn't supported between {operands}");
+    }
+
+    /// <summary>Applies an operator to the values behind named tuples or enum members.</summary>
+    public static Value OperateUnwrapped(this Machine m, Operator op, Value left, Value right)
+    {
+        using var nested = m.Nest();
+        return m.Unwrap(left) != left || m.Unwrap(right) != right
+            ? m.Operate(op, m.Unwrap(left), m.Unwrap(right))
+            : throw m.Unsupported(op, left, right);
+    }
 
     /// <summary>The items of a union, an intersection, or a difference of a set and any iterable.</summary>
     public static Value[] Mixed(this Machine m, Operator op, Value left, Value right)
@@ -69,7 +82,7 @@ internal static class Operators
         var changes = inPlace && kind is >= Kind.List and <= Kind.Set && !m.ClassOf(left).Is(m.Types.FrozenSet);
         return op switch
         {
-            Operator.Modulo when left.Tag == Tag.Text => m.Pool.Text(m.Interpolate(m.TextOf(left), right)),
+            Operator.Modulo when left.Tag == Tag.Text => m.Pool.Text(m.Interpolate(m.TextOf(left), m.Unwrap(right))),
             Operator.Add when left.Tag == Tag.Text && right.Tag == Tag.Text =>
                 m.Pool.Text(m.TextOf(left) + m.TextOf(right)),
             Operator.Add when changes && kind <= Kind.Deque => m.Extend(left, m.Elements(right)),
@@ -86,7 +99,7 @@ internal static class Operators
             Operator.Or when m.Pool.DefinitionOf(left) is Class || m.Pool.DefinitionOf(right) is Class
                 || (kind == Kind.Tuple && right == Value.None) =>
                 m.NewTuple([.. new[] { left, right }.Select(each => each == Value.None ? m.Types.None.Value : each)]),
-            _ => throw m.Unsupported(op, left, right),
+            _ => m.OperateUnwrapped(op, left, right),
         };
     }
 

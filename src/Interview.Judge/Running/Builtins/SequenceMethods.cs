@@ -15,16 +15,16 @@ internal static class SequenceMethods
         new Natives(machine, types.List, types.Deque)
             .Command("append(item)", (m, a) => m.Extend(a[0], a[1]))
             .Command("extend([items])", (m, a) => m.Extend(a[0], m.Elements(a[1])))
-            .Command("insert(index, item)", (m, a) => m.Splice(a[0], Clamped(m, a[0], a[1]), 0, a[2]))
+            .Command("insert(index, item)", Insert)
             .Command("remove(item)", (m, a) => m.Splice(a[0], Place(m, a[0], a[1], 0), 1))
             .Command("reverse()", (m, a) => Replace(m, a[0], [.. Enumerable.Reverse(m.Elements(a[0]))]));
         new Natives(machine, types.List)
             .Command("__init__([items]=)", (m, a) => Replace(m, a[0], a[1].IsSet ? m.Elements(a[1]) : []))
             .Add("pop(index=)", (m, a) => Take(m, a[0], a[1].Or(Value.Small(-1))))
-            .Command("sort(key=, reverse=)", (m, a) => Replace(m, a[0], m.Sorted(m.Elements(a[0]), a[1], a[2])));
+            .Command("sort(*, key=, reverse=)", (m, a) => Replace(m, a[0], m.Sorted(m.Elements(a[0]), a[1], a[2])));
         new Natives(machine, types.Deque)
             .Constant("maxlen", Value.None)
-            .Command("__init__([iterable]=, maxlen=)", NewDeque)
+            .Command("__init__(/, [iterable]=, maxlen=)", NewDeque)
             .Add("pop()", (m, a) => Take(m, a[0], Value.Small(-1)))
             .Add("popleft()", (m, a) => Take(m, a[0], Value.Small(0)))
             .Command("appendleft(item)", (m, a) => Prepend(m, a[0], [a[1]]))
@@ -42,6 +42,16 @@ internal static class SequenceMethods
         }
 
         return of;
+    }
+
+    private static void Insert(Machine m, Value[] a)
+    {
+        if (m.Heap.KindOf(a[0]) == Kind.Deque && m.Own(a[0], m.Names.MaxLen) == m.Pool.Int(m.Length(a[0])))
+        {
+            throw m.Error("IndexError", "deque already at its maximum size");
+        }
+
+        m.Splice(a[0], Clamped(m, a[0], a[1]), 0, a[2]);
     }
 
     private static void Prepend(Machine m, Value deque, Value[] items)

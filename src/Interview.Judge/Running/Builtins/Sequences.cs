@@ -56,7 +56,7 @@ internal static class Sequences
         Kind.View => m.Length(m.Heap[of, 0]),
         Kind.Range => Slices.Count(m.IndexOf(m.Heap[of, 0]), m.IndexOf(m.Heap[of, 1]), m.IndexOf(m.Heap[of, 2])),
         _ when of.Tag == Tag.Text => m.WideCharacters(of)?.Length ?? m.TextOf(of).Length,
-        _ => throw m.TypeError($"object of type '{m.ClassOf(of).Name}' has no len()"),
+        _ => throw m.NoOperator(of, "__len__", $"object of type '{m.ClassOf(of).Name}' has no len()"),
     };
 
     /// <summary>The item that a loop would get at an index below the length.</summary>
@@ -98,16 +98,24 @@ internal static class Sequences
 
     public static Value NewIterator(this Machine m, Value of) => m.Heap.New(
         Kind.Iterator,
-        m.HasLength(of) ? of : throw m.TypeError($"'{m.ClassOf(of).Name}' object is not iterable"),
+        m.HasLength(of) ? of : throw m.NoOperator(of, "__iter__", $"'{m.ClassOf(of).Name}' object is not iterable"),
         Value.Small(0),
-        m.Heap.KindOf(of) is Kind.Deque or Kind.Dict or Kind.Set or Kind.View ? m.Pool.Int(m.Length(of)) : Value.Unset,
+        m.Heap.KindOf(of) is Kind.Deque or Kind.Dict or Kind.Set or Kind.View ? m.Shape(of) : Value.Unset,
         Value.Unset);
 
     public static bool Advance(this Machine m, Value iterator, out Value item)
     {
         var fields = m.Heap.FieldsOf(iterator);
         var (of, at, length) = (fields[0], fields[1].Payload, m.Length(fields[0]));
-        if (fields[2].IsSet && fields[2].Payload != length)
+        if (fields[2].Tag == Tag.Object)
+        {
+            length = m.Length(fields[2]);
+            if (at < length && !m.Items(fields[2]).SequenceEqual(m.Items(m.Shape(of))))
+            {
+                throw m.Error("RuntimeError", "OrderedDict mutated during iteration");
+            }
+        }
+        else if (fields[2].IsSet && fields[2].Payload != length)
         {
             throw m.Error("RuntimeError", m.Heap.KindOf(of) switch
             {
@@ -132,6 +140,15 @@ internal static class Sequences
                 ? throw m.ValueError($"not enough values to unpack (expected {targets}, got {items.Length})")
             : starred < 0 ? items
             : [.. items[..starred], m.NewList(items.AsSpan(starred, surplus + 1)), .. items[(starred + surplus + 1)..]];
+    }
+
+    /// <summary>What must not change during a loop: the keys of an OrderedDict, or else the length.</summary>
+    private static Value Shape(this Machine m, Value container)
+    {
+        container = m.Heap.KindOf(container) == Kind.View ? m.Heap[container, 0] : container;
+        return m.IsOrderedDict(container)
+            ? m.NewTuple([.. m.Items(container).ToArray().Where((_, index) => index % 2 == 0)])
+            : m.Pool.Int(m.Length(container));
     }
 
     /// <summary>The characters of a string if some take two chars, as emoji do; otherwise null.</summary>

@@ -21,7 +21,7 @@ internal static class Slices
 
         if (!m.HasLength(of) || kind is Kind.Set or Kind.View)
         {
-            throw m.TypeError($"'{m.ClassOf(of).Name}' object is not subscriptable");
+            throw m.NoOperator(of, "__getitem__", $"'{m.ClassOf(of).Name}' object is not subscriptable");
         }
 
         if (m.Heap.KindOf(key) != Kind.Slice || kind == Kind.Deque)
@@ -60,7 +60,7 @@ internal static class Slices
     /// <summary>An index, counted from the end if it's negative, that has to be in a sequence.</summary>
     public static long Position(this Machine m, Value of, Value key)
     {
-        var index = key.IsInt
+        var index = key.IsInt || m.Heap.KindOf(key) == Kind.Instance
             ? m.IndexOf(key)
             : throw m.TypeError($"{m.ClassOf(of).Name} indices must be integers, not {m.ClassOf(key).Name}");
         var length = m.Length(of);

@@ -32,7 +32,7 @@ internal static class TableMethods
         .Add("setdefault(key, default=)", (m, a) => m.Put(a[0], a[1], m.Get(a[0], a[1]).Or(a[2]).Or(Value.None)))
         .Add("pop(key, default=)", (m, a) =>
             m.Remove(a[0], a[1]).Or(a[2]) is { IsSet: true } value ? value : throw m.KeyError(a[1]))
-        .Add("popitem(last=)", PopItem)
+        .Add("popitem(/, last=)", PopItem)
         .Quiet("keys()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(0)))
         .Quiet("values()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(1)))
         .Quiet("items()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(2)));
@@ -58,14 +58,15 @@ internal static class TableMethods
         ];
         foreach (var (name, op) in mixes)
         {
-            both.Add($"{name}([other]=, *more)", (m, a) => Mix(m, op, m.NewSet(m.ClassOf(a[0]), m.Elements(a[0])), a));
+            var parameters = op == Operator.Xor ? "([other])" : "([other]=, *more)";
+            both.Add(name + parameters, (m, a) => Mix(m, op, m.NewSet(m.ClassOf(a[0]), m.Elements(a[0])), a));
             var update = op == Operator.Or ? "update" : name + "_update";
-            set.Command($"{update}([other]=, *more)", (m, a) => Mix(m, op, a[0], a));
+            set.Command(update + parameters, (m, a) => Mix(m, op, a[0], a));
         }
     }
 
     private static Value Mix(Machine m, Operator op, Value set, Value[] a) =>
-        m.Elements(a[2]).Prepend(a[1]).Where(other => other.IsSet)
+        a[2..].SelectMany(m.Elements).Prepend(a[1]).Where(other => other.IsSet)
             .Aggregate(set, (result, other) => m.Refill(result, m.Mixed(op, result, other)));
 
     private static void Clear(Machine m, Value[] a) => m.Splice(a[0], 0, m.Items(a[0]).Length);
@@ -87,6 +88,11 @@ internal static class TableMethods
 
     private static Value PopItem(Machine m, Value[] a)
     {
+        if (a[1].IsSet && !m.IsOrderedDict(a[0]))
+        {
+            throw m.TypeError("dict.popitem() takes no arguments");
+        }
+
         var at = m.Length(a[0]) == 0 ? throw m.Error("KeyError", "dictionary is empty")
             : m.IsTrue(a[1].Or(true)) ? m.Items(a[0]).Length - 2
             : 0;

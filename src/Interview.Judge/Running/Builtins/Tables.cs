@@ -25,6 +25,9 @@ internal static class Tables
 
     public static PythonException KeyError(this Machine m, Value key) => new(m.NewError("KeyError", key));
 
+    public static bool IsOrderedDict(this Machine m, Value value) =>
+        Array.Exists(m.ClassOf(value).Order, ancestor => ancestor is { Name: "OrderedDict", Author: Author.Library });
+
     public static bool Has(this Machine m, Value table, Value key) => m.IndexOfKey(table, key) >= 0;
 
     /// <summary>The value of a key, or unset.</summary>

@@ -8,15 +8,17 @@ internal static class TextMethods
     public static void Define(Machine machine) => new Natives(machine, machine.Types.Str)
         .Add("format(*args, **kwargs)", (m, a) => m.Pool.Text(m.Fill(m.TextOf(a[0]), m.Elements(a[1]), a[2])))
         .Add("join([items])", (m, a) => m.Join(m.TextOf(a[0]), m.Elements(a[1])))
-        .Add("split(sep=, maxsplit=)", Split)
+        .Add("split(/, sep=, maxsplit=)", Split)
         .Add("lower()", (m, a) => m.Pool.Text(m.TextOf(a[0]).ToLowerInvariant()))
         .Add("upper()", (m, a) => m.Pool.Text(m.TextOf(a[0]).ToUpperInvariant()))
         .Add("lstrip(chars=)", (m, a) => Strip(m, a, (text, chars) => text.TrimStart(chars)))
         .Add("rstrip(chars=)", (m, a) => Strip(m, a, (text, chars) => text.TrimEnd(chars)))
         .Add("strip(chars=)", (m, a) => Strip(m, a, (text, chars) => text.Trim(chars)))
-        .Add("startswith(prefix)", (m, a) => Any(m, a, (text, part) => text.StartsWith(part, StringComparison.Ordinal)))
-        .Add("endswith(suffix)", (m, a) => Any(m, a, (text, part) => text.EndsWith(part, StringComparison.Ordinal)))
-        .Add("find(part, start=)", Find)
+        .Add("startswith(prefix, start=, end=)", (m, a) =>
+            Any(m, a, (text, part) => text.StartsWith(part, StringComparison.Ordinal)))
+        .Add("endswith(suffix, start=, end=)", (m, a) =>
+            Any(m, a, (text, part) => text.EndsWith(part, StringComparison.Ordinal)))
+        .Add("find(part, start=, end=)", Find)
         .Add("isdigit()", (m, a) => All(m, a, char.IsDigit))
         .Add("isalpha()", (m, a) => All(m, a, char.IsLetter))
         .Add("isalnum()", (m, a) => All(m, a, char.IsLetterOrDigit))
@@ -37,10 +39,14 @@ internal static class TextMethods
 
     private static Value Find(Machine m, Value[] a)
     {
-        var (text, start) = (m.TextOf(a[0]), m.IndexOf(a[2].Or(false)));
+        var (text, start) = (m.TextOf(a[0]), a[2].IsGiven ? m.IndexOf(a[2]) : 0);
         start = start < 0 ? Math.Max(0, start + text.Length) : start;
+        text = a[3].IsSet ? Slice(m, a[0], Value.None, a[3]) : text;
         return Value.Small(start > text.Length ? -1 : m.Search(text, m.TextOf(a[1]), (int)start));
     }
+
+    private static string Slice(Machine m, Value text, Value start, Value end) =>
+        m.TextOf(m.GetItem(text, m.Heap.New(Kind.Slice, start, end, Value.None)));
 
     private static Value Split(Machine m, Value[] a)
     {
@@ -69,7 +75,8 @@ internal static class TextMethods
     {
         var parts = m.Heap.KindOf(a[1]) == Kind.Tuple ? m.Elements(a[1]) : [a[1]];
         m.Budget.Spend(parts.Length * (2L + (m.TextOf(a[0]).Length / 64)));
-        return Array.Exists(parts, part => fits(m.TextOf(a[0]), m.TextOf(part)));
+        var text = a[2].IsSet ? Slice(m, a[0], a[2], a[3]) : m.TextOf(a[0]);
+        return Array.Exists(parts, part => fits(text, m.TextOf(part)));
     }
 
     private static bool All(Machine m, Value[] a, Func<char, bool> fits)

@@ -19,6 +19,8 @@ internal static class Words
         SchedulingWords.Define(words);
         DefineSyntax(words);
         DefineClasses(words);
+        DefineGaps(words);
+        DefineConversions(words);
     }
 
     private static void DefineChecking(Natives words) => words
@@ -27,9 +29,9 @@ internal static class Words
             ? throw new RefusedException("`choose` only works once `check` runs. Move it there.")
             : m.Choices.Choose(1 + (int)m.Length(a[1])) is > 0 and var taken ? m.Items(a[1])[taken - 1] : a[0])
         .Command("crash()", (m, _) => m.Crash())
-        .Quiet("say(text)", (m, a) =>
+        .Quiet("say(/, text)", (m, a) =>
             Done(() => m.Observer?.Said(a[0].Tag == Tag.Text ? m.TextOf(a[0]) : m.Describe(a[0]))))
-        .Command("possible(text, condition=)", (m, a) => m.Possibilities[m.TextOf(a[0])] =
+        .Command("possible(/, text, condition=)", (m, a) => m.Possibilities[m.TextOf(a[0])] =
             m.IsTrue(a[1].Or(true)) || m.Possibilities.GetValueOrDefault(m.TextOf(a[0])));
 
     private static void DefineThreads(Natives words) => words
@@ -83,6 +85,39 @@ internal static class Words
         .Quiet("vm_attributes(value)", (m, a) => m.NewTuple(
             [.. m.Attributes(a[0]).ToArray().Where((name, at) => at % 2 == 0 && m.TextOf(name) is not ['.', ..])]));
 
+    private static void DefineGaps(Natives words) => words
+        .Quiet("vm_lacks(value, name)", (m, a) => m.Lacks(a[0], m.TextOf(a[1])))
+        .Quiet("vm_provides(owner, name)", (m, a) =>
+            m.Find(m.AsClass(a[0]), a[1]).IsGiven || m.ClassLacks(m.AsClass(a[0]), m.TextOf(a[1])))
+        .Quiet("vm_unavailable(name, reason)", (m, a) => Placeholder(m, m.TextOf(a[0]), m.TextOf(a[1])))
+        .Quiet("vm_unavailable_base(base)", (m, a) => m.Pool.DefinitionOf(a[0]) switch
+        {
+            Unavailable { Refusal: UnsupportedException gap } missing => Placeholder(m, missing.Name, gap.Message),
+            Class { Layout: Kind.Immediate, Name: var name } => Placeholder(m, name, Lacking.Subclass(name)),
+            _ => Value.None,
+        })
+        .Quiet("vm_handled_error()", (m, _) => m.HandledError())
+        .Quiet("vm_is_jitter()", (m, _) => m.Calls().FirstOrDefault(call => call.Code.Author != Author.Library)
+            is { Code.Jitter: { } jitter } caller && jitter.Includes(caller.Code.Sites[caller.Index]))
+        .Quiet("vm_in_comprehension()", (m, _) => m.Calls().FirstOrDefault(call => call.Code.Author != Author.Library)
+            is { Code.Routine.Kind: RoutineKind.Comprehension });
+
+    // These raise TypeError for a wrong argument, and are never a step.
+    private static void DefineConversions(Natives words) => words
+        .Quiet("vm_int(value)", (m, a) => m.Pool.Int(m.WholeOf(a[0])))
+        .Quiet("vm_float(value)", (m, a) => m.Pool.Float(m.RealOf(a[0])))
+        .Quiet("vm_str(value)", (m, a) => m.Pool.Text(m.TextOf(a[0])))
+        .Quiet("vm_encode(text)", (m, a) =>
+            m.Pool.Text(Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(m.TextOf(a[0])))))
+        .Quiet("vm_decode(octets)", (m, a) =>
+            m.Pool.Text(Encoding.UTF8.GetString(Encoding.Latin1.GetBytes(m.TextOf(a[0])))));
+
+    private static Value Placeholder(Machine m, string name, string reason)
+    {
+        var place = m.CurrentPlace();
+        return m.Modules.Missing(name, new UnsupportedException(reason, place?.Line ?? 0) { File = place?.Source });
+    }
+
     private static Value Done(Action action)
     {
         action();
@@ -104,7 +139,7 @@ internal static class Words
 
     private static Value Digest(Machine m, Value[] a)
     {
-        var bytes = Encoding.UTF8.GetBytes(m.TextOf(a[1]));
+        var bytes = Encoding.Latin1.GetBytes(m.TextOf(a[1]));
         m.Budget.Spend(500 + bytes.Length);
         return m.Pool.Text(Convert.ToHexStringLower(CryptographicOperations.HashData(new(m.TextOf(a[0])), bytes)));
     }
@@ -125,6 +160,8 @@ internal static class Words
         ("-" or "+", { Tag: Tag.Float } real) => m.TextOf(a[0]) == "+" ? real : m.Pool.Float(-m.RealOf(real)),
         var (sign, value) when m.Hook(value, sign == "-" ? "__neg__" : sign == "+" ? "__pos__" : "__invert__")
             is { IsSet: true } hook => m.CallQuietly(hook, value),
-        var (sign, value) => throw m.TypeError($"bad operand type for unary {sign}: '{m.ClassOf(value).Name}'"),
+        (_, var value) when m.Unwrap(value) is { IsNumber: true } number => Signed(m, [a[0], number]),
+        var (sign, value) => throw m.NoOperator(
+            value, sign == "~" ? "__invert__" : "__pos__", $"bad operand type for unary {sign}: '{m.ClassOf(value).Name}'"),
     };
 }

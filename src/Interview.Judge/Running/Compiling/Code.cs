@@ -31,6 +31,11 @@ internal sealed class Code(Routine routine, Module module) : Definition(routine.
     /// <summary>For each instruction, which of the first 64 variables can still be read.</summary>
     public ulong[] Live { get; set; } = [];
 
+    /// <summary>For each instruction, the variable with the exception that is being handled, or -1.</summary>
+    public int[] HandledErrors { get; set; } = [];
+
+    public Jitter? Jitter { get; set; }
+
     /// <summary>The names of its variables, parameters first. Those of the compiler begin with a dot.</summary>
     public Value[] Variables { get; set; } = [];
 

@@ -22,6 +22,11 @@ internal sealed class Compilation(Module module, Pool pool)
     /// <summary>The texts of all calls of <c>possible</c>, since one that is never reached counts, too.</summary>
     public List<string> Possibilities { get; } = [];
 
+    public Jitter Jitter { get; } = new();
+
+    /// <summary>Whether the module asks for the exception that is being handled, so handlers must keep it.</summary>
+    public bool ReadsHandledError { get; set; }
+
     /// <summary>The code of the module.</summary>
     /// <exception cref="RefusedException">It isn't valid Python.</exception>
     public Code Compile(Routine routine)

@@ -63,14 +63,9 @@ internal sealed partial class Compiler
 
     private void Raise(Expression? error)
     {
-        var handling = _block;
-        while (handling is { Error: null })
-        {
-            handling = handling.Outer;
-        }
-
-        Apply(Op.Raise, 0, [error ?? new Name(handling?.Error
-            ?? throw Refusal("The judge allows a bare `raise` only inside `except`. Name the exception."))]);
+        error ??= _block?.Error is { } handled ? new Name(handled) : null;
+        compilation.ReadsHandledError |= error is null;
+        Apply(Op.Raise, 0, [error ?? new Call(new Intrinsic("_active_error"), [], [])]);
     }
 
     private void TryExcept(TryExcept attempt)
@@ -91,8 +86,11 @@ internal sealed partial class Compiler
                 Emit(Op.JumpIfFalse, next);
             }
 
-            List<Node> naming = handler.Target is { } target ? [new Assign([target], error)] : [];
-            Within(new(_block, _handler) { Error = error.Id }, _handler, [.. naming, .. handler.Body]);
+            // Python unbinds the name when the block ends.
+            var body = handler.Target is { } target
+                ? [new Assign([target], error), new TryFinally(handler.Body, [new Delete(target)])]
+                : handler.Body;
+            Within(new(_block, _handler) { Error = error.Id }, _handler, body);
             Emit(Op.Jump, end);
             Mark(next);
         }
@@ -152,7 +150,7 @@ internal sealed partial class Compiler
 
         public Action? Cleanup { get; init; }
 
-        /// <summary>The variable with the exception that it handles.</summary>
-        public string? Error { get; init; }
+        /// <summary>The variable with the exception that it or an outer block handles.</summary>
+        public string? Error { get; init; } = Outer?.Error;
     }
 }

@@ -209,11 +209,6 @@ internal sealed partial class Compiler
 
     private void MakeFunction(Routine inner)
     {
-        if (routine.Kind == RoutineKind.Class && Lacking.Method(inner.Name) is { } reason)
-        {
-            throw Refusal(reason);
-        }
-
         var code = new Compiler(compilation, inner, this).Compile();
         foreach (var (index, parameter) in inner.Parameters.Index())
         {

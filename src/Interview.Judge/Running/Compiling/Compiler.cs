@@ -13,6 +13,7 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
     // Until the routine is finished, jumps and handlers name labels, and every variable looks like a global.
     private readonly List<Instruction> _instructions = [];
     private readonly List<Node> _sites = [];
+    private readonly List<string?> _handledErrors = [];
     private readonly List<int> _labels = [];
     private Node _site = routine.At.Line > 0 || outer is null ? routine : outer._site;
     private int _handler = -1;
@@ -62,7 +63,22 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
         _code.Variables = [.. _scope.Variables.Select(_pool.Text)];
         (_code.Cells, _code.Captures) = ([.. _scope.Cells], [.. _scope.Captures]);
         _code.Live = Flow.Live(_code.Instructions, _pool);
+        _code.Jitter = compilation.Jitter;
+        if (compilation.ReadsHandledError)
+        {
+            KeepHandledErrors();
+        }
+
         _code.FrameLength = Fields.Frame.Count + _code.Variables.Length + Flow.MostOperands(_code.Instructions);
+    }
+
+    private void KeepHandledErrors()
+    {
+        _code.HandledErrors = [.. _handledErrors.Select(name => name is null ? -1 : _scope.Find(name))];
+        foreach (var (index, variable) in _code.HandledErrors.Index())
+        {
+            _code.Live[index] |= variable is >= 0 and < 64 ? 1UL << variable : 0;
+        }
     }
 
     private Instruction Resolved(Instruction instruction)
@@ -100,6 +116,7 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
         compilation.Count(_site.At.Line);
         _instructions.Add(new(op, argument, extra, _site.At.Line, _handler));
         _sites.Add(_site);
+        _handledErrors.Add(_block?.Error);
     }
 
     private int NewLabel()
@@ -113,6 +130,12 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
     /// <summary>Makes a node the site of what is emitted next, if it's in the source; returns the one before.</summary>
     private Node Visit(Node node)
     {
+        if (_code.Author != Author.Library)
+        {
+            compilation.Jitter.Record(node, routine.Name);
+            compilation.ReadsHandledError |= node is Name("exc_info") or Member(_, "exc_info") or Literal("exc_info");
+        }
+
         var before = _site;
         _site = node.At.Line > 0 ? node : before;
         return before;

@@ -14,7 +14,7 @@ internal sealed class Signature(List<Parameter> parameters)
     public int Count { get; } = parameters.Count;
 
     /// <summary>Fills the slots of the parameters that the call names, and leaves the others unset.</summary>
-    public void Bind(Machine machine, string function, in Arguments arguments, Span<Value> slots)
+    public void Bind(Machine machine, Definition function, in Arguments arguments, Span<Value> slots)
     {
         var given = arguments.Count;
         for (var i = 0; i < given && i < _positional; i++)
@@ -32,7 +32,8 @@ internal sealed class Signature(List<Parameter> parameters)
         }
         else if (given > _positional)
         {
-            throw machine.TypeError($"{function}() takes {_positional} positional "
+            RefuseMissing(function, machine.MissingParameters(function, arguments[0]).FirstOrDefault());
+            throw machine.TypeError($"{function.Name}() takes {_positional} positional "
                 + $"argument{(_positional == 1 ? "" : "s")} but {given} {(given == 1 ? "was" : "were")} given");
         }
 
@@ -43,7 +44,7 @@ internal sealed class Signature(List<Parameter> parameters)
 
         for (var i = 0; i < arguments.Keywords.Length; i++)
         {
-            BindKeyword(machine, function, arguments.Keywords[i], arguments[given + i], slots);
+            BindKeyword(machine, function, arguments, i, slots);
         }
     }
 
@@ -51,26 +52,35 @@ internal sealed class Signature(List<Parameter> parameters)
     public Exception Missing(Machine machine, string function, int parameter) =>
         machine.TypeError($"{function}() is missing the argument '{parameters[parameter].Name}'");
 
-    private void BindKeyword(Machine machine, string function, Value keyword, Value argument, Span<Value> slots)
+    private static void RefuseMissing(Definition function, string? parameter)
     {
-        var name = machine.TextOf(keyword);
+        if (parameter is not null)
+        {
+            throw new UnsupportedException($"The judge's `{function.Name}` has no `{parameter}` parameter.");
+        }
+    }
+
+    private void BindKeyword(Machine machine, Definition function, in Arguments arguments, int index, Span<Value> slots)
+    {
+        var argument = arguments[arguments.Count + index];
+        var name = machine.TextOf(arguments.Keywords[index]);
         machine.Budget.Spend(10 + Count);
-        var at = parameters.FindIndex(each =>
-            each.Name == name && each.Kind is ParameterKind.Positional or ParameterKind.KeywordOnly);
+        var at = parameters.FindIndex(each => each.Name == name
+            && each is { IsPositionalOnly: false, Kind: ParameterKind.Positional or ParameterKind.KeywordOnly });
         if (at >= 0)
         {
             slots[at] = !slots[at].IsSet
                 ? argument
-                : throw machine.TypeError($"{function}() got multiple values for argument '{name}'");
+                : throw machine.TypeError($"{function.Name}() got multiple values for argument '{name}'");
+        }
+        else if (_keywords >= 0)
+        {
+            machine.Put(slots[_keywords], arguments.Keywords[index], argument);
         }
         else
         {
-            machine.Put(
-                _keywords >= 0
-                    ? slots[_keywords]
-                    : throw machine.TypeError($"{function}() got an unexpected keyword argument '{name}'"),
-                keyword,
-                argument);
+            RefuseMissing(function, machine.MissingParameters(function, arguments[0]).Contains(name) ? name : null);
+            throw machine.TypeError($"{function.Name}() got an unexpected keyword argument '{name}'");
         }
     }
 }

@@ -33,11 +33,3 @@ internal abstract class Namespace(string name, Author author) : Definition(name,
 }
 
 internal sealed class Module(string name, Author author) : Namespace(name, author);
-
-/// <summary>
-/// An import that can't be had. Only its use is refused, since many files import what they never use.
-/// </summary>
-internal sealed class Unavailable(string name, string reason) : Definition(name, Author.Library)
-{
-    public string Reason => reason;
-}

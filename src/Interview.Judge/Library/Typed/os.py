@@ -1,0 +1,9 @@
+from secrets import token_bytes as _token_bytes
+
+
+def urandom(size: int, /) -> bytes:
+    return _token_bytes(+size)  # the sign rejects None
+
+
+def cpu_count() -> int:
+    return 2

@@ -1,0 +1,61 @@
+using Interview.Judge.Reading;
+using Interview.Judge.Running.Builtins;
+using Interview.Judge.Running.Values;
+
+namespace Interview.Judge.Running;
+
+/// <summary>Tells the names that Python has and the judge lacks from typos, using Library/missing-names.txt.</summary>
+internal static class PythonNames
+{
+    private static readonly ILookup<string, string> Missing = Modules.Resource("missing-names").Split('\n')
+        .Where(line => line is [not '#', ..])
+        .Select(line => line.Split(": "))
+        .SelectMany(parts => parts[1].Split(' '), (parts, name) => (Owner: parts[0], Name: name))
+        .ToLookup(entry => entry.Owner, entry => entry.Name, StringComparer.Ordinal);
+
+    public static bool IsStandardModule(string name) => Missing["modules"].Contains(name);
+
+    public static bool IsPopularPackage(string name) => Missing["packages"].Contains(name);
+
+    public static bool IsMember(string module, string name) =>
+        Missing[$"module {module}"].Contains(name) || Missing["module"].Contains(name);
+
+    public static bool IsAttribute(Class owner, string name) =>
+        LibraryAncestors(owner).Any(ancestor => Missing[ancestor].Contains(name));
+
+    /// <summary>Whether a class has an attribute in Python, but not in the judge.</summary>
+    public static bool ClassLacks(this Machine m, Class owner, string name) =>
+        IsAttribute(owner, name) && !m.Find(owner, m.Pool.Text(name)).IsSet;
+
+    /// <summary>The same for any value.</summary>
+    public static bool Lacks(this Machine m, Value value, string name) =>
+        m.ClassLacks(m.ClassOf(value), name)
+        || (m.Pool.DefinitionOf(value) is Class itself && m.ClassLacks(itself, name));
+
+    /// <summary>Refuses an operation that fails only because a library class lacks a special method.</summary>
+    public static void RequireOperator(this Machine m, Value value, string method)
+    {
+        var owner = m.ClassOf(value);
+        var builtIn = Array.Find(owner.Order, ancestor => ancestor.Body is null)!;
+        if (m.ClassLacks(owner, method) && !m.ClassLacks(builtIn, method))
+        {
+            throw new UnsupportedException(Lacking.Attribute(owner.Name, method));
+        }
+    }
+
+    /// <summary>The parameters that a library function or method has in Python, but not in the judge.</summary>
+    public static IEnumerable<string> MissingParameters(this Machine m, Definition function, Value receiver)
+    {
+        if (function.Author != Author.Library)
+        {
+            return [];
+        }
+
+        return LibraryAncestors(m.AsOwner(receiver))
+            .SelectMany(ancestor => Missing[$"{ancestor}.{function.Name}()"])
+            .Concat(Missing[$"{function.Name}()"]);
+    }
+
+    private static IEnumerable<string> LibraryAncestors(Class owner) =>
+        owner.Order.Where(ancestor => ancestor.Author == Author.Library).Select(ancestor => ancestor.Name);
+}

@@ -1,0 +1,25 @@
+using System.Diagnostics;
+using System.Text.Json;
+
+namespace Interview.Judge.Tests.CPython;
+
+/// <summary>Runs a script that reads and writes JSON in CPython.</summary>
+internal static class Python
+{
+    public static async Task<T> RunAsync<T>(string script, object input)
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        var folders = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator);
+        var python = folders.Select(folder => Path.Combine(folder, "python3")).FirstOrDefault(File.Exists);
+        Assert.SkipWhen(python is null, "python3 (3.11 or later) isn't installed.");
+        using var process = Process.Start(new ProcessStartInfo(python!, ["-I", "-c", script])
+        {
+            UseShellExecute = false,
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+        })!;
+        await process.StandardInput.WriteAsync(JsonSerializer.Serialize(input));
+        process.StandardInput.Close();
+        return JsonSerializer.Deserialize<T>(await process.StandardOutput.ReadToEndAsync(cancel))!;
+    }
+}
