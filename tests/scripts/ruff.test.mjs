@@ -26,7 +26,7 @@ test("Ruff reports an unused import", () => {
 });
 
 test("Python source passes Ruff", () => {
-  const paths = listFiles("").filter((path) => path.endsWith(".py"));
+  const paths = ["", "src/Interview.Judge/Library/Typed/"].flatMap(listFiles).filter((path) => path.endsWith(".py"));
 
   assert.deepEqual(paths.flatMap((path) => lint(path, readFileSync(new URL(path, root), "utf8"))), []);
 });

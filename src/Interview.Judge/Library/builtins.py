@@ -285,9 +285,11 @@ def delattr(value, name):
     vm_set(value, name)
 
 
-def vars(value=None):
-    if vm_is_builtin(type(value)):
+def vars(value=_Omitted):
+    if type(value) in (type, type(len), type(vm_import("time"))):
         vm_refuse("The judge's `vars` needs an instance of your own class.")
+    if vm_is_builtin(type(value)):
+        raise TypeError("vars() argument must have __dict__ attribute")
     return {name: vm_get(value, name) for name in vm_attributes(value)}
 
 

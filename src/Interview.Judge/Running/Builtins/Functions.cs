@@ -12,7 +12,7 @@ internal static class Functions
     {
         new Natives(machine, machine.Modules.Builtins)
             .Constant("NotImplemented", Value.NotImplemented)
-            .Quiet("print(*values, sep=, end=, file=, flush=)", (_, _) => Value.None)
+            .Quiet("print(*values, sep=, end=, file=, flush=)", Print)
             .Add("len(value)", (m, a) => m.Pool.Int(m.Length(a[0])), hook: "__len__")
             .Add("repr(value)", (m, a) => m.Pool.Text(m.Repr(a[0])), hook: "__repr__")
             .Add("format(value, spec=)", (m, a) => m.Pool.Text(m.Format(a[0], a[1].IsSet ? m.TextOf(a[1]) : "")))
@@ -63,6 +63,12 @@ internal static class Functions
     private static Value Reversed(Machine m, Value[] a) => m.Heap.KindOf(a[0]) is Kind.Set or Kind.Iterator
         ? throw m.TypeError($"'{m.ClassOf(a[0]).Name}' object is not reversible")
         : m.NewIterator(m.NewTuple([.. Enumerable.Reverse(m.Elements(a[0]))]));
+
+    private static Value Print(Machine m, Value[] a)
+    {
+        m.Observer?.Printed(m.Elements(a[0]), a[1]);
+        return Value.None;
+    }
 
     private static Value Absolute(Machine m, Value[] a)
     {
