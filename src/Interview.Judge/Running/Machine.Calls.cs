@@ -20,15 +20,12 @@ internal sealed partial class Machine
     /// <summary>The exception that the running thread is handling, or None.</summary>
     public Value HandledError()
     {
-        var frame = _frame;
-        foreach (var (code, index) in Calls())
+        foreach (var (code, index, frame) in Calls())
         {
             if (code.HandledErrors.Length > 0 && code.HandledErrors[index] is >= 0 and var variable)
             {
                 return Heap[frame, Frame.Count + variable].Or(Value.None);
             }
-
-            frame = Heap[frame, Frame.Caller];
         }
 
         return Value.None;

@@ -162,6 +162,8 @@ internal static class Words
             is { IsSet: true } hook => m.CallQuietly(hook, value),
         (_, var value) when m.Unwrap(value) is { IsNumber: true } number => Signed(m, [a[0], number]),
         var (sign, value) => throw m.NoOperator(
-            value, sign == "~" ? "__invert__" : "__pos__", $"bad operand type for unary {sign}: '{m.ClassOf(value).Name}'"),
+            value,
+            sign == "~" ? "__invert__" : "__pos__",
+            $"bad operand type for unary {sign}: '{m.ClassOf(value).Name}'"),
     };
 }
