@@ -20,8 +20,8 @@ internal static class Judging
             assert done(), "The result is wrong."
         """;
 
-    /// <summary>A fortieth of the usual work, for input that uses up any budget.</summary>
-    public static Limits Tight { get; } = Limits.Standard with { Work = Limits.Standard.Work / 40 };
+    /// <summary>An eightieth of the usual work, for input that uses up any budget.</summary>
+    public static Limits Tight { get; } = Limits.Standard with { Work = Limits.Standard.Work / 80 };
 
     /// <summary>Judges code against a check, or without one, as a file; a fault of the judge fails the test.</summary>
     public static Judgment Judge(string code, string? check = null, Limits? limits = null) =>

@@ -10,6 +10,8 @@ internal sealed class Choices
     /// <summary>What was taken in the last step.</summary>
     public int[] Taken => _made.Count == 0 ? [] : [.. _made.Select(choice => choice.Taken)];
 
+    public int Count => _made.Count;
+
     /// <summary>Prepares a step: it takes these values, and after them always the first.</summary>
     public void Set(int[] script)
     {

@@ -15,6 +15,11 @@ internal sealed partial class Machine
     /// <summary>The line of the judged code that asked for the delay, or 0 if the check did.</summary>
     public int DelayLine { get; private set; }
 
+    /// <summary>The frame that called the running function.</summary>
+    public Value CallerFrame => Heap[_frame, Fields.Frame.Caller];
+
+    public bool IsReassigned(Value name) => _reassigned.Contains(name.Bits);
+
     public void RecordDelay(Delay kind, double seconds, Value reason)
     {
         var delay = seconds >= LongDelaySeconds ? Delay.Long : kind;

@@ -81,17 +81,20 @@ internal sealed partial class Machine
         return Snapshot();
     }
 
-    public void Load(Value[] state)
+    public void Load(ReadOnlySpan<Value> state)
     {
         Heap.Load(state);
         (_world, _frame) = (Heap.Root, Value.Unset);
     }
 
     /// <summary>The state; afterward, one has to be loaded.</summary>
-    public Value[] Snapshot()
+    public Value[] Snapshot() => Compact().ToArray();
+
+    /// <summary>A snapshot in a buffer that the next one overwrites.</summary>
+    public ReadOnlySpan<Value> Compact()
     {
         _frame = Value.Unset;
-        return Heap.Snapshot(_world);
+        return Heap.Compact(_world);
     }
 
     /// <summary>Lets a thread take a step, with the <see cref="Choices"/> that are set.</summary>
@@ -125,6 +128,7 @@ internal sealed partial class Machine
         var thread = AddThread(number, threadObject, memory);
         Heap[isProcess ? thread : Running, Thread.IsProcess] = isProcess ? Value.True : Value.Unset;
         StartIn(thread, main, threadObject);
+        ThreadGroups.Add(this, thread);
         _started.Add(thread);
         _private = Heap.Top;
     }
@@ -194,6 +198,12 @@ internal sealed partial class Machine
     {
         var memory = Heap[thread, Thread.Memory];
         var takesAll = _halt == Halt.Crashed && memory != Heap[Threads[0], Thread.Memory];
+        if (takesAll && !Heap[thread, Thread.IsProcess].IsSet)
+        {
+            // No step is independent of a crash that can stop its thread.
+            Disable(Reductions.All);
+        }
+
         for (var i = Threads.Length - 1; i > 0; i--)
         {
             if (Threads[i] == thread || (takesAll && Heap[Threads[i], Thread.Memory] == memory))

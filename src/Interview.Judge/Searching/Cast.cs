@@ -59,7 +59,7 @@ internal sealed class Cast(Machine machine)
         try
         {
             machine.Choices.Set([]);
-            return machine.Step(thread) == Halt.Blocked;
+            return machine.Step(thread) == Halt.Blocked || machine.Delay == Delay.Long;
         }
         catch (Exception other) when (other is RestartException or Reading.RefusedException or OverBudgetException)
         {

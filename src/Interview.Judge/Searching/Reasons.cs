@@ -19,15 +19,23 @@ internal static class Reasons
     public static Judgment TooMuch(string what, Place? place) =>
         new(Verdict.Unknown, $"{(place is null ? "The code" : Capitalized(Line(place)))} {what}.") { Place = place };
 
-    public static Judgment OutOfBudget(int states, int depth, Place? place)
+    public static Judgment OutOfBudget(BreadthFirstSearch search, Place? place)
     {
+        var states = search.Graph.Count;
         var seen = string.Create(
             CultureInfo.InvariantCulture,
-            $"The judge saw {states:N0} states and runs of up to {depth:N0} steps. None failed, but more remain.");
+            $"The judge reached its limit on {search.ReachedLimit} after {states:N0} states. None of them failed.");
+
         // A search that has hardly branched has followed one thread all along.
-        return states < 2 * depth && place is not null
-            ? new(Verdict.Unknown, $"{seen} Does the loop around {Line(place)} ever end?") { Place = place }
-            : new(Verdict.Unknown, $"{seen} Look for extra threads, or a counter that grows with each retry.");
+        if (states < 2 * search.Graph.GetPath(states - 1).Count && place is not null)
+        {
+            return new(Verdict.Unknown, $"{seen} Does the loop around {Line(place)} ever end?") { Place = place };
+        }
+
+        var threads = search.MaxThreads > 4
+            ? $" With {search.MaxThreads} threads at once, each access to shared data multiplies the states, too."
+            : "";
+        return new(Verdict.Unknown, $"{seen} Look for a counter or a list that grows with each retry.{threads}");
     }
 
     public static Judgment Broken(Failure failure)

@@ -16,7 +16,7 @@ internal sealed class Sampler(Machine machine, ProgramSystem system)
     private const int MostChoices = 8;
 
     /// <summary>The share of the budget at which to stop.</summary>
-    private const double Share = 0.95;
+    private const double Share = 0.97;
 
     private readonly Xoshiro256 _chance = new(seed: 1);
 

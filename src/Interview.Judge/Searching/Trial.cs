@@ -25,6 +25,8 @@ internal sealed class Trial(string code, Exercise? exercise, Limits limits, Canc
     /// <summary>The texts of all calls of <c>possible</c> that the judgment has met.</summary>
     public IEnumerable<string> Possibilities => _machine.Possibilities.Keys;
 
+    private Reductions Reductions => limits.MergesSteps ? limits.Reductions : Reductions.None;
+
     public Judgment Judge()
     {
         using var heap = _machine.Heap;
@@ -33,9 +35,9 @@ internal sealed class Trial(string code, Exercise? exercise, Limits limits, Canc
         {
             judgment = LoadAndSearch();
         }
-        catch (Exception cause) when (cause is InterruptedException or not OperationCanceledException)
+        catch (Exception cause) when (cause is not OperationCanceledException)
         {
-            judgment = Interrupted(cause is InterruptedException ? cause.InnerException! : cause);
+            judgment = Interrupted(cause);
         }
 
         if (_machine.SkipsFinalizer && judgment.Verdict is Verdict.Broken or Verdict.Stuck or Verdict.TooStrict)
@@ -44,7 +46,7 @@ internal sealed class Trial(string code, Exercise? exercise, Limits limits, Canc
             judgment = Reasons.Refused(new UnsupportedException(reason), place: null);
         }
 
-        return judgment with { States = _system?.States ?? 0, Tried = _tried };
+        return judgment with { States = _system?.LatestSearch?.Graph.Count ?? 0, Tried = _tried };
     }
 
     private static string Clean(string text) =>
@@ -93,18 +95,18 @@ internal sealed class Trial(string code, Exercise? exercise, Limits limits, Canc
 
     private Judgment Search(Value[] start)
     {
-        _system = new(_machine, start);
-        var found = _system.Search(limits);
-        if ((found.Verdicts[0].Path ?? found.Verdicts[1].Path) is { } path)
+        _system = new(_machine, start, limits);
+        var (search, run) = _system.Search(Reductions, stopsAtDeadlock: false);
+        if (run is not null)
         {
-            return new Replay(_machine, _sources).Judge(_system.Initial, path.Actions);
+            return ReplayShortest(_system, run);
         }
 
-        if (!found.Complete)
+        if (search.ReachedLimit is not null)
         {
             return new Sampler(_machine, _system).FindBrokenRun() is { } moves
                 ? new Replay(_machine, _sources).Judge(_system.Initial, moves) with { RunIsShortest = false }
-                : Reasons.OutOfBudget(_system.States, found.Depth, LatestPlace());
+                : Reasons.OutOfBudget(search, LatestPlace());
         }
 
         return _machine.Possibilities.FirstOrDefault(each => !each.Value).Key is { } impossible
@@ -112,19 +114,49 @@ internal sealed class Trial(string code, Exercise? exercise, Limits limits, Canc
             {
                 Outline = impossible,
             }
-            : new(Verdict.Holds, "");
+            : new(Verdict.Holds, Polling.Describe(search.Graph));
+    }
+
+    /// <summary>Reductions can add steps that a failure doesn't need, so this searches again without them.</summary>
+    private Judgment ReplayShortest(ProgramSystem system, List<Move> run)
+    {
+        var restarts = system.Restarts;
+        var shortest = Reductions == Reductions.None ? run : FindShortest(system, run);
+        if (shortest is null && system.Restarts > restarts)
+        {
+            _machine.Budget.Renew(limits.Work);
+            return Search(system.Initial.Heap);
+        }
+
+        var judgment = new Replay(_machine, _sources).Judge(system.Initial, shortest ?? run);
+        return judgment with { RunIsShortest = shortest is not null };
+    }
+
+    private List<Move>? FindShortest(ProgramSystem system, List<Move> run)
+    {
+        static bool IsBroken(List<Move>? moves) => moves is [.., { Next.Failure: not null }];
+        try
+        {
+            _machine.Budget.Renew(limits.Work / 2);
+            var shortest = system.Search(Reductions.None, stopsAtDeadlock: !IsBroken(run)).FailingRun;
+            return IsBroken(run) && !IsBroken(shortest) ? null : shortest;
+        }
+        catch (OverBudgetException)
+        {
+            return null;
+        }
     }
 
     /// <summary>A line of the judged code at which a thread stood when the search ended.</summary>
     private Place? LatestPlace()
     {
-        if (_system?.Latest.Heap is not [_, ..] heap)
+        if (_system?.LatestSearch?.Latest is not { IsEmpty: false } heap)
         {
             return null;
         }
 
         _machine.Budget.Renew();
-        _machine.Load(heap);
+        _machine.Load(heap.Span);
         return _machine.Threads.ToArray().SelectMany(_machine.CallsOf)
             .Where(call => call.Code.Author == Author.Learner).Select(call => (Place?)call.Place).FirstOrDefault();
     }

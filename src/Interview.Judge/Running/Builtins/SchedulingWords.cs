@@ -59,6 +59,7 @@ internal static class SchedulingWords
     /// <summary>Whether the caller of <c>join</c> has to wait.</summary>
     private static bool Join(Machine machine, Value threadObject)
     {
+        ThreadGroups.VerifyJoin(machine, threadObject);
         foreach (var thread in machine.Threads)
         {
             if (machine.Heap[thread, Thread.Object] == threadObject)

@@ -26,8 +26,12 @@ internal sealed class Budget(long work, CancellationToken cancel)
         }
     }
 
-    /// <summary>Leaves a new portion of work, for telling the run that a search has found.</summary>
-    public void Renew() => (_taken, _left) = (work - Telling, 0);
+    /// <summary>Leaves a new portion of work, by default for telling the run that a search has found.</summary>
+    public void Renew(long units = Telling)
+    {
+        _taken = work - units;
+        _left = 0;
+    }
 
     private void TakePortion()
     {

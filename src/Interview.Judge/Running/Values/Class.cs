@@ -8,6 +8,10 @@ internal sealed class Class : Namespace
     {
         Order = [this, .. ancestors];
         Layout = Order.Max(each => each.Layout);
+        StoresThreadNumbers = Array.Exists(Order, each => each is
+        {
+            Name: "Lock" or "RLock" or "Condition" or "Event" or "ThreadPoolExecutor", Author: Author.Library,
+        });
         IsError = Array.Exists(Order, each => each is { Name: "BaseException", Author: Author.Library });
     }
 
@@ -18,6 +22,9 @@ internal sealed class Class : Namespace
     public Kind Layout { get; private set; }
 
     public bool IsError { get; }
+
+    /// <summary>Whether its instances store the result of <c>vm_owner</c>.</summary>
+    public bool StoresThreadNumbers { get; }
 
     /// <summary>The code of its <c>class</c> statement; null if it's built in.</summary>
     public Definition? Body { get; private set; }

@@ -41,7 +41,10 @@ internal static class Fields
         /// <summary>Whether no other thread shares its memory.</summary>
         public const int IsProcess = 5;
         public const int LastUuid = 6;
-        public const int Count = 7;
+
+        /// <summary>See <see cref="ThreadGroups"/>.</summary>
+        public const int Group = 7;
+        public const int Count = 8;
     }
 
     /// <summary>A call in progress. Its variables follow these fields, and its operands follow those.</summary>

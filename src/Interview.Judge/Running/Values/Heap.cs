@@ -13,7 +13,7 @@ internal sealed class Heap(Budget budget) : IDisposable
     public const int Capacity = 1 << 19;
 
     /// <summary>A larger array would be a large object to .NET, which frees those too late for a search.</summary>
-    private const int MostInSnapshot = 20_000;
+    public const int MostInSnapshot = 20_000;
 
     // A header has the kind in five bits, then these flags, then the length.
     private const int HasRoom = 1 << 5;
@@ -37,6 +37,9 @@ internal sealed class Heap(Budget budget) : IDisposable
 
     public Kind KindOf(Value value) =>
         value.Tag == Tag.Object ? (Kind)(Cells[value.Payload].Payload & (HasRoom - 1)) : Kind.Immediate;
+
+    /// <summary>An object's kind, its length, and whether it's constant, in one number.</summary>
+    public int GetShape(Value value) => Cells[value.Payload].Payload & ~HasRoom;
 
     /// <summary>The fields of an object; none for a block that was never made.</summary>
     public Span<Value> FieldsOf(Value owner) =>
@@ -100,7 +103,10 @@ internal sealed class Heap(Budget budget) : IDisposable
         Splice(ref block, FieldsOf(block).Length, 0, items);
 
     /// <summary>All that can be reached from an object. Afterward, the heap has to be loaded again.</summary>
-    public Value[] Snapshot(Value root)
+    public Value[] Snapshot(Value root) => Compact(root).ToArray();
+
+    /// <summary>A snapshot in a buffer that the next one overwrites.</summary>
+    public ReadOnlySpan<Value> Compact(Value root)
     {
         var (cells, copy) = (Cells, _copy);
         var free = Move(cells, root.Payload, copy, 0);
@@ -115,7 +121,7 @@ internal sealed class Heap(Budget budget) : IDisposable
         }
 
         budget.Spend(free / 2);
-        return free <= MostInSnapshot ? copy[..free] : throw OverBudgetException.Memory;
+        return free <= MostInSnapshot ? copy.AsSpan(0, free) : throw OverBudgetException.Memory;
     }
 
     /// <summary>A snapshot that leaves the heap as it is.</summary>
@@ -127,10 +133,10 @@ internal sealed class Heap(Budget budget) : IDisposable
         return snapshot;
     }
 
-    public void Load(Value[] snapshot)
+    public void Load(ReadOnlySpan<Value> snapshot)
     {
         budget.Spend(snapshot.Length / 32);
-        snapshot.CopyTo(Cells, 0);
+        snapshot.CopyTo(Cells);
         Top = snapshot.Length;
         HasChangedConstant = false;
     }

@@ -1,0 +1,137 @@
+using System.Numerics;
+using Interview.Judge.Reading;
+using Interview.Judge.Running;
+using Interview.Judge.Running.Builtins;
+using Interview.Judge.Running.Compiling;
+using Interview.Judge.Running.Values;
+
+namespace Interview.Judge.Searching;
+
+/// <summary>
+/// Finds locals that only determine how long a short sleep takes, as in <c>sleep(min(0.01 * attempt, 1))</c>. They grow
+/// with each retry, but their values make no difference, short of overflowing a float.
+/// </summary>
+internal sealed class BackoffCounters(Machine machine)
+{
+    private readonly Dictionary<Code, int[]> _found = [];
+
+    /// <summary>The indexes of a function's counters, in ascending order.</summary>
+    public int[] Find(Code code)
+    {
+        if (code.Author != Author.Learner || !machine.Reductions.HasFlag(Reductions.BackoffCounters))
+        {
+            return [];
+        }
+
+        return _found.TryGetValue(code, out var counters) ? counters : _found[code] = Analyze(code);
+    }
+
+    private static IEnumerable<Node> Flatten(IEnumerable<Node> block) => block.SelectMany(statement => statement switch
+    {
+        If branch => Flatten([.. branch.Then, .. branch.Otherwise]),
+        While loop => Flatten([.. loop.Body, .. loop.Otherwise]),
+        For loop => Flatten([.. loop.Body, .. loop.Otherwise]),
+        With with => Flatten(with.Body),
+        TryExcept attempt => Flatten([.. attempt.Body, .. attempt.Handlers, .. attempt.Otherwise]),
+        Handler handler => Flatten(handler.Body),
+        TryFinally attempt => Flatten([.. attempt.Body, .. attempt.Finally]),
+        _ => [statement],
+    });
+
+    private int[] Analyze(Code code)
+    {
+        var statements = Flatten(code.Routine.Body).ToList();
+        if (code.Routine.Kind != RoutineKind.Function || !statements.Exists(statement => IsSleep(code, statement)))
+        {
+            return [];
+        }
+
+        return
+        [
+            .. Enumerable.Range(0, code.Variables.Length).Skip(code.Signature.Count)
+                .Except(code.Cells).Except(code.Captures.Select(capture => capture.Own))
+                .Where(variable => IsCounter(code, variable, statements)),
+        ];
+    }
+
+    private bool IsCounter(Code code, int variable, List<Node> statements)
+    {
+        machine.Budget.Spend(code.Instructions.Length);
+        var harmlessUses = new HashSet<Node>(ReferenceEqualityComparer.Instance);
+        foreach (var statement in statements)
+        {
+            var candidate = new Candidate(code, machine.TextOf(code.Variables[variable]), []);
+            if (IsHarmless(statement, candidate))
+            {
+                harmlessUses.UnionWith(candidate.Uses);
+            }
+        }
+
+        return code.Instructions.Index()
+            .Where(use => use.Item.Op is Op.LoadLocal or Op.StoreLocal && use.Item.Argument == variable)
+            .All(use => harmlessUses.Contains(code.Sites[use.Index]));
+    }
+
+    private bool IsHarmless(Node statement, Candidate candidate) => statement switch
+    {
+        Assign([Name target], var value) when target.Id == candidate.Id =>
+            !double.IsNaN(GetBound(target, candidate) + GetBound(value, candidate)),
+        AugmentedAssign(Name target, var op, var value) when target.Id == candidate.Id =>
+            !double.IsNaN(GetBound(new Binary(op, target, value), candidate)),
+        Call(_, [var seconds], []) when IsSleep(candidate.Code, statement) =>
+            GetBound(seconds, candidate) < Machine.LongDelaySeconds,
+        _ => false,
+    };
+
+    private bool IsSleep(Code code, Node statement) => statement is Call call
+        && machine.CodeOfFunction(Resolve(code, call.Function)) is { Reduction: Reductions.Sleeps };
+
+    /// <summary>An upper bound of an expression, or NaN unless it's sure to be a number that isn't negative.</summary>
+    private double GetBound(Expression expression, Candidate candidate)
+    {
+        double Bound(Expression operand) => GetBound(operand, candidate);
+        if (expression is Name name && name.Id == candidate.Id)
+        {
+            candidate.Uses.Add(name);
+            return double.PositiveInfinity;
+        }
+
+        return expression switch
+        {
+            Literal(BigInteger { Sign: >= 0 } number) => (double)number,
+            Literal(double number and >= 0) => number,
+            Binary(Operator.Add, var left, var right) => Bound(left) + Bound(right),
+            Binary(Operator.Multiply, var left, var right) => Bound(left) * Bound(right),
+            Binary(Operator.Power, var left, var right) => Bound(left) + Bound(right) + double.PositiveInfinity,
+            Call(var function, var arguments, []) => (GetLibraryName(candidate.Code, function), arguments) switch
+            {
+                ("min", [var left, var right]) => Math.Min(Bound(left), Bound(right)),
+                ("uniform", [var left, var right]) => Math.Max(Bound(left), Bound(right)),
+                ("random", []) => 1,
+                _ => double.NaN,
+            },
+            _ when Resolve(candidate.Code, expression) is { Tag: Tag.SmallInt or Tag.Float } constant
+                && machine.RealOf(constant) >= 0 => machine.RealOf(constant),
+            _ => double.NaN,
+        };
+    }
+
+    private string? GetLibraryName(Code code, Expression function) =>
+        machine.Pool.DefinitionOf(Resolve(code, function)) is { Author: Author.Library } found ? found.Name : null;
+
+    /// <summary>The value of a constant global or of a module's member, or unset.</summary>
+    private Value Resolve(Code code, Expression expression)
+    {
+        if (expression is Member member && machine.Pool.DefinitionOf(Resolve(code, member.Of)) is Module module)
+        {
+            return machine.MemberOf(module, machine.Pool.Text(member.Name));
+        }
+
+        var name = expression is Name(var id) ? machine.Pool.Text(id) : Value.Unset;
+        return name.IsSet && !code.Variables.Contains(name) && !machine.IsReassigned(name)
+            ? machine.Modules.Global(code.Module, name).Or(machine.Modules.Fallback(code.Module, name))
+            : Value.Unset;
+    }
+
+    private sealed record Candidate(Code Code, string Id, List<Name> Uses);
+}
