@@ -7,7 +7,7 @@ namespace Interview.Judge.Searching;
 internal sealed class BreadthFirstSearch
 {
     /// <summary>The share of the budget at which to stop; the rest is for single runs.</summary>
-    private const double Share = 0.9;
+    private const double Share = 0.85;
 
     private readonly Machine _machine;
     private readonly Limits _limits;
@@ -40,6 +40,8 @@ internal sealed class BreadthFirstSearch
 
     /// <summary>The limit that ended the search early, if any: "states", "memory", or "work".</summary>
     public string? ReachedLimit { get; private set; }
+
+    public bool HasLongDelay { get; private set; }
 
     public int MaxThreads { get; private set; }
 
@@ -81,6 +83,7 @@ internal sealed class BreadthFirstSearch
 
             var target = halt == Halt.Finished ? StateGraph.Finished : AddState(state, transition);
             Graph.AddEdge(state, target, _scheduler.Delay, _scheduler.DelayLine);
+            HasLongDelay |= _scheduler.Delay == Delay.Long;
             canProceed |= _scheduler.Delay != Delay.Long;
             ReachedLimit = FindReachedLimit();
             if (ReachedLimit is not null)

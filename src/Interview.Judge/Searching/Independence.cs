@@ -63,8 +63,25 @@ internal sealed class Independence(Machine machine)
             Code => true,
             Native { Name: "append" } => CanWrite(thread, receiver),
             Native { Name: "len" } => CanRead(thread, call[^1]),
+            Native { Name: "min" or "max" or "sum" or "sorted" } or Class { Name: "list" or "tuple", Body: null } =>
+                call is [_, var items] && CanWrite(thread, items) && AreImmutable(machine.Items(items), depth: 2),
             _ => false,
         };
+
+    private bool AreImmutable(ReadOnlySpan<Value> values, int depth)
+    {
+        machine.Budget.Spend(values.Length);
+        foreach (var value in values)
+        {
+            var isTuple = depth > 0 && _heap.KindOf(value) == Kind.Tuple;
+            if (isTuple ? !AreImmutable(_heap.FieldsOf(value), depth - 1) : value.Tag == Tag.Object)
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
 
     private bool IsLoopIterator(Value value) => _heap.KindOf(value) == Kind.Iterator && !_heap[value, 3].IsSet;
 

@@ -20,6 +20,8 @@ internal sealed class StateHasher(Machine machine)
     private readonly Value _holder = machine.Pool.Text("_holder");
     private readonly Value _creator = machine.Pool.Text("_creator");
     private readonly Value _sleepers = machine.Pool.Text("_sleepers");
+    private readonly Value _number = machine.Pool.Text("_Thread__number");
+    private readonly Value _ident = machine.Pool.Text("ident");
 
     /// <summary>For each thread, a hash of the library objects that store its number.</summary>
     private readonly ulong[] _roles = new ulong[Machine.MostThreads];
@@ -155,6 +157,12 @@ internal sealed class StateHasher(Machine machine)
         for (var i = 0; i < attributes.Length; i += 2)
         {
             var name = attributes[i];
+            if (name == _number || name == _ident)
+            {
+                hash = Mix(hash, attributes[i + 1].IsGiven ? 1UL : 0);
+                continue;
+            }
+
             if (name != _holder && name != _creator && name != _sleepers)
             {
                 hash = HashValues(hash, attributes.Slice(i, 2));

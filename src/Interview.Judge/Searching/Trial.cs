@@ -25,8 +25,6 @@ internal sealed class Trial(string code, Exercise? exercise, Limits limits, Canc
     /// <summary>The texts of all calls of <c>possible</c> that the judgment has met.</summary>
     public IEnumerable<string> Possibilities => _machine.Possibilities.Keys;
 
-    private Reductions Reductions => limits.MergesSteps ? limits.Reductions : Reductions.None;
-
     public Judgment Judge()
     {
         using var heap = _machine.Heap;
@@ -93,10 +91,17 @@ internal sealed class Trial(string code, Exercise? exercise, Limits limits, Canc
             : throw new RefusedException($"This is longer than {mostBytes / 1024} KB, the most that the judge reads.");
     }
 
+    private Reductions GetReductions()
+    {
+        var readsThreadIds = _sources.Mention(".ident", "'ident'", "\"ident\"", "native_id");
+        var reductions = limits.MergesSteps ? limits.Reductions : Reductions.None;
+        return readsThreadIds ? reductions & ~Reductions.Symmetry : reductions;
+    }
+
     private Judgment Search(Value[] start)
     {
         _system = new(_machine, start, limits);
-        var (search, run) = _system.Search(Reductions, stopsAtDeadlock: false);
+        var (search, run) = _system.Search(GetReductions(), stopsAtDeadlock: false);
         if (run is not null)
         {
             return ReplayShortest(_system, run);
@@ -121,7 +126,8 @@ internal sealed class Trial(string code, Exercise? exercise, Limits limits, Canc
     private Judgment ReplayShortest(ProgramSystem system, List<Move> run)
     {
         var restarts = system.Restarts;
-        var shortest = Reductions == Reductions.None ? run : FindShortest(system, run);
+        var hasLongDelay = system.LatestSearch!.HasLongDelay;
+        var shortest = GetReductions() == Reductions.None ? run : FindShortest(system, run);
         if (shortest is null && system.Restarts > restarts)
         {
             _machine.Budget.Renew(limits.Work);
@@ -129,6 +135,11 @@ internal sealed class Trial(string code, Exercise? exercise, Limits limits, Canc
         }
 
         var judgment = new Replay(_machine, _sources).Judge(system.Initial, shortest ?? run);
+        if (judgment.Verdict == Verdict.Stuck && hasLongDelay)
+        {
+            judgment = judgment with { Message = $"{judgment.Message} Waiting a minute or more counts as stuck." };
+        }
+
         return judgment with { RunIsShortest = shortest is not null };
     }
 

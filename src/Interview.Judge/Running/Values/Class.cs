@@ -10,7 +10,8 @@ internal sealed class Class : Namespace
         Layout = Order.Max(each => each.Layout);
         StoresThreadNumbers = Array.Exists(Order, each => each is
         {
-            Name: "Lock" or "RLock" or "Condition" or "Event" or "ThreadPoolExecutor", Author: Author.Library,
+            Name: "Lock" or "RLock" or "Condition" or "Event" or "Thread" or "ThreadPoolExecutor",
+            Author: Author.Library,
         });
         IsError = Array.Exists(Order, each => each is { Name: "BaseException", Author: Author.Library });
     }
@@ -23,7 +24,7 @@ internal sealed class Class : Namespace
 
     public bool IsError { get; }
 
-    /// <summary>Whether its instances store the result of <c>vm_owner</c>.</summary>
+    /// <summary>Whether its instances store the numbers of threads.</summary>
     public bool StoresThreadNumbers { get; }
 
     /// <summary>The code of its <c>class</c> statement; null if it's built in.</summary>
