@@ -5,7 +5,8 @@ namespace Interview.Judge;
 /// <summary>A verdict with its reason. The same code and exercise give the same one on every machine.</summary>
 /// <param name="Verdict">The verdict.</param>
 /// <param name="Message">
-/// Why, in a sentence or a few; empty if the code holds. It's plain text that may quote the code between backticks.
+/// Why, in a sentence or a few; empty if the code holds without polling. It's plain text that may quote the code
+/// between backticks.
 /// </param>
 public sealed record Judgment(Verdict Verdict, string Message)
 {

@@ -96,7 +96,7 @@ public sealed class BadInputTests
     [InlineData("x = []\nwhile True: x.append(1)", Verdict.Unknown, "Line 3 needs more memory than the judge has.")]
     [InlineData("while True: pass", Verdict.Stuck, "Main thread loops forever on line 2.")]
     [InlineData("n = 0\nwhile True: n += 1", Verdict.Unknown, "Does the loop around line 3 ever end?")]
-    [InlineData("for _ in range(100): choose(1, 2)", Verdict.Unknown, "more")]
+    [InlineData("for _ in range(100): choose(1, 2)", Verdict.Unknown, "limit on work")]
     [InlineData(
         "event = Event()\nfor _ in range(10_000): Thread(target=event.wait).start()",
         Verdict.Unknown,

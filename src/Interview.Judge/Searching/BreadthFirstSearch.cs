@@ -65,8 +65,8 @@ internal sealed class BreadthFirstSearch
     }
 
     private int? FindLivelock() =>
-        ReachedLimit is null && Array.IndexOf(Graph.FindFinishing(Delay.Timeout), false) is >= 0 and var state
-            ? state
+        ReachedLimit is null && Graph.FindFinishing(Delay.Timeout).Contains(false)
+            ? StrongComponents.FindFirstTrapped(Graph)
             : null;
 
     private void Expand(int state)

@@ -57,7 +57,10 @@ internal sealed class Independence(Machine machine)
         GetCallee(call[0], out var receiver) switch
         {
             Code code when !IsOn(code.Reduction) => false,
-            Code { Reduction: Reductions.Starts } => receiver.IsSet && _escapes.IsLocal(thread, receiver),
+
+            // The argument says whether it's a process, which can access shared data as it starts.
+            Code { Reduction: Reductions.Starts } =>
+                call[^1] == Value.False && receiver.IsSet && _escapes.IsLocal(thread, receiver),
             Code { Reduction: Reductions.Sleeps } =>
                 call[^1].Tag is Tag.SmallInt or Tag.Float && machine.RealOf(call[^1]) < Machine.LongDelaySeconds,
             Code => true,

@@ -88,7 +88,9 @@ internal sealed class Scheduler(Machine machine)
         {
             var thread = machine.Threads[index];
             var hasRun = thread == active || thread.Payload >= firstNewAddress;
-            var isIndependent = hasRun ? _independence.IsIndependent(thread) : _independence.IsJoining(thread);
+            var isIndependent = hasRun
+                ? _independence.IsIndependent(thread)
+                : MayWaitFor(thread, active) && _independence.IsJoining(thread);
             var halt = isIndependent ? RunWhileIndependent(thread) : Halt.Blocked;
             if (halt is Halt.Failed or Halt.Finished)
             {
@@ -99,6 +101,21 @@ internal sealed class Scheduler(Machine machine)
         }
 
         return Halt.Paused;
+    }
+
+    /// <summary>Saves futile attempts: a thread rarely waits for only a part of another process.</summary>
+    private bool MayWaitFor(Value thread, Value active)
+    {
+        var memory = machine.Heap[active, Thread.Memory];
+        foreach (var other in machine.Threads)
+        {
+            if (machine.Heap[other, Thread.Memory] == memory)
+            {
+                return machine.Heap[thread, Thread.Memory] == memory;
+            }
+        }
+
+        return true;
     }
 
     private Halt RunWhileIndependent(Value thread)

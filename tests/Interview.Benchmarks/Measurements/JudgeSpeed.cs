@@ -7,7 +7,7 @@ using Interview.Questions.Kinds.Code;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>How long a verdict takes on one core, for the exercises and for code that uses up the budget.</summary>
+/// <summary>The CPU time of a verdict: for the exercises, many threads, and code that uses up the budget.</summary>
 internal static class JudgeSpeed
 {
     private const string Threads = "for _ in range(3): Thread(target=work).start()\nEvent().wait()";
@@ -42,6 +42,12 @@ internal static class JudgeSpeed
         }
 
         yield return Memory("peak memory of the process");
+        foreach (var figure in MeasureManyThreads(cancel))
+        {
+            yield return figure;
+        }
+
+        yield return Memory("peak memory after many threads");
         foreach (var (name, lines) in Endless)
         {
             var file = "def check():\n" + string.Concat(lines.Split('\n').Select(line => $"  {line}\n"));
@@ -53,10 +59,32 @@ internal static class JudgeSpeed
         await Task.CompletedTask;
     }
 
+    private static IEnumerable<Figure> MeasureManyThreads(CancellationToken cancel)
+    {
+        var path = Path.Combine(PublishedApps.Content, "..", "tests", "Interview.Judge.Tests", "ManyThreads.md");
+        var check = "";
+        foreach (var section in File.ReadAllText(path).Split("\n## ").Skip(1))
+        {
+            var parts = section.Split(["```python", "```"], StringSplitOptions.TrimEntries);
+            var title = parts[0];
+            var code = parts[1];
+            if (title.StartsWith("Check", StringComparison.Ordinal))
+            {
+                check = code;
+                continue;
+            }
+
+            var (judgment, ms) = Timed(() => CodeJudge.Judge(code, new(check), cancel));
+            yield return judgment.Verdict == Verdict.Holds
+                ? new Figure(title, $"{ms:0} ms, {judgment.States:N0} states", Goal.AtMost(ms, 5000, "ms"))
+                : throw new InvalidOperationException($"{title}: {judgment.Message}");
+        }
+    }
+
     private static (Judgment Judgment, double Ms) Timed(Func<Judgment> judge)
     {
-        var watch = Stopwatch.StartNew();
-        return (judge(), watch.Elapsed.TotalMilliseconds);
+        var start = Environment.CpuUsage.TotalTime;
+        return (judge(), (Environment.CpuUsage.TotalTime - start).TotalMilliseconds);
     }
 
     private static Figure Memory(string name)
