@@ -51,7 +51,9 @@ public sealed partial class SessionCode
                 LogFault(_log, fault, row.QuestionId);
             }
 
-            await _transactions.Run(db => SaveVerdict(db, row, judgment.Verdict), cancel);
+            // A gap in the judge isn't the candidate's mistake, so a reviewer decides.
+            var verdict = judgment.IsUnsupported ? Verdict.Unknown : judgment.Verdict;
+            await _transactions.Run(db => SaveVerdict(db, row, verdict), cancel);
         }
 
         return true;

@@ -18,10 +18,11 @@ namespace Interview.Data.Tests.Code;
 public abstract class AssessedCodeTests(Database database)
 {
     [Theory]
-    [InlineData(CodeSamples.Holds, Verdict.Holds, 1)]
-    [InlineData(CodeSamples.Stuck, Verdict.Stuck, 0)]
-    [InlineData(CodeSamples.Refused, Verdict.Refused, 0)]
-    public async Task The_code_that_stands_at_the_end_is_judged(string code, Verdict verdict, double score)
+    [InlineData(CodeSamples.Holds, Verdict.Holds, 1.0)]
+    [InlineData(CodeSamples.Stuck, Verdict.Stuck, 0.0)]
+    [InlineData(CodeSamples.Refused, Verdict.Refused, 0.0)]
+    [InlineData("import socket\nsocket.socket()\n", Verdict.Unknown, null)]
+    public async Task The_code_that_stands_at_the_end_is_judged(string code, Verdict verdict, double? score)
     {
         var (team, _, attempt) = await Start();
         await Type(attempt, CodeSamples.Broken, number: 0);

@@ -110,7 +110,7 @@ public sealed record CodeQuestion : Question
     {
         RequireCanonical(response);
         var judgment = Judge(response);
-        var score = ScoreOf(judgment.Verdict);
+        var score = judgment.IsUnsupported ? null : ScoreOf(judgment.Verdict);
         return Grade.Of(score ?? 0, judgment.Message) with
         {
             IsUndecided = score is null,
