@@ -25,14 +25,19 @@ public sealed class HearModelTests : IAsyncDisposable
         .Write("mocks/lost-read.md", Samples.Mock)
         .Write("hearing.csv", Table);
 
-    public HearModelTests() => _server.OnRequest = () =>
+    public HearModelTests()
+    {
+        _server.OnRequest = PrepareReply;
+    }
+
+    private void PrepareReply()
     {
         var message = _server.Requests.Last().GetProperty("messages")[1].GetProperty("content").GetString()!;
         var line = JsonElement.Parse(message).GetProperty("conversation").EnumerateArray()
             .Single(entry => entry.GetProperty("who").ValueEquals("candidate"))
             .GetProperty("line");
         _server.Says = JsonSerializer.Serialize(new { points = new[] { new { id = "p2", line, quote = Quote } } });
-    };
+    }
 
     public ValueTask DisposeAsync()
     {

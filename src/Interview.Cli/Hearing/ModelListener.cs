@@ -11,6 +11,7 @@ internal sealed class ModelListener(AiSettings settings, QuestionBank bank, Text
 {
     private const int MaxRetries = 3;
 
+    /// <summary>Sends one request for each distinct passage.</summary>
     /// <exception cref="IOException">A request failed, so the counts would be wrong.</exception>
     public async Task<List<HearingResult>> Hear(List<LabeledPassage> rows)
     {

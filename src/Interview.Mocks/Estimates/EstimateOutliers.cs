@@ -46,10 +46,10 @@ internal static partial class EstimateOutliers
             && estimate.Unit.Factor * 1000 >= EstimateUnit.Parse(expected.Unit).Factor;
     }
 
-    /// <remarks>
+    /// <summary>
     /// A range mostly runs from the mean to the peak, so ten times the mean may still be right. A value far above an
     /// exact range counts something else, such as the 62 characters of an alphabet.
-    /// </remarks>
+    /// </summary>
     private static bool IsFarOff(double value, ExpectedNumber expected) => expected.IsExact
         ? !EstimateChecker.Matches(value, expected) && value <= expected.To * 2
         : value * FarOffFactor < expected.From || value > Math.Max(expected.From * FarOffFactor, expected.To * 2);

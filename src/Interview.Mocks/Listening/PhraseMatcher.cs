@@ -83,5 +83,6 @@ internal sealed record PhraseMatch(Phrase Phrase, List<Token> Tokens)
     public bool IsNegative => Phrase.Words.Any(StanceTagger.IsNegation);
 
     /// <summary>Whether it's a term such as "unique constraint", which rarely matches by accident.</summary>
-    public bool IsCompound => !Phrase.Parts.Contains(Stems.Gap) && Phrase.Words.Count(Token.IsContentWord) > 1;
+    public bool IsCompound =>
+        !Phrase.Parts.Contains(Stems.Gap, StringComparer.Ordinal) && Phrase.Words.Count(Token.IsContentWord) > 1;
 }

@@ -22,4 +22,7 @@ internal interface IQuestionKind
     /// Makes the question; what comes back beside a fault is thrown away, and it is null where nothing can be made.
     /// </summary>
     Question? Read(QuestionFile file);
+
+    /// <summary>Whether a file can omit one of the kind's sections.</summary>
+    bool IsOptional(string section) => false;
 }

@@ -57,7 +57,7 @@ internal sealed record BodyParts(
             faults.AddGap(first, "The section \"## Why\" is missing.", "Add it and say why the right answer is right.");
         }
 
-        foreach (var name in own.Where(name => !seen.Contains(name)))
+        foreach (var name in own.Where(name => !seen.Contains(name) && !kind!.IsOptional(name)))
         {
             faults.AddGap(first, $"The section \"## {name}\" is missing.", "Add it: this kind of question needs it.");
         }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Interview.Questions.Checking;
 using Interview.Questions.Mocks;
 using Interview.Questions.Reading;
 using Interview.Questions.Scripts.Matching;

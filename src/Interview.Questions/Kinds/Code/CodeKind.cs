@@ -25,6 +25,8 @@ internal sealed class CodeKind : IQuestionKind
 
     public bool ExplainsItself => true;
 
+    public bool IsOptional(string section) => section == CodeSections.EquivalentMutants;
+
     public Question? Read(QuestionFile file)
     {
         var (fields, sections) = (file.Fields, new CodeSections(file));

@@ -25,6 +25,7 @@ internal static class AiServices
             .AddSingleton<AiReviewer>();
     }
 
+    /// <summary>The settings, or null if no model is configured.</summary>
     /// <exception cref="SettingException">A value is invalid.</exception>
     public static AiSettings? ReadSettings(IConfiguration configuration) =>
         SettingException.Wrap(() => AiSettings.Read(key => configuration[key]));
