@@ -38,7 +38,13 @@ public sealed record RoundAttempt(
         var steps = judgment.Run.SelectMany(step => step.Said
             .Where(message => message != judgment.Message)
             .Select(message => new ToldStep(null, message, Matters: true))
-            .Prepend(new ToldStep(GetLineNumber(step.Place), step.Told, step.Matters)));
+            .Prepend(new ToldStep(GetLineNumber(step.Place), step.Told, step.Matters))
+            .Concat(step.Details.Select(detail => new ToldStep(GetLineNumber(detail.Place), detail.Told, false))));
+        if (judgment.Advice.Length > 0)
+        {
+            steps = steps.Append(new ToldStep(null, judgment.Advice, Matters: true));
+        }
+
         ImmutableArray<ToldStep> run = [.. steps.TakeLast(MaxSteps)];
         return new RoundAttempt(judgment.Verdict, code, judgment.Message, GetLineNumber(judgment.Place), run, mistake);
     }

@@ -291,7 +291,10 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
             : template.Replace("{}", NamePrimitive(at, method), StringComparison.Ordinal);
         var isOutlined = verb is not ("" or "releases" or "notifies" or "sleeps");
         var weight = isRoutine ? Weight.Routine : template.Length == 0 ? Weight.Decision : Weight.Change;
-        Add(at, weight, phrase, isOutlined ? verb : "");
+
+        // Which of several numbered locks a thread takes can decide the run.
+        var takesNumberedLock = template == "takes {}" && phrase.EndsWith(')');
+        Add(at, takesNumberedLock ? Weight.Decision : weight, phrase, isOutlined ? verb : "");
     }
 
     /// <summary>Names a lock or the like, with its number unless it's simply an attribute of <c>self</c>.</summary>
