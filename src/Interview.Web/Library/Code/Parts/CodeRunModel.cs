@@ -106,7 +106,8 @@ internal sealed record CodeRunModel(
     /// <summary>Threads get columns in the order they first become relevant. The others use the full width.</summary>
     private static ImmutableArray<CodeRunThread> LayOutThreads(ImmutableArray<string> names, List<RunStep> steps)
     {
-        var acting = steps.Where(step => step.Matters).Select(step => step.Thread).Distinct().ToList();
+        var acting = steps.Where(step => step is { Matters: true, IsEvent: false })
+            .Select(step => step.Thread).Distinct().ToList();
         var others = acting.Where(thread => thread > 0).ToList();
         var columns = others.Count > MaxColumns ? [] : others.Count > 0 ? others : acting;
         var badges = names.Select(Abbreviate).ToList();
