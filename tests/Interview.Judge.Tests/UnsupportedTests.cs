@@ -20,6 +20,7 @@ public sealed class UnsupportedTests
     [InlineData("Semaphore()._value")]
     [InlineData("json.loads('1', parse_int=str)")]
     [InlineData("'a'.count('a', 1)")]
+    [InlineData("'{:{}}'.format(1, 3)")]
     [InlineData("b'a'[0]")]
     [InlineData("datetime.timedelta(1) % datetime.timedelta(1)")]
     [InlineData("abs(datetime.timedelta(1))")]

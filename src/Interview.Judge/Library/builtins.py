@@ -76,7 +76,6 @@ class UserWarning(Warning): pass
 
 
 class Ellipsis: pass
-class _Omitted: pass
 
 
 IOError = OSError
@@ -285,8 +284,8 @@ def delattr(value, name):
     vm_set(value, name)
 
 
-def vars(value=_Omitted):
-    if type(value) in (type, type(len), type(vm_import("time"))):
+def vars(value="<omitted>"):
+    if value is "<omitted>" or type(value) in (type, type(len), type(vm_import("time"))):
         vm_refuse("The judge's `vars` needs an instance of your own class.")
     if vm_is_builtin(type(value)):
         raise TypeError("vars() argument must have __dict__ attribute")
@@ -301,10 +300,6 @@ def _delete_plainly(self, name):
     vm_put(self, name)
 
 
-def _from_keys(keys, value=None):
-    return {key: value for key in keys}
-
-
 def _close(generator):
     vm_throw(generator, GeneratorExit())
     try:
@@ -317,7 +312,6 @@ def _close(generator):
 type(_each(None)).close = _close
 object.__setattr__ = _set_plainly
 object.__delattr__ = _delete_plainly
-dict.fromkeys = _from_keys
 
 
 class bytes:
@@ -334,6 +328,9 @@ class bytes:
 
     def hex(self): return "".join([f"{ord(octet):02x}" for octet in self._octets])
     def __len__(self): return len(self._octets)
+    def __int__(self): return int(self._octets)
+    def __lt__(self, other): return self._octets < _octets(other)
+    def __le__(self, other): return self._octets <= _octets(other)
     def __add__(self, other): return _bytes(self._octets + _octets(other))
     def __eq__(self, other): return isinstance(other, bytes) and self._octets == other._octets
     def __hash__(self): return hash(self._octets)

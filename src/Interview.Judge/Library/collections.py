@@ -20,6 +20,13 @@ class defaultdict(dict):
         self.default_factory = None if default_factory is None else _function(default_factory)
         dict.__init__(self, *args, **kwargs)
 
+    def __or__(self, other):
+        return defaultdict(self.default_factory, {**self, **other})
+
+    def __ior__(self, other):
+        self.update(other)
+        return self
+
     def __missing__(self, key):
         factory = self.default_factory
         if factory is None:

@@ -1,4 +1,7 @@
 class AbstractContextManager:
+    def _class__subclasscheck__(cls, child):
+        return cls is AbstractContextManager and vm_provides(child, "__exit__")
+
     def __enter__(self):
         return self
 

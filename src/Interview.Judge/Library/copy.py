@@ -1,4 +1,6 @@
 def copy(value):
+    if vm_has(value, "__copy__"):
+        return value.__copy__()
     if isinstance(value, (list, dict, set)) or type(value).__name__ == "deque":
         return value.copy()
     return _rebuilt(value, lambda item: item, [])
@@ -11,6 +13,8 @@ def deepcopy(value):
         for original, twin in made:
             if original is item:
                 return twin
+        if vm_has(item, "__deepcopy__"):
+            return item.__deepcopy__({})
         if type(item) is tuple:
             return tuple([deeply(part) for part in item])
         if not isinstance(item, (list, dict, set)) and type(item).__name__ != "deque":
@@ -26,7 +30,7 @@ def deepcopy(value):
 
 def _rebuilt(value, copy_part, made):
     names = vm_attributes(value)
-    if not names or vm_has(type(value), "__iter__"):    # nothing in it can change, or it's a member of an enum
+    if vm_is_builtin(type(value)) or vm_has(type(value), "__iter__"):    # it can't change, or it's in an enum
         return value
     twin = vm_new(type(value))
     made.append((value, twin))

@@ -32,6 +32,11 @@ class timedelta(_Ordered):
     def __floordiv__(self, by):
         return self._micros // by._micros if type(by) is timedelta else timedelta(0, 0, self._micros // by)
 
+    def __str__(self):
+        days = f"{self.days} day{'' if abs(self.days) == 1 else 's'}, " if self.days else ""
+        fraction = f".{self.microseconds:06}" if self.microseconds else ""
+        return f"{days}{self.seconds // 3600}:{self.seconds // 60 % 60:02}:{self.seconds % 60:02}{fraction}"
+
     __rmul__ = __mul__
 
 
@@ -50,9 +55,8 @@ class datetime(_Ordered):
 
     def isoformat(self, sep="T"):
         since = timedelta(0, 0, self._micros)
-        clock = f"{since.seconds // 3600:02}:{since.seconds // 60 % 60:02}:{since.seconds % 60:02}"
-        fraction = f".{since.microseconds:06}" if since.microseconds else ""
-        return _date(since.days) + sep + clock + fraction + ("+00:00" if self.tzinfo else "")
+        hours, rest = str(since - timedelta(since.days)).split(":", 1)
+        return _date(since.days) + sep + f"{hours:0>2}:{rest}" + ("+00:00" if self.tzinfo else "")
 
     def __str__(self): return self.isoformat(" ")
     def __format__(self, spec): return self.strftime(spec) if spec else str(self)

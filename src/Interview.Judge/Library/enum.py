@@ -74,6 +74,8 @@ def _by_value(cls, value):
             return member
     if issubclass(cls, Flag):
         return _member(cls, None, value)
+    if "_missing_" in vm_members(cls) and (member := cls._missing_(value)) is not None:
+        return member
     raise ValueError(f"{value!r} is not a valid {cls.__name__}")
 
 

@@ -34,8 +34,8 @@ def cycle(items):
         yield from items
 
 
-def repeat(item, times=_Omitted):
-    while times is _Omitted:
+def repeat(item, times="<omitted>"):
+    while times is "<omitted>":
         yield item
     for _ in range(times):
         yield item

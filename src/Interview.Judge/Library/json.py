@@ -10,7 +10,8 @@ def dumps(value, *, sort_keys=False, separators=None, default=None, indent=None,
     def written(item):
         item = item.value if vm_has(item, "_as_primitive") and not isinstance(item, tuple) else item
         if item is None or isinstance(item, (bool, int, float)):
-            return {"None": "null", "True": "true", "False": "false"}.get(repr(item), repr(item))
+            text = repr(item).replace("inf", "Infinity")
+            return {"None": "null", "True": "true", "False": "false", "nan": "NaN"}.get(text, text)
         if isinstance(item, str):
             return '"' + "".join([_escaped(character, ensure_ascii) for character in item]) + '"'
         if isinstance(item, dict):
@@ -67,7 +68,7 @@ def _value(text):
                 item = item, value
             items.append(item)
         return dict(items) if closing == "}" else items, rest[1:].lstrip()
-    rest = text.lstrip("+-.0123456789Eaeflnrstu")
+    rest = text.lstrip("+-.0123456789EINaefilnrstuy")
     word = text[:len(text) - len(rest)]
     if word in ("null", "true", "false"):
         return {"null": None, "true": True, "false": False}[word], rest.lstrip()

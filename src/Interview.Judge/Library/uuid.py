@@ -10,6 +10,7 @@ class UUID:
     def __hash__(self): return hash(self.hex)
     def __eq__(self, other): return isinstance(other, UUID) and self.hex == other.hex
     def __lt__(self, other): return self.hex < other.hex
+    def __le__(self, other): return self.hex <= other.hex
 
     def __getattr__(self, name):
         return int(self) if name == "int" else getattr(UUID, name)

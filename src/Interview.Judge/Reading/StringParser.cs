@@ -35,7 +35,9 @@ internal sealed class StringParser(string source, TokenReader tokens)
             ? new Literal(string.Concat(parts.Select(part => ((Literal)part).Value)))
         : new Call(new Intrinsic("vm_concatenated"), parts, []);
 
-    private Literal Text(string text) => new(_isRaw ? text : Strings.Unescape(text, _line));
+    private Literal Text(string text) => !_isRaw && text.Contains(@"\N{", StringComparison.Ordinal)
+        ? throw new UnsupportedException("The judge has no character names. Write the character itself.", _line)
+        : new(_isRaw ? text : Strings.Unescape(text, _line));
 
     private List<Expression> Parts(bool isSpec)
     {

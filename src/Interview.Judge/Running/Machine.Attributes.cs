@@ -125,8 +125,10 @@ internal sealed partial class Machine
         this.RequireAvailable(of);
         if (CodeOfFunction(of) is null)
         {
-            throw new RefusedException("The judge can't set attributes on modules or library classes. "
-                + "Keep the value in a variable or an object of your own.");
+            const string Reason = "The judge can't set attributes on modules or library classes. "
+                + "Keep the value in a variable or an object of your own.";
+            var isMeantToBeSet = this.TextOf(name) is "excepthook" or "stdout" or "stderr";
+            throw isMeantToBeSet ? new UnsupportedException(Reason) : new RefusedException(Reason);
         }
 
         var old = this.FunctionAttribute(of, name).Or(this.BuiltInAttribute(of, name));

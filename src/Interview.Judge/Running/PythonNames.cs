@@ -37,7 +37,8 @@ internal static class PythonNames
     {
         var owner = m.ClassOf(value);
         var builtIn = Array.Find(owner.Order, ancestor => ancestor.Body is null)!;
-        if (m.ClassLacks(owner, method) && !m.ClassLacks(builtIn, method))
+        var lacks = m.ClassLacks(owner, method) || m.Lacks(m.Unwrap(value), method);
+        if (lacks && !m.ClassLacks(builtIn, method))
         {
             throw new UnsupportedException(Lacking.Attribute(owner.Name, method));
         }

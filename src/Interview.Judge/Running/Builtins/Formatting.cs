@@ -17,7 +17,7 @@ internal static partial class Formatting
     private static partial Regex Spec { get; }
 
     [GeneratedRegex(
-        @"\{\{|\}\}|\{(?<field>[^{}!:]*)(?:!(?<conversion>[rs]))?(?::(?<spec>[^{}]*))?\}",
+        @"\{\{|\}\}|\{(?<field>[^{}!:]*)(?:!(?<conversion>[rs]))?(?::(?<spec>[^{}]*(?:\{\w*)?))?\}",
         RegexOptions.None,
         Timeout.Infinite)]
     private static partial Regex Field { get; }

@@ -106,6 +106,11 @@ internal static class Objects
     {
         m.RequireAvailable(value);
         m.RequireOperator(value, method);
+        if (method == "__iter__" && m.Hook(value, "__getitem__").IsSet)
+        {
+            throw new UnsupportedException("The judge can't loop through `__getitem__`. Define `__iter__`.");
+        }
+
         return m.TypeError(message);
     }
 
@@ -113,7 +118,7 @@ internal static class Objects
     public static bool IsLazy(this Machine m, Value value) => m.Heap.KindOf(value) switch
     {
         Kind.Generator => true,
-        Kind.Instance or Kind.Immediate => m.Hook(value, "__iter__").IsSet,
+        Kind.Immediate or Kind.Instance or Kind.List or Kind.Deque => m.Hook(value, "__iter__").IsSet,
         _ => false,
     };
 
@@ -152,6 +157,8 @@ internal static class Objects
     {
         Class found => found,
         Unavailable missing => throw missing.Refusal,
+        Code { Author: Author.Library } function =>
+            throw new UnsupportedException($"The judge's `{function.Name}` isn't a class."),
         _ => throw m.TypeError($"a class is needed, not a '{m.ClassOf(value).Name}' object"),
     };
 

@@ -90,9 +90,10 @@ internal static class Operators
                 m.Like(m.ClassOf(left), [.. m.Items(left), .. m.Items(right)]),
             Operator.Multiply when right.IsInt && m.IsSequence(left) => m.Repeat(left, right, changes),
             Operator.Multiply when left.IsInt && m.IsSequence(right) => m.Repeat(right, left, inPlace: false),
-            Operator.Subtract or (>= Operator.And and <= Operator.Xor) when m.IsSetLike(left) && m.IsSetLike(right) =>
+            Operator.Subtract or (>= Operator.And and <= Operator.Xor)
+                when m.IsSetLike(left) && (kind == Kind.View || m.IsSetLike(right)) =>
                 m.Refill(changes ? left : m.NewSet(m.ClassOf(left), []), m.Mixed(op, left, right)),
-            Operator.Or when kind == Kind.Dict && m.Heap.KindOf(right) == Kind.Dict =>
+            Operator.Or when kind == Kind.Dict && (changes || m.Heap.KindOf(right) == Kind.Dict) =>
                 m.Merge(changes ? left : m.NewDict(m.Items(left).ToArray()), right),
 
             // A union of types, as in isinstance(x, int | None).

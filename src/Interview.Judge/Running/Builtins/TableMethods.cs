@@ -23,6 +23,10 @@ internal static class TableMethods
             .Add("__len__()", (m, a) => m.Pool.Int(m.Length(a[0])));
         DefineDict(new(machine, types.Dict));
         DefineSets(machine);
+
+        // Without an owner, it's a static method.
+        var fromKeys = machine.Pool.Define(new Native("fromkeys([keys], value=)", FromKeys, owner: null));
+        new Natives(machine, types.Dict).Constant("fromkeys", fromKeys.Value);
     }
 
     private static void DefineDict(Natives dict) => dict
@@ -64,6 +68,9 @@ internal static class TableMethods
             set.Command(update + parameters, (m, a) => Mix(m, op, a[0], a));
         }
     }
+
+    private static Value FromKeys(Machine m, Value[] a) =>
+        m.NewDict([.. m.Elements(a[0]).SelectMany(key => new[] { key, a[1].Or(Value.None) })]);
 
     private static Value Mix(Machine m, Operator op, Value set, Value[] a) =>
         a[2..].SelectMany(m.Elements).Prepend(a[1]).Where(other => other.IsSet)

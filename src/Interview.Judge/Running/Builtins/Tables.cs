@@ -91,12 +91,13 @@ internal static class Tables
 
         using var nested = m.Nest();
         var (kind, owner) = (m.Heap.KindOf(key), m.ClassOf(key));
+        var isMutable = kind is (>= Kind.List and <= Kind.Set) or Kind.View or Kind.Slice
+            && !owner.Is(m.Types.FrozenSet);
         if (kind == Kind.Tuple)
         {
             Array.ForEach(m.Elements(key), m.RequireHashable);
         }
-        else if ((kind is (>= Kind.List and <= Kind.Set) or Kind.View or Kind.Slice && !owner.Is(m.Types.FrozenSet))
-            || (m.Hook(key, "__eq__").IsSet && !m.Hook(key, "__hash__").IsSet))
+        else if ((isMutable || m.Hook(key, "__eq__").IsSet) && !m.Hook(key, "__hash__").IsSet)
         {
             throw m.TypeError($"unhashable type: '{owner.Name}'");
         }

@@ -115,7 +115,8 @@ internal sealed partial class Compiler
         Guard(with.Body, () => Compile([Method("__exit__", none, none, none)]), error =>
         {
             var swallowed = NewLabel();
-            var exit = Method("__exit__", new Call(new Intrinsic("type"), [error], []), error, none);
+            var type = new Call(new Intrinsic("type"), [error], []);
+            var exit = Method("__exit__", type, error, new Intrinsic("_Traceback"));
             Branch(exit, outcome: true, swallowed, Telling.Silently);
             Apply(Op.Raise, 0, [error]);
             Mark(swallowed);
