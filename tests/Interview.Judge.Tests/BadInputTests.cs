@@ -32,6 +32,7 @@ public sealed class BadInputTests
     [InlineData("def f():\n    nonlocal n\n    n = 1", "Line 3: `nonlocal` needs an outer function with a `n`.")]
     [InlineData("import Queue\nQueue.Queue()", "Line 2: The judge has no `Queue`. Python 3 calls it `queue`.")]
     [InlineData("event = Event()\nevent.wait()", "Line 2: This line waits while the file is being loaded.")]
+    [InlineData("async def check(): pass", "Line 1: The judge has no `async` or `await`.")]
     [InlineData("x = 1", "There's no `def check():`.")]
     public void A_refusal_has_the_line_and_the_cause(string code, string message)
     {

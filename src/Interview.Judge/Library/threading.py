@@ -150,11 +150,13 @@ class Condition:
         self._guard.release()
 
     def wait(self, timeout=None):
-        return self.__wake(self.__sleep(), timeout)
+        return self.__wake(self.__sleep(timeout), timeout)
 
     @atomic
-    def __sleep(self):
+    def __sleep(self, timeout):
         """waits on {}"""
+        if timeout is not None:
+            vm_float(timeout)
         if not self._guard._is_mine():
             raise RuntimeError("cannot wait on un-acquired lock")
         self._sleepers = _with_me(self._sleepers)

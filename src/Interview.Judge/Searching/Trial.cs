@@ -77,6 +77,7 @@ internal sealed class Trial(string code, Exercise? exercise, Limits limits, Canc
         _machine.CallQuietly(check.Value);
         _reading = exercise is null ? Source.Code : Source.Check;
         var main = _machine.MemberOf(exercise is null ? modules.Learner : modules.Check, _machine.Pool.Text("check"));
+        _machine.RequireAvailable(main);
         var docstring = _machine.CodeOfFunction(main)?.Docstring ?? throw new RefusedException(
             "There's no `def check():`. Write one that starts your threads, joins them, and asserts.");
         _tried = string.Join(' ', docstring.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
