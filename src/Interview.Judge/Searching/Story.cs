@@ -45,6 +45,8 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
         ? call
         : null;
 
+    private CallPhrases Phrases => field ??= new(machine, _quoter, values, transcript);
+
     private (string Name, int Lines) ServiceCall => _serviceCalls.GetValueOrDefault(transcript.CurrentThread, ("", 0));
 
     public void Read(Value value)
@@ -117,7 +119,7 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
         if (Direct is { } at && method != "__init__")
         {
             var reads = method is "get" or "copy" or "count" or "index" or "join" or "format";
-            Add(at, reads ? Weight.Decision : Weight.Change, Calling(at, result));
+            Add(at, reads ? Weight.Decision : Weight.Change, Phrases.Describe(at, result));
             if (!reads)
             {
                 _outline.AddChange(method);
@@ -159,13 +161,15 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
     {
         if (from.Code is { Author: Author.Library, IsAtomic: true } && Caller is { } caller)
         {
-            Synchronized(caller, from, result);
+            if (Phrases.DescribePrimitive(caller, from, result) is { } step)
+            {
+                Add(caller, step.Weight, step.Phrase, step.Outline);
+            }
         }
         else if (from.Code is { Author: Author.Check } or { Author: Author.Learner, IsAtomic: true }
             && Caller is { } at)
         {
-            var wasInterrupted = EndServiceCall(at);
-            var phrase = wasInterrupted && !HasResult(at, result) ? $"finishes {Quote(at)}" : Calling(at, result);
+            var phrase = Phrases.Describe(at, result, wasInterrupted: EndServiceCall(at));
             Add(at, Weight.Change, phrase, outline: from.Code.Name);
         }
         else if (from.Code is { Author: Author.Learner, IsGenerator: false } && IsNarrating
@@ -273,51 +277,6 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
             transcript.CurrentCall = null;
         }
     }
-
-    /// <summary>A step of a lock, a queue, or the like, in the words of its docstring.</summary>
-    private void Synchronized(Position at, Position method, Value result)
-    {
-        var words = method.Code.Docstring.Split('|');
-        var template = result == Value.False ? words[^1] : words[0];
-        if (template.Length == 0 && at.Syntax is With)
-        {
-            return;
-        }
-
-        var verb = template.Split(' ')[0];
-        var isRoutine = template is "takes {}" or "releases {}" or "sleeps" or "starts a thread" or "joins {}";
-        var phrase = template.Length == 0
-            ? Calling(at, result)
-            : template.Replace("{}", NamePrimitive(at, method), StringComparison.Ordinal);
-        var isOutlined = verb is not ("" or "releases" or "notifies" or "sleeps");
-        var weight = isRoutine ? Weight.Routine : template.Length == 0 ? Weight.Decision : Weight.Change;
-
-        // Which of several numbered locks a thread takes can decide the run.
-        var takesNumberedLock = template == "takes {}" && phrase.EndsWith(')');
-        Add(at, takesNumberedLock ? Weight.Decision : weight, phrase, isOutlined ? verb : "");
-    }
-
-    /// <summary>Names a lock or the like, with its number unless it's simply an attribute of <c>self</c>.</summary>
-    private string NamePrimitive(Position at, Position method)
-    {
-        var quote = _quoter.QuoteReceiver(transcript.CurrentThread, at);
-        if (CodeQuoter.GetReceiver(at) is Member(Name("self"), _))
-        {
-            return quote;
-        }
-
-        // The outermost call has the object that the code names: a condition, and not the lock inside it.
-        var outermost = machine.Calls().TakeWhile(call => call.Code.Author == Author.Library).LastOrDefault(method);
-        var receiver = values.Unwrap(machine.Heap[outermost.Frame, Fields.Frame.Count]);
-        return values.FindLabel(receiver) is { } label ? $"{quote} ({label})" : quote;
-    }
-
-    /// <summary>Whether a call's result is worth mentioning; <c>None</c> is only if the code uses it.</summary>
-    private static bool HasResult(Position at, Value result) => result != Value.None
-        || (at.Syntax is Call && at.Code.Instructions[at.Index + 1].Op is not (Op.Pop or Op.Return));
-
-    private string Calling(Position at, Value result) =>
-        HasResult(at, result) ? $"gets {values.Quote(result)} from {Quote(at)}" : $"calls {Quote(at)}";
 
     private string Quote(Position at) => _quoter.Quote(transcript.CurrentThread, at);
 

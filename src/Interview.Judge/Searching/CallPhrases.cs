@@ -1,0 +1,59 @@
+using Interview.Judge.Reading;
+using Interview.Judge.Running;
+using Interview.Judge.Running.Compiling;
+using Interview.Judge.Running.Values;
+
+namespace Interview.Judge.Searching;
+
+/// <summary>Describes a call that has returned to the running thread's judged code.</summary>
+internal sealed class CallPhrases(Machine machine, CodeQuoter quoter, ValueFormatter values, Transcript transcript)
+{
+    public string Describe(Position at, Value result, bool wasInterrupted = false)
+    {
+        var call = quoter.Quote(transcript.CurrentThread, at);
+        var verb = wasInterrupted ? "finishes" : "calls";
+        return HasResult(at, result) ? $"gets {values.Quote(result)} from {call}" : $"{verb} {call}";
+    }
+
+    /// <summary>A step of a lock, a queue, or the like, in the words of its docstring.</summary>
+    public (Weight Weight, string Phrase, string Outline)? DescribePrimitive(Position at, Position method, Value result)
+    {
+        var words = method.Code.Docstring.Split('|');
+        var template = result == Value.False ? words[^1] : words[0];
+        if (template.Length == 0 && at.Syntax is With)
+        {
+            return null;
+        }
+
+        var verb = template.Split(' ')[0];
+        var isRoutine = template is "takes {}" or "releases {}" or "sleeps" or "starts a thread" or "joins {}";
+        var phrase = template.Length == 0
+            ? Describe(at, result)
+            : template.Replace("{}", NamePrimitive(at, method), StringComparison.Ordinal);
+        var isOutlined = verb is not ("" or "releases" or "notifies" or "sleeps");
+        var weight = isRoutine ? Weight.Routine : template.Length == 0 ? Weight.Decision : Weight.Change;
+
+        // Which of several numbered locks a thread takes can decide the run.
+        var takesNumberedLock = template == "takes {}" && phrase.EndsWith(')');
+        return (takesNumberedLock ? Weight.Decision : weight, phrase, isOutlined ? verb : "");
+    }
+
+    /// <summary>Names a lock or the like, with its number unless it's simply an attribute of <c>self</c>.</summary>
+    private string NamePrimitive(Position at, Position method)
+    {
+        var quote = quoter.QuoteReceiver(transcript.CurrentThread, at);
+        if (CodeQuoter.GetReceiver(at) is Member(Name("self"), _))
+        {
+            return quote;
+        }
+
+        // The outermost call has the object that the code names: a condition, and not the lock inside it.
+        var outermost = machine.Calls().TakeWhile(call => call.Code.Author == Author.Library).LastOrDefault(method);
+        var receiver = values.Unwrap(machine.Heap[outermost.Frame, Fields.Frame.Count]);
+        return values.FindLabel(receiver) is { } label ? $"{quote} ({label})" : quote;
+    }
+
+    /// <summary>Whether a call's result is worth mentioning; <c>None</c> is only if the code uses it.</summary>
+    private static bool HasResult(Position at, Value result) => result != Value.None
+        || (at.Syntax is Call && at.Code.Instructions[at.Index + 1].Op is not (Op.Pop or Op.Return));
+}
