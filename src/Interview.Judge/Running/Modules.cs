@@ -125,7 +125,7 @@ internal sealed class Modules
     public Value Import(string module)
     {
         // One library module may need another that the program doesn't mention.
-        if (_machine.IsLoading && OnDemand.Contains(module))
+        if (_machine.IsLoading && OnDemand.Contains(module, StringComparer.Ordinal))
         {
             Load(module);
         }
@@ -205,7 +205,7 @@ internal sealed class Modules
             throw _machine.Error("ModuleNotFoundError", $"No module named '{name}'");
         }
 
-        if (Without.Contains(name))
+        if (Without.Contains(name, StringComparer.Ordinal))
         {
             return Forbidden(name);
         }

@@ -13,15 +13,15 @@ internal static class PythonNames
         .SelectMany(parts => parts[1].Split(' '), (parts, name) => (Owner: parts[0], Name: name))
         .ToLookup(entry => entry.Owner, entry => entry.Name, StringComparer.Ordinal);
 
-    public static bool IsStandardModule(string name) => Missing["modules"].Contains(name);
+    public static bool IsStandardModule(string name) => IsListed("modules", name);
 
-    public static bool IsPopularPackage(string name) => Missing["packages"].Contains(name);
+    public static bool IsPopularPackage(string name) => IsListed("packages", name);
 
     public static bool IsMember(string module, string name) =>
-        Missing[$"module {module}"].Contains(name) || Missing["module"].Contains(name);
+        IsListed($"module {module}", name) || IsListed("module", name);
 
     public static bool IsAttribute(Class owner, string name) =>
-        LibraryAncestors(owner).Any(ancestor => Missing[ancestor].Contains(name));
+        LibraryAncestors(owner).Any(ancestor => IsListed(ancestor, name));
 
     /// <summary>Whether a class has an attribute in Python, but not in the judge.</summary>
     public static bool ClassLacks(this Machine m, Class owner, string name) =>
@@ -56,6 +56,8 @@ internal static class PythonNames
             .SelectMany(ancestor => Missing[$"{ancestor}.{function.Name}()"])
             .Concat(Missing[$"{function.Name}()"]);
     }
+
+    private static bool IsListed(string owner, string name) => Missing[owner].Contains(name, StringComparer.Ordinal);
 
     private static IEnumerable<string> LibraryAncestors(Class owner) =>
         owner.Order.Where(ancestor => ancestor.Author == Author.Library).Select(ancestor => ancestor.Name);

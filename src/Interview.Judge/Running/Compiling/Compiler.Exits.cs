@@ -1,4 +1,5 @@
 using Interview.Judge.Reading;
+using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running.Compiling;
 
@@ -86,11 +87,7 @@ internal sealed partial class Compiler
                 Emit(Op.JumpIfFalse, next);
             }
 
-            // Python unbinds the name when the block ends.
-            var body = handler.Target is { } target
-                ? [new Assign([target], error), new TryFinally(handler.Body, [new Delete(target)])]
-                : handler.Body;
-            Within(new(_block, _handler) { Error = error.Id }, _handler, body);
+            Within(new(_block, _handler) { Error = error.Id }, _handler, HandlerBody(handler, error));
             Emit(Op.Jump, end);
             Mark(next);
         }
@@ -98,6 +95,15 @@ internal sealed partial class Compiler
         Apply(Op.Raise, 0, [error]);
         Mark(end);
     }
+
+    /// <summary>Python unbinds the name afterward. That can be a step, so only the judged code pays for it.</summary>
+    private List<Node> HandlerBody(Handler handler, Name error) => handler.Target switch
+    {
+        null => handler.Body,
+        var target when _code.Author == Author.Learner =>
+            [new Assign([target], error), new TryFinally(handler.Body, [new Delete(target)])],
+        var target => [new Assign([target], error), .. handler.Body],
+    };
 
     private void TryFinally(List<Node> body, List<Node> cleanup) => Guard(body, () => Compile(cleanup), error =>
     {

@@ -79,7 +79,8 @@ internal sealed class Signature(List<Parameter> parameters)
         }
         else
         {
-            RefuseMissing(function, machine.MissingParameters(function, arguments[0]).Contains(name) ? name : null);
+            var missing = machine.MissingParameters(function, arguments[0]);
+            RefuseMissing(function, missing.FirstOrDefault(parameter => parameter == name));
             throw machine.TypeError($"{function.Name}() got an unexpected keyword argument '{name}'");
         }
     }
