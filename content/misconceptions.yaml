@@ -472,7 +472,6 @@ failures:
   A majority also protects reads: >-
     Only if the read asks it. A leader that answers from memory may have been replaced.
   A majority serves everyone: Clients that reach only the smaller side get errors.
-  A partition is a Byzantine fault: In a partition, messages get lost. Those that arrive are right.
   A partition is a crash: In a partition, both sides are up and may keep serving clients.
   A partition makes two clean groups: Two nodes can lose each other while both still reach a third.
   A partition stops everyone: A side with more than half of all members can carry on.
@@ -499,6 +498,7 @@ failures:
   Downtime counts once: If several regions are down at the same time, their downtime adds up.
   Each side of a split can commit: Any two majorities share a member, so the smaller side can't commit anything.
   Even sizes don't work: They do. They survive no more crashes than the odd size below.
+  Every partition triggers a failover: A standby takes over only if it loses contact for the whole timeout.
   Extra votes replace a site: >-
     They move the majority to another site. Then that's the one you can't lose.
   Fail-stop is any crash: Fail-stop also promises that the others can tell that a node has stopped.
@@ -535,7 +535,6 @@ failures:
   Replication merges two histories: >-
     It copies one history. If two databases have accepted different writes, putting them together takes a rule, or
     people.
-  Sharding is a network partition: You split data by design. A network partition is a failure.
   Shards must not overlap: >-
     With shuffle sharding, each tenant gets a random set of servers. Many tenants share one server, but very few share
     all of theirs.

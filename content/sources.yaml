@@ -2352,3 +2352,8 @@ zookeeper-internals:
   title: ZooKeeper Internals
   published: Documentation of version 3.9
   url: https://zookeeper.apache.org/doc/r3.9.3/zookeeperInternals.html
+zookeeper-recipes:
+  authors: Apache ZooKeeper project
+  title: ZooKeeper Recipes and Solutions
+  published: Documentation of version 3.9
+  url: https://zookeeper.apache.org/doc/r3.9.3/recipes.html
