@@ -289,7 +289,16 @@ def vars(value="<omitted>"):
         vm_refuse("The judge's `vars` needs an instance of your own class.")
     if vm_is_builtin(type(value)):
         raise TypeError("vars() argument must have __dict__ attribute")
-    return {name: vm_get(value, name) for name in vm_attributes(value)}
+    return _Attributes({name: vm_get(value, name) for name in vm_attributes(value)})
+
+
+class _Attributes(dict):
+    """A copy of an object's attributes, so a write to it would be lost."""
+
+    def __setitem__(self, /, *args, **kwargs):
+        vm_refuse("The judge's `vars` is read-only. Use `setattr` and `delattr`.")
+
+    __delitem__ = __ior__ = clear = pop = popitem = setdefault = update = __setitem__
 
 
 def _set_plainly(self, name, value):
@@ -310,6 +319,8 @@ def _close(generator):
 
 
 type(_each(None)).close = _close
+type(_each(None)).__next__ = lambda generator: next(generator)
+vm_construct(type(None), lambda: None)
 object.__setattr__ = _set_plainly
 object.__delattr__ = _delete_plainly
 
@@ -341,6 +352,10 @@ def _bytes(octets):
     value = vm_new(bytes)
     vm_put(value, "_octets", octets)
     return value
+
+
+def _join_bytes(*parts):
+    return _bytes("".join([_octets(part) for part in parts]))
 
 
 def _octets(value):
@@ -420,6 +435,11 @@ class _Text:
 
     def removesuffix(self, suffix):
         return self[:len(self) - len(suffix)] if self.endswith(suffix) else self
+
+    def casefold(self):
+        if vm_encode(self) != self:
+            vm_refuse("The judge's `casefold` handles only ASCII. Use `lower`.")
+        return self.lower()
 
     def capitalize(self):
         return self[:1].upper() + self[1:].lower()

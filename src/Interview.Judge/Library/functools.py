@@ -1,6 +1,11 @@
 def partial(function, /, *args, **kwargs):
     _function(function)
-    return lambda *more, **named: function(*args, *more, **{**kwargs, **named})
+
+    # The machine knows this name, and doesn't bind the function as a method.
+    def partial(*more, **named):
+        return function(*args, *more, **{**kwargs, **named})
+
+    return partial
 
 
 def wraps(wrapped):

@@ -56,6 +56,10 @@ def islice(items, first, *rest):
                 return
 
 
+def compress(data, selectors):
+    return (item for item, is_selected in zip(data, selectors) if is_selected)
+
+
 def takewhile(fits, items):
     for item in items:
         if not fits(item):

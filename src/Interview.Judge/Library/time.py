@@ -10,6 +10,14 @@ perf_counter = monotonic
 perf_counter_ns = monotonic_ns
 
 
+def strftime(format, /, *moment):
+    fields = {"Y": "2027", "m": "01", "d": "15", "H": "08", "M": "00", "S": "00", "T": "08:00:00", "X": "08:00:00"}
+    text, *parts = vm_str(format).split("%")
+    if moment or any(part[:1] not in fields for part in parts):
+        vm_refuse("The judge's `strftime` formats only the current time, with %Y, %m, %d, %H, %M, %S, %T, and %X.")
+    return text + "".join([fields[part[0]] + part[1:] for part in parts])
+
+
 @atomic
 def sleep(seconds):
     """sleeps"""

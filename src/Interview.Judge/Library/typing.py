@@ -38,11 +38,26 @@ class Iterable(_Abstract): _method = "__iter__"
 class Iterator(Iterable): _method = "__next__"
 class Sized(_Abstract): _method = "__len__"
 class AbstractSet(_Abstract): _classes = lambda: (set, frozenset)
-class Mapping(_Abstract): _classes = lambda: dict
-class MutableMapping(Mapping): _classes = lambda: dict
 class Sequence(_Abstract): _classes = lambda: (list, tuple, str, range, bytes, _deque)
 class Generic: pass
 class TypedDict(dict): pass
+
+
+class Mapping(_Abstract):
+    _classes = lambda: dict
+
+    def __contains__(self, key):
+        return Mapping.get(self, key, _Abstract) is not _Abstract
+
+    def get(self, key, default=None):
+        try:
+            found = self[key]
+        except KeyError:
+            found = default
+        return found
+
+
+class MutableMapping(Mapping): _classes = lambda: dict
 
 
 List, Dict, Deque, Set, Tuple = list, dict, _deque, set, tuple

@@ -27,7 +27,9 @@ internal sealed class StringParser(string source, TokenReader tokens)
                 : [Text(source[_at.._end])]);
         }
 
-        return Joined(parts);
+        return parts.Count > 1 && parts.Exists(part => part is Call { Function: Intrinsic("_bytes") })
+            ? new Call(new Intrinsic("_join_bytes"), parts, [])
+            : Joined(parts);
     }
 
     private static Expression Joined(List<Expression> parts) => parts is [Call only] ? only

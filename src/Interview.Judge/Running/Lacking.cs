@@ -5,7 +5,7 @@ internal static class Lacking
 {
     private const string Outside = "Your code can't reach anything outside the judge. Use what the task gives you.";
 
-    /// <summary>Why a module, or a member of one such as <c>time.strftime</c>, is refused.</summary>
+    /// <summary>Why a module, or a member of one such as <c>time.strptime</c>, is refused.</summary>
     public static string Import(string name) => $"The judge has no `{name}`. " + name.Split('.')[0] switch
     {
         "asyncio" or "multiprocessing" or "_thread" => "Use `threading`.",

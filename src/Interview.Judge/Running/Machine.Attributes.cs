@@ -56,10 +56,12 @@ internal sealed partial class Machine
             Call(hook, new(member, [self == owner.Value ? Value.None : self, owner.Value]), Then.Push),
         _ when self == owner.Value => Push(member),
         Kind.Property => Call(Heap[member, 0], new(self, []), Then.Push),
-        _ => Push(CodeOfFunction(member) is not null || Pool.DefinitionOf(member) is Native { Owner: not null }
-            ? Heap.New(Kind.Method, member, self)
-            : member),
+        _ => Push(BindsAsMethod(member) ? Heap.New(Kind.Method, member, self) : member),
     };
+
+    private bool BindsAsMethod(Value member) => CodeOfFunction(member) is { } code
+        ? code is not { Author: Author.Library, Name: "partial" }
+        : Pool.DefinitionOf(member) is Native { Owner: not null };
 
     private bool Miss(Value of, Class owner, Value name)
     {

@@ -29,7 +29,7 @@ public sealed class MemberTests
         var modules = typeof(Machine).Assembly.GetManifestResourceNames().Except(["interview", "missing-names"])
             .Select(name => machine.Modules[name]).ToList();
         var classes = modules.SelectMany(module => module.Constants.Values).Select(machine.Pool.DefinitionOf)
-            .OfType<Class>().Where(type => type.Name != "_Text").Append(machine.Types.Generator);
+            .OfType<Class>().Where(type => type.Name is not ("_Text" or "_Attributes")).Append(machine.Types.Generator);
 
         var members = modules.Concat<Namespace>(classes).SelectMany(owner => owner.Constants.Keys
             .Select(bits => machine.TextOf(new(bits))).Where(name => name[0] != '_')

@@ -7,3 +7,7 @@ def urandom(size: int, /) -> bytes:
 
 def cpu_count() -> int:
     return 2
+
+
+def getpid() -> int:
+    return 1  # processes on different machines can have the same ID

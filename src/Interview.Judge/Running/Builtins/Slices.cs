@@ -1,3 +1,4 @@
+using Interview.Judge.Reading;
 using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running.Builtins;
@@ -13,10 +14,17 @@ internal static class Slices
     public static Value GetItem(this Machine m, Value of, Value key)
     {
         var kind = m.Heap.KindOf(of);
-        if (kind == Kind.Dict || m.Pool.DefinitionOf(of) is Class)
+        if (kind == Kind.Dict)
+        {
+            return m.Get(of, key);
+        }
+
+        if (m.Pool.DefinitionOf(of) is Class generic)
         {
             // deque[int] is a deque.
-            return kind == Kind.Dict ? m.Get(of, key) : of;
+            return m.Find(generic, m.Pool.Text("__class_getitem__")).IsSet
+                ? throw new UnsupportedException("The judge doesn't call `__class_getitem__`. Use a class method.")
+                : of;
         }
 
         if (!m.HasLength(of) || kind is Kind.Set or Kind.View)
