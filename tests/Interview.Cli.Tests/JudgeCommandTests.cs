@@ -110,6 +110,7 @@ public sealed class JudgeCommandTests : IDisposable
     [InlineData("counter", "huge.py", "The file is larger than 1 MB.")]
     [InlineData("counter", "mine.pyc", "This isn't a text file.")]
     [InlineData("countr", "mine.py", "There is no exercise \"countr\". Choose from: counter.")]
+    [InlineData("mine.py", "counter", "Expected an exercise here")]
     [InlineData("overlap", "mine.py", "This question isn't a coding exercise")]
     [InlineData("--jsn", "mine.py", "Name an exercise and your file")]
     public void What_can_not_be_judged_ends_with_2_and_names_the_cause(string exercise, string file, string cause)

@@ -54,6 +54,31 @@ public sealed class RuleTests
         Assert.False(judgment.RunIsShortest);
     }
 
+    [Theory]
+    [InlineData("Thread", 1)]
+    [InlineData("Process", 2)]
+    public void A_string_has_one_hash_in_each_process(string worker, int count)
+    {
+        const string Code = """
+            def work(report):
+                helper = Thread(target=lambda: report(hash("key")))
+                helper.start()
+                helper.join()
+                report(hash("key"))
+            """;
+        var check = Judging.Checking($"""
+            from threading import Thread
+            hashes = set()
+            for _ in range(2):
+                worker = {worker}(target=work, args=(hashes.add,))
+                worker.start()
+                worker.join()
+            assert len(hashes) == {count}
+            """);
+
+        Judging.Expect(Verdict.Holds, Judging.Judge(Code, check));
+    }
+
     [Fact]
     public void With_too_many_states_nothing_holds()
     {

@@ -26,6 +26,12 @@ internal sealed class ExerciseLookup(IReadOnlyList<string> banks, TextWriter not
     /// <exception cref="FormatException">There is none; the message says why.</exception>
     public CodeQuestion Find(string exercise)
     {
+        if (exercise.EndsWith(".py", StringComparison.OrdinalIgnoreCase))
+        {
+            throw new FormatException(
+                $"{exercise}: Expected an exercise here, such as blocking-queue or a Markdown file, not Python code.");
+        }
+
         var isPath = exercise.EndsWith(".md", StringComparison.OrdinalIgnoreCase);
         var paths = isPath ? [exercise] : Files(exercise);
         return paths.Select(Read).OfType<CodeQuestion>().FirstOrDefault() ?? throw new FormatException(

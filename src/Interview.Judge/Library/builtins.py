@@ -298,6 +298,9 @@ class _Attributes(dict):
     def __setitem__(self, /, *args, **kwargs):
         vm_refuse("The judge's `vars` is read-only. Use `setattr` and `delattr`.")
 
+    def copy(self): return dict(self)
+    def __or__(self, other): return dict(self) | other
+
     __delitem__ = __ior__ = clear = pop = popitem = setdefault = update = __setitem__
 
 

@@ -1,6 +1,7 @@
 using System.Numerics;
 using Interview.Judge.Reading;
 using Interview.Judge.Running.Values;
+using Thread = Interview.Judge.Running.Values.Fields.Thread;
 using Interview.Simulation.Kernel;
 
 namespace Interview.Judge.Running.Builtins;
@@ -120,11 +121,28 @@ internal static class Functions
         m.Budget.Spend(value.Tag == Tag.Text ? m.TextOf(value).Length : 0);
         return value.IsInt ? m.IndexOf(value)
             : value.Tag == Tag.Float ? (long)m.RealOf(value)
-            : value.Tag == Tag.Text ? (long)(Fingerprint.Of(m.TextOf(value)) >> 40)
+            : value.Tag == Tag.Text ? (long)(Fingerprint.Of(m.TextOf(value) + GetHashSalt(m)) >> 40)
             : m.Hook(value, "__hash__") is { IsSet: true } hook ? m.IndexOf(m.CallQuietly(hook, value))
             : m.HasLength(value)
                 ? (long)(m.Elements(value)
                     .Aggregate(new Fingerprint(), (all, item) => all.Add(Hash(m, item))).Value >> 40)
             : Identity(m, value);
+    }
+
+    /// <summary>As in CPython, a string's hash differs between processes.</summary>
+    private static string GetHashSalt(Machine m)
+    {
+        var memory = m.Heap[m.Running, Thread.Memory];
+        var oldest = m.Threads.ToArray().First(thread => m.Heap[thread, Thread.Memory] == memory);
+        if (oldest == m.Threads[0])
+        {
+            return "";
+        }
+
+        m.Disable(Reductions.Symmetry);
+        var process = m.MemberOf(m.Modules["interview"], m.Pool.Text("Process"));
+        return m.IsSubclass(m.ClassOf(m.Heap[oldest, Thread.Object]), process)
+            ? m.Str(m.Heap[oldest, Thread.Number])
+            : throw new UnsupportedException("A thread that outlives its process can't hash a string. Use `hashlib`.");
     }
 }
