@@ -189,7 +189,7 @@ document.addEventListener("click", (event) => {
 
 // Blazor fails silently when an enhanced form can't reach the server.
 let enhancedForm = null;
-const notSent = Object.assign(document.createElement("p"), { role: "alert", textContent: "No connection. Try again in a moment." });
+const notSent = Object.assign(document.createElement("p"), { className: "callout", role: "alert", textContent: "No connection. Try again in a moment." });
 document.addEventListener("submit", ({ target }) => {
   enhancedForm = target.closest("[data-enhance]");
   notSent.remove();
