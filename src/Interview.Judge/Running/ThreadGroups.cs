@@ -75,9 +75,9 @@ internal static class ThreadGroups
         var instructions = ((Code)machine.Pool[heap[frame, Frame.Code]]).Instructions;
         if (start < 0 || instructions.AsSpan(start) is not
             [
-                { Op: Op.LoadLocal } loadIterator, { Op: Op.Next }, { Op: Op.StoreLocal } storeItem,
-                { Op: Op.LoadLocal } loadItem, { Op: Op.LoadAttribute }, { Op: Op.Call }, { Op: Op.Pop },
-                { Op: Op.Jump } jump, ..
+            { Op: Op.LoadLocal } loadIterator, { Op: Op.Next }, { Op: Op.StoreLocal } storeItem,
+            { Op: Op.LoadLocal } loadItem, { Op: Op.LoadAttribute }, { Op: Op.Call }, { Op: Op.Pop },
+            { Op: Op.Jump } jump, ..
             ])
         {
             return [];
