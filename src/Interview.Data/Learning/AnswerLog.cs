@@ -19,11 +19,13 @@ public sealed class AnswerLog
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly TimeProvider _time;
 
-    // Compiled, since every page of a learner asks for it.
+    // Compiled, since every page of a learner asks for it. Max uses the index, where PostgreSQL may scan for Any.
     private readonly Func<InterviewDb, Guid, DateTimeOffset, DateTimeOffset, CancellationToken, Task<AnswerVersion?>>
         _version = EF.CompileAsyncQuery(
             (InterviewDb db, Guid user, DateTimeOffset since, DateTimeOffset now, CancellationToken _) => db.Users
-                .Where(row => row.Id == user && db.Attempts.Any(attempt => attempt.UserId == user))
+                .Where(row => row.Id == user && db.Attempts
+                    .Where(attempt => attempt.UserId == user)
+                    .Max(attempt => (DateTimeOffset?)attempt.At) != null)
                 .Select(row => new AnswerVersion
                 {
                     Revision = new AnswerRevision(

@@ -76,12 +76,15 @@ internal sealed class HistoryReader(IDbContextFactory<InterviewDb> contexts, Tim
     {
         var items = db.QueryScoredItems();
         var standing = db.QueryScoredAttempts();
+
+        // Retries are counted because PostgreSQL may answer Any by scanning everyone's items.
+        var retries = db.SessionItems.Where(item => item.Reason == ChosenQuestion.RetryReason);
         var runs = await sessions
             .Select(session => new SessionTotals(
                 session,
                 items.Count(item => item.SessionId == session.Id),
                 items.Where(item => item.SessionId == session.Id).Select(item => item.QuestionId).Distinct().Count(),
-                db.SessionItems.Any(item => item.SessionId == session.Id && item.Reason == ChosenQuestion.RetryReason),
+                retries.Count(item => item.SessionId == session.Id),
                 standing.Count(attempt => attempt.SessionId == session.Id),
                 standing.Where(attempt => attempt.SessionId == session.Id).Sum(attempt => attempt.Score)))
             .ToListAsync(cancel);
@@ -91,12 +94,12 @@ internal sealed class HistoryReader(IDbContextFactory<InterviewDb> contexts, Tim
 
     /// <summary>A session with its totals.</summary>
     private sealed record SessionTotals(
-        SessionRow Session, int Questions, int DistinctQuestions, bool HasRetries, int Answered, double Score)
+        SessionRow Session, int Questions, int DistinctQuestions, int Retries, int Answered, double Score)
     {
         /// <summary>
         /// A practice session has rows only for the questions asked so far; its options give the final count.
         /// </summary>
-        private int PlannedCount => Session.Wishes is { } json && !HasRetries
+        private int PlannedCount => Session.Wishes is { } json && Retries == 0
             ? PracticeWishes.FromJson(json).CountQuestions(Questions, DistinctQuestions)
             : Questions;
 
