@@ -41,6 +41,9 @@ internal sealed class Circuit : IAsyncDisposable
     /// <summary>Ends with the connection, and tells why.</summary>
     public Task Ended => _reading;
 
+    /// <summary>How many events have been sent.</summary>
+    public int EventCount => _sent;
+
     /// <summary>Opens the circuit of a page.</summary>
     /// <param name="page">The page.</param>
     /// <param name="visitor">Who loaded it.</param>

@@ -56,13 +56,13 @@ internal sealed class Crowd(Uri site, Walk walk) : IAsyncDisposable
         _circuits.Add(circuit);
         for (var i = 0; i < EventsBefore; i++)
         {
-            await Send(circuit, i, cancel);
+            await SendNext(circuit, cancel);
         }
     }
 
     private Func<int, Task>[] Acts(CancellationToken cancel) =>
-        [.. _circuits.Select<Circuit, Func<int, Task>>(circuit => turn => Send(circuit, turn, cancel))];
+        [.. _circuits.Select<Circuit, Func<int, Task>>(circuit => _ => SendNext(circuit, cancel))];
 
-    private async Task Send(Circuit circuit, int turn, CancellationToken cancel) =>
-        await circuit.Send(walk.Acts[turn % walk.Acts.Length], cancel);
+    private async Task SendNext(Circuit circuit, CancellationToken cancel) =>
+        await circuit.Send(walk.Acts[circuit.EventCount % walk.Acts.Length], cancel);
 }

@@ -10,7 +10,7 @@ internal static class CircuitLoad
     private const int Some = 500;
     private const int Length = 30;
 
-    /// <summary>Seconds from one event of each to the next. A question takes three, and reading it longer.</summary>
+    /// <summary>Seconds from one event of each to the next. A question takes four, and reading it longer.</summary>
     private const int Pause = 10;
 
     /// <summary>The first ones are to warm up: what the server keeps for all is not counted for the others.</summary>
@@ -101,8 +101,9 @@ internal static class CircuitLoad
 
         public static async Task<Burden> Of(AppProcess app, Crowd crowd, int pause, CancellationToken cancel)
         {
+            var turns = Math.Max(Length / pause, Walk.Quiz.Acts.Length);
             var work = app.ProcessorTime;
-            var events = await crowd.Act(pause, Length / pause, cancel);
+            var events = await crowd.Act(pause, turns, cancel);
             work = app.ProcessorTime - work;
             return new Burden(app.ResidentBytes / 1e6, events, work.TotalMicroseconds / events.Ms.Count);
         }

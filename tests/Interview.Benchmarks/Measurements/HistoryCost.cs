@@ -99,7 +99,7 @@ internal static class HistoryCost
     {
         await using var template = await apps.Template(cancel);
         var rate = 0.0;
-        for (var round = 0; round < 5; round++)
+        for (var round = 0; round < WarmupRounds * Pages.Length; round++)
         {
             rate = Math.Max(rate, (await PageRate.Load.On(template.Address, null, null, cancel)).PerSecond);
         }
