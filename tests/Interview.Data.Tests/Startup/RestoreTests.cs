@@ -156,7 +156,7 @@ public abstract class RestoreTests(Database database) : IAsyncLifetime
     public async Task A_deletion_is_reapplied_to_a_backup_of_the_last_release()
     {
         var user = await Team.Account(database);
-        await Migrate("Partners");
+        await Migrate("Format4");
         var backup = await BackUp();
         await Migrate(target: null);
         await database.Data.Delete(user, Cancel);

@@ -1,4 +1,6 @@
 using System;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 using Npgsql.EntityFrameworkCore.PostgreSQL.Metadata;
 
@@ -7,6 +9,8 @@ using Npgsql.EntityFrameworkCore.PostgreSQL.Metadata;
 namespace Interview.Data.Migrations.PostgreSql
 {
     /// <inheritdoc />
+    [DbContext(typeof(PostgreSqlDb))]
+    [Migration("20261120134500_Initial")]
     public partial class Initial : Migration
     {
         /// <inheritdoc />
@@ -179,30 +183,6 @@ namespace Interview.Data.Migrations.PostgreSql
                 BEFORE UPDATE OF id, session_id, place, question_id, content_hash, seed, try, response, score, certainty, at
                 ON attempts FOR EACH ROW EXECUTE FUNCTION refuse_to_change_attempts();
                 """);
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropTable(
-                name: "attempts");
-
-            migrationBuilder.DropTable(
-                name: "data_protection_keys");
-
-            migrationBuilder.DropTable(
-                name: "session_items");
-
-            migrationBuilder.DropTable(
-                name: "contents");
-
-            migrationBuilder.DropTable(
-                name: "sessions");
-
-            migrationBuilder.DropTable(
-                name: "users");
-
-            migrationBuilder.Sql("DROP FUNCTION refuse_to_change_attempts();");
         }
     }
 }

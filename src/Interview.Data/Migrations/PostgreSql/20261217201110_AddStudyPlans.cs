@@ -1,4 +1,6 @@
 using System;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +8,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace Interview.Data.Migrations.PostgreSql
 {
     /// <inheritdoc />
+    [DbContext(typeof(PostgreSqlDb))]
+    [Migration("20261217201110_AddStudyPlans")]
     public partial class AddStudyPlans : Migration
     {
         /// <inheritdoc />
@@ -43,13 +47,6 @@ namespace Interview.Data.Migrations.PostgreSql
                 table: "study_plans",
                 column: "calendar_key",
                 unique: true);
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropTable(
-                name: "study_plans");
         }
     }
 }

@@ -1,3 +1,5 @@
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -5,6 +7,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace Interview.Data.Migrations.PostgreSql
 {
     /// <inheritdoc />
+    [DbContext(typeof(PostgreSqlDb))]
+    [Migration("20261217202957_AddPractice")]
     public partial class AddPractice : Migration
     {
         /// <inheritdoc />
@@ -85,58 +89,6 @@ namespace Interview.Data.Migrations.PostgreSql
                 CREATE TRIGGER attempts_append_only
                 BEFORE UPDATE OF id, session_id, place, question_id, content_hash, seed, try, response, score, certainty, at, hints,
                     took_ms, moves_schedule
-                ON attempts FOR EACH ROW EXECUTE FUNCTION refuse_to_change_attempts();
-                """);
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.Sql("DROP TRIGGER attempts_append_only ON attempts;");
-
-            migrationBuilder.DropTable(
-                name: "question_ratings");
-
-            migrationBuilder.DropIndex(
-                name: "ix_attempts_past",
-                table: "attempts");
-
-            migrationBuilder.DropColumn(
-                name: "wishes",
-                table: "sessions");
-
-            migrationBuilder.DropColumn(
-                name: "hints",
-                table: "session_items");
-
-            migrationBuilder.DropColumn(
-                name: "is_shown",
-                table: "session_items");
-
-            migrationBuilder.DropColumn(
-                name: "reason",
-                table: "session_items");
-
-            migrationBuilder.DropColumn(
-                name: "hints",
-                table: "attempts");
-
-            migrationBuilder.DropColumn(
-                name: "moves_schedule",
-                table: "attempts");
-
-            migrationBuilder.DropColumn(
-                name: "took_ms",
-                table: "attempts");
-
-            migrationBuilder.CreateIndex(
-                name: "ix_attempts_user_id_at",
-                table: "attempts",
-                columns: new[] { "user_id", "at" });
-
-            migrationBuilder.Sql("""
-                CREATE TRIGGER attempts_append_only
-                BEFORE UPDATE OF id, session_id, place, question_id, content_hash, seed, try, response, score, certainty, at
                 ON attempts FOR EACH ROW EXECUTE FUNCTION refuse_to_change_attempts();
                 """);
         }

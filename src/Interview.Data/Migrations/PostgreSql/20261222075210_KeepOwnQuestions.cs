@@ -1,4 +1,6 @@
 using System;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +8,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace Interview.Data.Migrations.PostgreSql
 {
     /// <inheritdoc />
+    [DbContext(typeof(PostgreSqlDb))]
+    [Migration("20261222075210_KeepOwnQuestions")]
     public partial class KeepOwnQuestions : Migration
     {
         /// <inheritdoc />
@@ -31,13 +35,6 @@ namespace Interview.Data.Migrations.PostgreSql
                 name: "ix_own_questions_owner_id_id",
                 table: "own_questions",
                 columns: new[] { "owner_id", "id" });
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropTable(
-                name: "own_questions");
         }
     }
 }

@@ -1,4 +1,6 @@
 using System;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +8,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace Interview.Data.Migrations.PostgreSql
 {
     /// <inheritdoc />
+    [DbContext(typeof(PostgreSqlDb))]
+    [Migration("20261222110042_HiringTeams")]
     public partial class HiringTeams : Migration
     {
         /// <inheritdoc />
@@ -522,68 +526,6 @@ namespace Interview.Data.Migrations.PostgreSql
                 name: "ix_webhooks_organization_id",
                 table: "webhooks",
                 column: "organization_id");
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropTable(
-                name: "api_answers");
-
-            migrationBuilder.DropTable(
-                name: "api_keys");
-
-            migrationBuilder.DropTable(
-                name: "audit_entries");
-
-            migrationBuilder.DropTable(
-                name: "corrections");
-
-            migrationBuilder.DropTable(
-                name: "decisions");
-
-            migrationBuilder.DropTable(
-                name: "deliveries");
-
-            migrationBuilder.DropTable(
-                name: "evidence");
-
-            migrationBuilder.DropTable(
-                name: "item_events");
-
-            migrationBuilder.DropTable(
-                name: "member_invitations");
-
-            migrationBuilder.DropTable(
-                name: "members");
-
-            migrationBuilder.DropTable(
-                name: "report_links");
-
-            migrationBuilder.DropTable(
-                name: "reviews");
-
-            migrationBuilder.DropTable(
-                name: "webhooks");
-
-            migrationBuilder.DropTable(
-                name: "candidates");
-
-            migrationBuilder.DropTable(
-                name: "assessments");
-
-            migrationBuilder.DropTable(
-                name: "set_versions");
-
-            migrationBuilder.DropTable(
-                name: "question_sets");
-
-            migrationBuilder.DropTable(
-                name: "organizations");
-
-            migrationBuilder.DropColumn(
-                name: "state",
-                table: "own_questions");
         }
     }
 }

@@ -1,4 +1,6 @@
 using System;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +8,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace Interview.Data.Migrations.PostgreSql
 {
     /// <inheritdoc />
+    [DbContext(typeof(PostgreSqlDb))]
+    [Migration("20261222134706_TeamInterviews")]
     public partial class TeamInterviews : Migration
     {
         /// <inheritdoc />
@@ -113,40 +117,6 @@ namespace Interview.Data.Migrations.PostgreSql
                 name: "ix_join_rules_provider_domain",
                 table: "join_rules",
                 columns: new[] { "provider", "domain" });
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropTable(
-                name: "candidate_interviews");
-
-            migrationBuilder.DropTable(
-                name: "join_rules");
-
-            migrationBuilder.DropColumn(
-                name: "domain",
-                table: "sign_ins");
-
-            migrationBuilder.DropColumn(
-                name: "provider",
-                table: "sign_ins");
-
-            migrationBuilder.DropColumn(
-                name: "changed_by",
-                table: "question_sets");
-
-            migrationBuilder.DropColumn(
-                name: "is_in_review",
-                table: "question_sets");
-
-            migrationBuilder.DropColumn(
-                name: "reviews_sets",
-                table: "organizations");
-
-            migrationBuilder.DropColumn(
-                name: "is_assessed",
-                table: "mock_sessions");
         }
     }
 }

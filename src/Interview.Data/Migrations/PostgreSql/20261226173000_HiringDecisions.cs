@@ -1,4 +1,6 @@
 using System;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +8,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace Interview.Data.Migrations.PostgreSql
 {
     /// <inheritdoc />
+    [DbContext(typeof(PostgreSqlDb))]
+    [Migration("20261226173000_HiringDecisions")]
     public partial class HiringDecisions : Migration
     {
         /// <inheritdoc />
@@ -340,178 +344,6 @@ namespace Interview.Data.Migrations.PostgreSql
                 name: "ix_notices_due_at",
                 table: "notices",
                 column: "due_at");
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropTable(
-                name: "estimates");
-
-            migrationBuilder.DropTable(
-                name: "group_counts");
-
-            migrationBuilder.DropTable(
-                name: "markers");
-
-            migrationBuilder.DropTable(
-                name: "notices");
-
-            migrationBuilder.DropIndex(
-                name: "ix_candidates_result_due_at",
-                table: "candidates");
-
-            migrationBuilder.DropIndex(
-                name: "ix_audit_entries_assessment_id_candidate_number",
-                table: "audit_entries");
-
-            migrationBuilder.DropColumn(
-                name: "tracker",
-                table: "webhooks");
-
-            migrationBuilder.DropColumn(
-                name: "assessments",
-                table: "members");
-
-            migrationBuilder.DropColumn(
-                name: "told_at",
-                table: "members");
-
-            migrationBuilder.DropColumn(
-                name: "wanted",
-                table: "members");
-
-            migrationBuilder.DropColumn(
-                name: "later",
-                table: "emails");
-
-            migrationBuilder.DropColumn(
-                name: "awaits_reminder",
-                table: "candidates");
-
-            migrationBuilder.DropColumn(
-                name: "decision_email_state",
-                table: "candidates");
-
-            migrationBuilder.DropColumn(
-                name: "decision_message",
-                table: "candidates");
-
-            migrationBuilder.DropColumn(
-                name: "decision_sent_at",
-                table: "candidates");
-
-            migrationBuilder.DropColumn(
-                name: "external_id",
-                table: "candidates");
-
-            migrationBuilder.DropColumn(
-                name: "has_answered_groups",
-                table: "candidates");
-
-            migrationBuilder.DropColumn(
-                name: "is_colleague",
-                table: "candidates");
-
-            migrationBuilder.DropColumn(
-                name: "locked_key",
-                table: "candidates");
-
-            migrationBuilder.DropColumn(
-                name: "openers",
-                table: "candidates");
-
-            migrationBuilder.DropColumn(
-                name: "result_due_at",
-                table: "candidates");
-
-            migrationBuilder.DropColumn(
-                name: "sent_decision",
-                table: "candidates");
-
-            migrationBuilder.DropColumn(
-                name: "told_result",
-                table: "candidates");
-
-            migrationBuilder.DropColumn(
-                name: "tracker",
-                table: "candidates");
-
-            migrationBuilder.DropColumn(
-                name: "tracker_address",
-                table: "candidates");
-
-            migrationBuilder.DropColumn(
-                name: "opener_marks",
-                table: "candidate_interviews");
-
-            migrationBuilder.DropColumn(
-                name: "affected",
-                table: "audit_entries");
-
-            migrationBuilder.DropColumn(
-                name: "after",
-                table: "audit_entries");
-
-            migrationBuilder.DropColumn(
-                name: "assessment_id",
-                table: "audit_entries");
-
-            migrationBuilder.DropColumn(
-                name: "before",
-                table: "audit_entries");
-
-            migrationBuilder.DropColumn(
-                name: "candidate_number",
-                table: "audit_entries");
-
-            migrationBuilder.DropColumn(
-                name: "reason",
-                table: "audit_entries");
-
-            migrationBuilder.DropColumn(
-                name: "advance_message",
-                table: "assessments");
-
-            migrationBuilder.DropColumn(
-                name: "contact_email",
-                table: "assessments");
-
-            migrationBuilder.DropColumn(
-                name: "contact_name",
-                table: "assessments");
-
-            migrationBuilder.DropColumn(
-                name: "decline_message",
-                table: "assessments");
-
-            migrationBuilder.DropColumn(
-                name: "deletion_warned_of",
-                table: "assessments");
-
-            migrationBuilder.DropColumn(
-                name: "email_text",
-                table: "assessments");
-
-            migrationBuilder.DropColumn(
-                name: "extra_percent_most",
-                table: "assessments");
-
-            migrationBuilder.DropColumn(
-                name: "has_one_reviewer",
-                table: "assessments");
-
-            migrationBuilder.DropColumn(
-                name: "help",
-                table: "assessments");
-
-            migrationBuilder.DropColumn(
-                name: "reminds",
-                table: "assessments");
-
-            migrationBuilder.DropColumn(
-                name: "welcome",
-                table: "assessments");
         }
     }
 }

@@ -1,4 +1,6 @@
 using System;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +8,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace Interview.Data.Migrations.PostgreSql
 {
     /// <inheritdoc />
+    [DbContext(typeof(PostgreSqlDb))]
+    [Migration("20261227053000_Partners")]
     public partial class Partners : Migration
     {
         /// <inheritdoc />
@@ -167,23 +171,6 @@ namespace Interview.Data.Migrations.PostgreSql
                 name: "ix_partners_in_line_until",
                 table: "partners",
                 column: "in_line_until");
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropTable(
-                name: "match_seats");
-
-            migrationBuilder.DropTable(
-                name: "partners");
-
-            migrationBuilder.DropTable(
-                name: "matches");
-
-            migrationBuilder.DropColumn(
-                name: "match_id",
-                table: "mock_sessions");
         }
     }
 }

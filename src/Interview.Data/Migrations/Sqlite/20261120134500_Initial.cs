@@ -1,4 +1,6 @@
 using System;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +8,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace Interview.Data.Migrations.Sqlite
 {
     /// <inheritdoc />
+    [DbContext(typeof(SqliteDb))]
+    [Migration("20261120134500_Initial")]
     public partial class Initial : Migration
     {
         /// <inheritdoc />
@@ -176,28 +180,6 @@ namespace Interview.Data.Migrations.Sqlite
                     SELECT RAISE(ABORT, 'attempts are append-only');
                 END;
                 """);
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropTable(
-                name: "attempts");
-
-            migrationBuilder.DropTable(
-                name: "data_protection_keys");
-
-            migrationBuilder.DropTable(
-                name: "session_items");
-
-            migrationBuilder.DropTable(
-                name: "contents");
-
-            migrationBuilder.DropTable(
-                name: "sessions");
-
-            migrationBuilder.DropTable(
-                name: "users");
         }
     }
 }

@@ -1,4 +1,6 @@
 using System;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +8,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace Interview.Data.Migrations.Sqlite
 {
     /// <inheritdoc />
+    [DbContext(typeof(SqliteDb))]
+    [Migration("20261217194110_AddAccounts")]
     public partial class AddAccounts : Migration
     {
         /// <inheritdoc />
@@ -139,25 +143,6 @@ namespace Interview.Data.Migrations.Sqlite
                 name: "ix_sign_ins_account_id",
                 table: "sign_ins",
                 column: "account_id");
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropTable(
-                name: "account_logins");
-
-            migrationBuilder.DropTable(
-                name: "account_passkeys");
-
-            migrationBuilder.DropTable(
-                name: "account_tokens");
-
-            migrationBuilder.DropTable(
-                name: "sign_ins");
-
-            migrationBuilder.DropTable(
-                name: "accounts");
         }
     }
 }

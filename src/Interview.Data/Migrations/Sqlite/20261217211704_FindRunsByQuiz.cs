@@ -1,3 +1,5 @@
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -5,6 +7,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace Interview.Data.Migrations.Sqlite
 {
     /// <inheritdoc />
+    [DbContext(typeof(SqliteDb))]
+    [Migration("20261217211704_FindRunsByQuiz")]
     public partial class FindRunsByQuiz : Migration
     {
         /// <inheritdoc />
@@ -18,19 +22,6 @@ namespace Interview.Data.Migrations.Sqlite
                 name: "ix_sessions_quiz_user_id_started_at",
                 table: "sessions",
                 columns: new[] { "quiz", "user_id", "started_at" });
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropIndex(
-                name: "ix_sessions_quiz_user_id_started_at",
-                table: "sessions");
-
-            migrationBuilder.CreateIndex(
-                name: "ix_sessions_user_id_quiz_started_at",
-                table: "sessions",
-                columns: new[] { "user_id", "quiz", "started_at" });
         }
     }
 }

@@ -1,4 +1,6 @@
 using System;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +8,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace Interview.Data.Migrations.Sqlite
 {
     /// <inheritdoc />
+    [DbContext(typeof(SqliteDb))]
+    [Migration("20261222062005_PlanForAnInterview")]
     public partial class PlanForAnInterview : Migration
     {
         /// <inheritdoc />
@@ -42,30 +46,6 @@ namespace Interview.Data.Migrations.Sqlite
                 table: "settings",
                 column: "reminded_at",
                 filter: "emails_reviews");
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropIndex(
-                name: "ix_settings_reminded_at",
-                table: "settings");
-
-            migrationBuilder.DropColumn(
-                name: "emails_reviews",
-                table: "settings");
-
-            migrationBuilder.DropColumn(
-                name: "interview_on",
-                table: "settings");
-
-            migrationBuilder.DropColumn(
-                name: "level",
-                table: "settings");
-
-            migrationBuilder.DropColumn(
-                name: "reminded_at",
-                table: "settings");
         }
     }
 }

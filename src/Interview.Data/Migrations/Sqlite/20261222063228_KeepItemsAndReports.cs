@@ -1,4 +1,6 @@
 using System;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +8,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace Interview.Data.Migrations.Sqlite
 {
     /// <inheritdoc />
+    [DbContext(typeof(SqliteDb))]
+    [Migration("20261222063228_KeepItemsAndReports")]
     public partial class KeepItemsAndReports : Migration
     {
         /// <inheritdoc />
@@ -60,20 +64,6 @@ namespace Interview.Data.Migrations.Sqlite
                 name: "ix_problem_reports_closed_at_item_at",
                 table: "problem_reports",
                 columns: new[] { "closed_at", "item", "at" });
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropTable(
-                name: "kept_items");
-
-            migrationBuilder.DropTable(
-                name: "problem_reports");
-
-            migrationBuilder.DropColumn(
-                name: "ignores_single_keys",
-                table: "settings");
         }
     }
 }

@@ -1,3 +1,5 @@
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -5,6 +7,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace Interview.Data.Migrations.Sqlite
 {
     /// <inheritdoc />
+    [DbContext(typeof(SqliteDb))]
+    [Migration("20261222073010_NoteTimeZones")]
     public partial class NoteTimeZones : Migration
     {
         /// <inheritdoc />
@@ -15,14 +19,6 @@ namespace Interview.Data.Migrations.Sqlite
                 table: "settings",
                 type: "TEXT",
                 nullable: true);
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropColumn(
-                name: "zones",
-                table: "settings");
         }
     }
 }

@@ -1,4 +1,6 @@
 using System;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +8,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace Interview.Data.Migrations.Sqlite
 {
     /// <inheritdoc />
+    [DbContext(typeof(SqliteDb))]
+    [Migration("20261222093501_MockInterviews")]
     public partial class MockInterviews : Migration
     {
         /// <inheritdoc />
@@ -107,19 +111,6 @@ namespace Interview.Data.Migrations.Sqlite
                 table: "mock_sessions",
                 column: "share_key",
                 unique: true);
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropTable(
-                name: "mock_events");
-
-            migrationBuilder.DropTable(
-                name: "mock_papers");
-
-            migrationBuilder.DropTable(
-                name: "mock_sessions");
         }
     }
 }

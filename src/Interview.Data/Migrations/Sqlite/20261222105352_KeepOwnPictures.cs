@@ -1,4 +1,6 @@
 using System;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +8,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace Interview.Data.Migrations.Sqlite
 {
     /// <inheritdoc />
+    [DbContext(typeof(SqliteDb))]
+    [Migration("20261222105352_KeepOwnPictures")]
     public partial class KeepOwnPictures : Migration
     {
         /// <inheritdoc />
@@ -30,13 +34,6 @@ namespace Interview.Data.Migrations.Sqlite
                 name: "ix_own_pictures_owner_id_name",
                 table: "own_pictures",
                 columns: new[] { "owner_id", "name" });
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropTable(
-                name: "own_pictures");
         }
     }
 }

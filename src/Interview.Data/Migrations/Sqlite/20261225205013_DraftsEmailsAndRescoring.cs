@@ -1,4 +1,6 @@
 using System;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +8,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace Interview.Data.Migrations.Sqlite
 {
     /// <inheritdoc />
+    [DbContext(typeof(SqliteDb))]
+    [Migration("20261225205013_DraftsEmailsAndRescoring")]
     public partial class DraftsEmailsAndRescoring : Migration
     {
         /// <inheritdoc />
@@ -163,59 +167,6 @@ namespace Interview.Data.Migrations.Sqlite
                 name: "ix_emails_due_at",
                 table: "emails",
                 column: "due_at");
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropTable(
-                name: "drafts");
-
-            migrationBuilder.DropTable(
-                name: "emails");
-
-            migrationBuilder.DropTable(
-                name: "mock_versions");
-
-            migrationBuilder.DropIndex(
-                name: "ix_contents_reader_version",
-                table: "contents");
-
-            migrationBuilder.DropColumn(
-                name: "minutes",
-                table: "study_plans");
-
-            migrationBuilder.DropColumn(
-                name: "draft",
-                table: "session_items");
-
-            migrationBuilder.DropColumn(
-                name: "draft_late_seconds",
-                table: "session_items");
-
-            migrationBuilder.DropColumn(
-                name: "draft_number",
-                table: "session_items");
-
-            migrationBuilder.DropColumn(
-                name: "entries",
-                table: "corrections");
-
-            migrationBuilder.DropColumn(
-                name: "reader_version",
-                table: "contents");
-
-            migrationBuilder.DropColumn(
-                name: "email_state",
-                table: "candidates");
-
-            migrationBuilder.DropColumn(
-                name: "reread",
-                table: "attempts");
-
-            migrationBuilder.DropColumn(
-                name: "verdict",
-                table: "attempts");
         }
     }
 }

@@ -1,4 +1,6 @@
 using System;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +8,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace Interview.Data.Migrations.Sqlite
 {
     /// <inheritdoc />
+    [DbContext(typeof(SqliteDb))]
+    [Migration("20261227003000_Operating")]
     public partial class Operating : Migration
     {
         /// <inheritdoc />
@@ -82,35 +86,6 @@ namespace Interview.Data.Migrations.Sqlite
                 name: "ix_user_acts_subject_id",
                 table: "user_acts",
                 columns: new[] { "subject", "id" });
-        }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropTable(
-                name: "announcements");
-
-            migrationBuilder.DropTable(
-                name: "nodes");
-
-            migrationBuilder.DropTable(
-                name: "user_acts");
-
-            migrationBuilder.DropIndex(
-                name: "ix_accounts_is_operator",
-                table: "accounts");
-
-            migrationBuilder.DropColumn(
-                name: "blocked_at",
-                table: "accounts");
-
-            migrationBuilder.DropColumn(
-                name: "is_operator",
-                table: "accounts");
-
-            migrationBuilder.DropColumn(
-                name: "seen_at",
-                table: "accounts");
         }
     }
 }
