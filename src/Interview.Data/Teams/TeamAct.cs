@@ -176,4 +176,19 @@ public enum TeamAct
 
     /// <summary>Published all questions that were waiting for approval.</summary>
     PublishedWaitingItems,
+
+    /// <summary>An operator restored a backup. The detail is "unknown" if its losses couldn't be listed.</summary>
+    RestoredBackup,
+
+    /// <summary>A restore lost a candidate. The detail is "started" if it also lost their attempt.</summary>
+    LostInvitation,
+
+    /// <summary>A restore lost a candidate's attempt, and withdrew their invitation.</summary>
+    LostAttempt,
+
+    /// <summary>A restore lost the latest answers of an attempt.</summary>
+    LostAnswers,
+
+    /// <summary>A restore undid an action. The detail has that action's name, a colon, and its own detail.</summary>
+    LostChange,
 }

@@ -40,7 +40,7 @@ internal static class AuditEntryText
         TeamAct.RemovedJoinRule => $"Turned off joining with an email address at {entry.Detail}",
         TeamAct.KeptLeftover when Enum.TryParse<LeftoverKind>(entry.Detail, out var kind) =>
             $"Kept {CreatorLabels.FormatCount(kind, 1)} whose creator has left or has a lower role",
-        _ => DescribeRecordAction(entry) ?? DescribeHiringAction(entry),
+        _ => DescribeRestore(entry, team) ?? DescribeRecordAction(entry) ?? DescribeHiringAction(entry),
     };
 
     /// <summary>The candidate and the assessment or question set involved, or empty if there are none.</summary>
@@ -72,7 +72,29 @@ internal static class AuditEntryText
         { By: { } name } => name,
         { Act: TeamAct.AskedForDeletion or TeamAct.ChoseExtraTime or TeamAct.WithdrewApplication } => "A candidate",
         { Act: TeamAct.DeletedOnDate } => "Automatically",
+        { Act: TeamAct.RestoredBackup } => "The site's operator",
+        { Act: TeamAct.LostInvitation or TeamAct.LostAttempt or TeamAct.LostAnswers } => "Automatically",
+        { Act: TeamAct.LostChange } => "Unknown",
         _ => "A deleted user",
+    };
+
+    /// <summary>Describes a restore and its losses. Otherwise returns null.</summary>
+    private static string? DescribeRestore(AuditEntry entry, Organization team) => entry.Act switch
+    {
+        TeamAct.RestoredBackup when entry.Detail == "unknown" =>
+            "Restored a backup. We can't tell what was lost, and candidates who started after it can start again",
+        TeamAct.RestoredBackup => "Restored a backup",
+        TeamAct.LostInvitation when entry.Detail == "started" =>
+            "Lost in a restore: An invitation and its attempt. The candidate has seen the questions",
+        TeamAct.LostInvitation => "Lost in a restore: An invitation. Its link no longer works",
+        TeamAct.LostAttempt =>
+            "Lost in a restore: An attempt. The invitation was withdrawn, and a new link allows another attempt",
+        TeamAct.LostAnswers => "Lost in a restore: A candidate's latest answers",
+        TeamAct.LostChange when entry.Detail.Split(':', 2) is [var name, var detail]
+            && Enum.TryParse<TeamAct>(name, out var act) =>
+            $"Lost in a restore: {Describe(entry with { Act = act, Detail = detail }, team)}",
+        TeamAct.LostChange => "Lost in a restore: A change",
+        _ => null,
     };
 
     /// <summary>
