@@ -115,6 +115,16 @@ public abstract class DataFormatTests
         Assert.Equal(owner.ToString(), ticket?.Principal.FindFirstValue(ClaimTypes.NameIdentifier));
     }
 
+    [Theory, MemberData(nameof(DataFormat.Names), MemberType = typeof(DataFormat))]
+    public async Task An_upgraded_database_has_the_schema_of_a_new_one(string format)
+    {
+        await using var upgraded = await Open(new(format));
+        await using var created = CreateEmpty();
+        await created.InitializeAsync();
+
+        Assert.Equal(await ReadSchema(created), await ReadSchema(upgraded));
+    }
+
     [Fact]
     public async Task Rounds_that_were_started_get_a_snapshot_once()
     {
@@ -145,6 +155,25 @@ public abstract class DataFormatTests
     /// <summary>The format's database after today's app has started on it.</summary>
     private protected abstract Task<Database> Open(DataFormat format);
 
+    private protected abstract Database CreateEmpty();
+
+    private static async Task<List<string>> ReadSchema(Database database)
+    {
+        await using var db = database.Context();
+        var sql = database is SqliteDatabase
+            ? "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL AND name != '__EFMigrationsLock' ORDER BY name"
+            : """
+              SELECT concat_ws(' ', table_name, column_name, udt_name, is_nullable, column_default)
+              FROM information_schema.columns WHERE table_schema = 'public'
+              UNION SELECT indexdef FROM pg_indexes WHERE schemaname = 'public'
+              UNION SELECT conname || pg_get_constraintdef(oid) FROM pg_constraint
+              UNION SELECT pg_get_triggerdef(oid) FROM pg_trigger WHERE NOT tgisinternal
+              ORDER BY 1
+              """;
+        var definitions = await db.Database.SqlQueryRaw<string>(sql).ToListAsync(Cancel);
+        return definitions.ConvertAll(definition => definition.ReplaceLineEndings());
+    }
+
     private static async Task<(Shown Shown, Guid Owner)> Owner(Database database, string format)
     {
         var shown = new DataFormat(format).Shown;
@@ -157,9 +186,13 @@ public abstract class DataFormatTests
 public sealed class DataFormatsOnSqlite : DataFormatTests
 {
     private protected override Task<Database> Open(DataFormat format) => Upgrade.OnSqlite(format);
+
+    private protected override Database CreateEmpty() => new SqliteDatabase();
 }
 
 public sealed class DataFormatsOnPostgreSql(OwnServer server) : DataFormatTests
 {
     private protected override Task<Database> Open(DataFormat format) => Upgrade.OnPostgreSql(format, server);
+
+    private protected override Database CreateEmpty() => new PostgreSqlDatabase(server);
 }

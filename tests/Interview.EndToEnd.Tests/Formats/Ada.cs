@@ -6,6 +6,7 @@ using Interview.EndToEnd.Tests.Accounts;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
+using Interview.Mocks.Rounds;
 using Interview.Practice.Planning;
 using Microsoft.Playwright;
 
@@ -25,6 +26,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
         AsksCertainty = true,
         DesiredRetention = 0.85,
         TimeZone = "Asia/Kathmandu",
+        Level = InterviewLevel.Senior, // saved with the study plan
     };
 
     private readonly IPage _page = visitor.Page;
