@@ -86,6 +86,8 @@ public static class DataServices
 
     private static void AddSessions(IServiceCollection services) => services
         .AddService<QuestionSnapshots>()
+        .AddService<SiteHeartbeat>()
+        .AddHostedService<SiteHeartbeatService>()
         .AddService<QuizSessions>()
         .AddService<PracticeSessions>()
         .AddService<PracticeCards>()

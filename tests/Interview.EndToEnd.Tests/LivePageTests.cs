@@ -45,8 +45,8 @@ public sealed class LivePageTests(Chromium chromium, AppProcess app) : BrowserTe
             () => {
               window.asked = 0;
               window.fetch = async (address) => {
-                window.asked += address === "/healthz/ready" ? 1 : 0;
-                return { ok: window.isReady === true || address !== "/healthz/ready" };
+                window.asked += address === "/healthz/pages" ? 1 : 0;
+                return { ok: window.isReady === true || address !== "/healthz/pages" };
               };
               document.getElementById("components-reconnect-modal").classList.add("components-reconnect-hide");
             }

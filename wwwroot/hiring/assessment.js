@@ -1,7 +1,8 @@
 // An assessment in progress: an answer that is chosen while the connection is lost is saved once it is back.
 
 document.querySelector(".reconnect-trying").textContent =
-  "Offline. We'll save your answer when you're back, so keep this page open.";
+  "Connection lost. Keep this page open, and we'll send your answer once it's back. "
+  + "The clock keeps running, unless the site itself is down.";
 
 // <unsent-choice name="...">: chooses again what <saving-note> keeps under that name, as the server never heard of it.
 class UnsentChoice extends HTMLElement {

@@ -76,7 +76,7 @@ async function reloadOnceItAnswers(isWanted = () => true) {
 }
 
 function isReady() {
-  return fetch("/healthz/ready", { cache: "no-store" }).then((answer) => answer.ok, () => false);
+  return fetch("/healthz/pages", { cache: "no-store" }).then((answer) => answer.ok, () => false);
 }
 
 // <reload-when-ready>: retries a page that failed in an outage, unless the reader has moved on.
@@ -234,6 +234,9 @@ class CountDown extends HTMLElement {
   attributeChangedCallback(name, before, seconds) {
     this.#end = performance.now() + Number(seconds) * 1000;
     this.#show();
+    if (Number(seconds) > 0) {
+      this.dispatchEvent(new Event("timeadded", { bubbles: true }));
+    }
   }
 
   #show() {
@@ -524,6 +527,8 @@ class SavingNote extends HTMLElement {
       const choice = sessionStorage.getItem(this.getAttribute("name"));
       if (choice !== null && choice !== choiceIn(form)) {
         this.textContent = "Your last choice didn't reach us. Please choose again.";
+      } else if (this.#awaited === 0) {
+        sessionStorage.removeItem(this.getAttribute("name")); // it was saved, and only the confirmation was lost
       }
     });
   }

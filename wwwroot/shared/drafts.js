@@ -44,6 +44,7 @@ class Draft extends EventTarget {
   }
 
   get isUnsaved() { return !["clean", "saved"].includes(this.state); }
+  get isStored() { return this.#kept !== null; }
   get isOnItsWay() { return ["saving", "slow"].includes(this.state); }
 
   get #kept() {
@@ -351,23 +352,33 @@ const saveAll = () => save(draftsAt(""));
 window.drafts = {
   save: () => save(shown().map(({ draft }) => draft)),
   lock(address = "") {
-    shown().flatMap((element) => element.inputs).forEach((field) => { field.readOnly = true; });
+    for (const field of shown().flatMap((element) => element.inputs).filter(({ readOnly }) => !readOnly)) {
+      field.readOnly = true;
+      document.addEventListener("timeadded", () => { field.readOnly = false; }, { once: true });
+    }
+
     return save(draftsAt(address));
   },
 };
 
-// <all-saved of="address">: says that nothing typed is left in this browser, once that is true.
+// <all-saved of="address" session="id">: says whether a typed or chosen answer is left in this browser.
 class AllSaved extends HTMLElement {
   async connectedCallback() {
-    const unsent = draftsAt(this.getAttribute("of"));
-    if (unsent.some((draft) => draft.isOnItsWay)) {
+    const typed = draftsAt(this.getAttribute("of"));
+    if (typed.some((draft) => draft.isOnItsWay)) {
       this.textContent = "We're still sending your latest changes. Keep this page open.";
-      await Promise.all(unsent.map((draft) => draft.settle()));
+      await Promise.all(typed.map((draft) => draft.settle()));
     }
 
-    this.textContent = unsent.some((draft) => draft.isUnsaved)
-      ? "Your latest changes in this browser didn't reach us."
-      : "We saved everything, so you can close this page.";
+    // <saving-note> keeps a choice under its session until the server confirms it.
+    const hasChoice = Object.keys(sessionStorage).some((key) => key.startsWith(`${this.getAttribute("session")}/`));
+    if (typed.length > 0 && typed.every((draft) => draft.state === "saved" && !draft.isStored)) {
+      location.reload(); // only the server knows whether the text was in time
+    } else if (hasChoice || typed.some((draft) => draft.isUnsaved)) {
+      this.textContent = "Your last change wasn't confirmed before the end, so it may not count. Let the team know.";
+    } else {
+      this.textContent = "You can close this page.";
+    }
   }
 }
 

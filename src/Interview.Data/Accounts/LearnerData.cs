@@ -41,7 +41,7 @@ public sealed class LearnerData
     /// <remarks>The log keeps the ID, so that restoring a backup can repeat the deletion.</remarks>
     public Task Delete(Guid learner, CancellationToken cancel = default) => _transactions.Run(async db =>
     {
-        await CandidateApplications.LogWithdrawals(db, learner, _time.GetNow());
+        await CandidateApplications.Withdraw(db, learner, _time.GetNow());
         await LearnerTables.Delete(db, learner);
         await UserActs.WriteAuditEntry(db, UserAct.Delete, learner, learner, _time.GetNow());
         return true;

@@ -182,7 +182,7 @@ internal static class LearnerTables
         await CopyUpcomingInterview(db, visitor, account);
         await KeptItems.Merge(db, visitor, account);
         await FormDrafts.Merge(db, visitor, account);
-        await AssessmentSeats.TransferToAccount(db, visitor, account);
+        await InvitationStore.ReplaceVisitor(db, visitor, account);
         await LearnerMatches.DeleteMatchesBetween(db, visitor, account);
         await LearnerMocks.ReassignInterviewer(db, visitor, account);
         foreach (var table in All)
@@ -210,8 +210,7 @@ internal static class LearnerTables
     {
         await db.LockUser(learner);
         await OwnQuestions.ClearSnapshots(db, learner);
-        await EmailQueue.DeleteForBrowser(db, learner);
-        await AssessmentSeats.Anonymize(db, learner);
+        await InvitationStore.ReplaceVisitor(db, learner, account: null);
         await TeamOffboarding.LeaveAll(db, learner);
         await LearnerMocks.RemoveParticipant(db, learner);
         await LearnerMatches.RemoveLearner(db, learner);

@@ -117,7 +117,7 @@ public sealed class UserActs
     private static async Task Delete(InterviewDb db, Guid account, DateTimeOffset now)
     {
         await SuspendedKeys.Withdraw(db, account);
-        await CandidateApplications.LogWithdrawals(db, account, now);
+        await CandidateApplications.Withdraw(db, account, now);
         await LearnerTables.Delete(db, account);
     }
 

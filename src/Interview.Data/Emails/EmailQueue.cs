@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text.Json;
 using Interview.Data.Model;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Writing;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.EntityFrameworkCore;
@@ -89,10 +90,10 @@ public sealed class EmailQueue
     public Task Note(Guid email, EmailState state, CancellationToken cancel = default) => _transactions.Run(async db =>
     {
         var own = db.Emails.Where(row => row.Id == email);
-        await QueryRecipient(db, own.Where(row => row.Later == null))
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.EmailState, state));
-        await QueryRecipient(db, own.Where(row => row.Later == FollowUpEmailKind.Decision))
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DecisionEmailState, state));
+        var invited = QueryRecipient(db, own.Where(row => row.Later == null));
+        await InvitationStore.Apply(db, invited, _time.GetNow(), invitation => invitation.RecordEmail(state));
+        await InvitationStore.SetDecisionEmailState(
+            QueryRecipient(db, own.Where(row => row.Later == FollowUpEmailKind.Decision)), state);
         if (state != EmailState.Delayed)
         {
             return await own.ExecuteDeleteAsync();

@@ -604,7 +604,7 @@ public sealed class MockSessions
     private static Task<int> GetLastChange(InterviewDb db, Guid id) =>
         db.MockSessions.Where(row => row.Id == id).Select(row => row.LastChange).SingleAsync();
 
-    private static async Task SetLastChange(InterviewDb db, Guid id, int number)
+    internal static async Task SetLastChange(InterviewDb db, Guid id, int number)
     {
         await db.MockSessions.Where(row => row.Id == id)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LastChange, number));

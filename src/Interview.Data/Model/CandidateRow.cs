@@ -10,7 +10,7 @@ namespace Interview.Data.Model;
 /// The answers belong to a learner that is made for this attempt alone. So none of the person's own pages finds the
 /// questions, their account can go without the team's records, and the team never gets near what they practice.
 /// </remarks>
-internal sealed class CandidateRow
+internal sealed record CandidateRow
 {
     public required Guid Id { get; init; }
 
@@ -81,6 +81,9 @@ internal sealed class CandidateRow
     /// <summary>Whether the end of the attempt was told.</summary>
     public bool IsFinished { get; init; }
 
+    /// <summary>The time that the candidate gets if they continue a finished attempt, or null if they can't.</summary>
+    public int? ReopenedMinutes { get; init; }
+
     public Decision Decision { get; init; }
 
     /// <summary>When the team last sent its decision to the person, or null.</summary>
@@ -100,4 +103,6 @@ internal sealed class CandidateRow
 
     /// <summary>When the person asked the organization to delete their data, or null.</summary>
     public DateTimeOffset? DeletionAskedAt { get; init; }
+
+    public bool HasEmail(string? email) => string.Equals(Email, email?.Trim(), StringComparison.OrdinalIgnoreCase);
 }

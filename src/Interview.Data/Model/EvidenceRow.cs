@@ -14,6 +14,9 @@ internal sealed class EvidenceRow
 
     public required EvidenceKind Kind { get; init; }
 
-    /// <summary>How many characters were pasted; 0 for anything else.</summary>
+    /// <summary>The amount that the kind defines, or 0.</summary>
     public required int Size { get; init; }
+
+    public static EvidenceRow Create(Guid candidate, EvidenceKind kind, int size, DateTimeOffset at) =>
+        new() { CandidateId = candidate, Id = Guid.CreateVersion7(at), At = at, Kind = kind, Size = size };
 }

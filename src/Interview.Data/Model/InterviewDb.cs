@@ -108,6 +108,8 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
 
     public DbSet<NodeRow> Nodes => Set<NodeRow>();
 
+    public DbSet<HeartbeatRow> Heartbeats => Set<HeartbeatRow>();
+
     public DbSet<AnnouncementRow> Announcements => Set<AnnouncementRow>();
 
     /// <summary>The keys that protect cookies: a restart or another server logs no one out.</summary>
@@ -124,6 +126,9 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
 
     /// <summary>Lets no one else change partners and their matches until the transaction ends.</summary>
     public abstract Task LockMatches();
+
+    /// <summary>Blocks other nodes' heartbeats until the transaction ends.</summary>
+    public abstract Task LockHeartbeat();
 
     /// <summary>Notifies an entity's subscribers of a change once the transaction commits.</summary>
     public Task PublishChange(Guid id)

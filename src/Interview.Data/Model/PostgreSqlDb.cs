@@ -29,6 +29,14 @@ internal sealed class PostgreSqlDb(DbContextOptions<PostgreSqlDb> options) : Int
         Database.ExecuteSqlAsync($"SELECT pg_advisory_xact_lock(hashtext('interview matches'))");
 
     /// <inheritdoc/>
+    /// <remarks>The timeout releases the lock if its node loses power or its network.</remarks>
+    public override Task LockHeartbeat() => Database.ExecuteSqlRawAsync(
+        """
+        SELECT set_config('idle_in_transaction_session_timeout', '15s', true),
+            pg_advisory_xact_lock(hashtext('interview heartbeat'))
+        """);
+
+    /// <inheritdoc/>
     protected override Task NotifyOtherServers(Guid id) =>
         Database.ExecuteSqlAsync($"SELECT pg_notify({PostgreSqlChangeListener.Channel}, {id.ToString()})");
 

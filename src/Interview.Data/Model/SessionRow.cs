@@ -1,11 +1,15 @@
+using Interview.Data.Outages;
 using Interview.Data.Sessions;
 using Interview.Practice.Choosing;
 
 namespace Interview.Data.Model;
 
 /// <summary>A run through a quiz.</summary>
-internal sealed class SessionRow
+internal sealed record SessionRow
 {
+    /// <summary>Added to the time lost in an outage, because a page needs a moment to reconnect.</summary>
+    private static readonly TimeSpan ReconnectAllowance = TimeSpan.FromSeconds(30);
+
     public required Guid Id { get; init; }
 
     public required Guid UserId { get; init; }
@@ -25,6 +29,9 @@ internal sealed class SessionRow
     /// <summary>When it was handed in, at the deadline at the latest; null where no page was open by then.</summary>
     public DateTimeOffset? FinishedAt { get; init; }
 
+    /// <summary>How long the clock was stopped, by outages or until a reopened attempt continued.</summary>
+    public int PausedSeconds { get; init; }
+
     public int Position { get; init; }
 
     /// <summary>What the learner wants of a practice session, as JSON; null in a quiz.</summary>
@@ -38,4 +45,24 @@ internal sealed class SessionRow
 
     /// <summary>Whether typed text that arrives at a given time counts.</summary>
     public bool TakesText(DateTimeOffset now) => EndedAt(now - TypedAnswers.Grace) is null;
+
+    /// <summary>Whether an answer counts that reached a node at one time, and is saved at another.</summary>
+    public bool AcceptsAnswer(DateTimeOffset receivedAt, DateTimeOffset now) =>
+        EndedAt(now) is not { } end || (end == Deadline && receivedAt < end && now < end + Submission.MaxSaveDelay);
+
+    /// <summary>Moves the deadline by the length of an outage. Returns null if the clock wasn't running.</summary>
+    public SessionRow? CompensateForOutage(DateTimeOffset start, DateTimeOffset end)
+    {
+        var lost = end - (StartedAt > start ? StartedAt : start);
+        if (EndedAt(start) is not null || lost < SiteHeartbeat.MinOutage)
+        {
+            return null;
+        }
+
+        return this with
+        {
+            Deadline = Deadline + lost + ReconnectAllowance,
+            PausedSeconds = PausedSeconds + (int)lost.TotalSeconds,
+        };
+    }
 }

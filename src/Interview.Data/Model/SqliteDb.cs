@@ -41,6 +41,9 @@ internal sealed class SqliteDb(DbContextOptions<SqliteDb> options) : InterviewDb
     public override Task LockMatches() => Task.CompletedTask;
 
     /// <inheritdoc/>
+    public override Task LockHeartbeat() => Task.CompletedTask;
+
+    /// <inheritdoc/>
     /// <remarks>There is one server, which knows already.</remarks>
     protected override Task NotifyOtherServers(Guid id) => Task.CompletedTask;
 

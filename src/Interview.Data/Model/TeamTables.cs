@@ -118,6 +118,7 @@ internal static class TeamTables
             candidates.HasIndex(candidate => candidate.KeyHash).IsUnique();
             candidates.HasIndex(candidate => candidate.BrowserId);
             candidates.HasIndex(candidate => candidate.SessionId);
+            candidates.HasIndex(candidate => new { candidate.PublishedStatus, candidate.AssessmentId });
         });
         model.Entity<EvidenceRow>(evidence =>
         {

@@ -1,6 +1,8 @@
 using Interview.Data.Code;
 using Interview.Data.Model;
+using Interview.Data.Outages;
 using Interview.Data.Startup;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Writing;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
@@ -9,7 +11,8 @@ using Interview.Questions.Kinds.Drills;
 namespace Interview.Data.Sessions;
 
 /// <summary>Records the answers to a session's items.</summary>
-internal sealed class AnswerRecorder(ITransactionRunner transactions, QuestionSnapshots questions, TimeProvider time)
+internal sealed class AnswerRecorder(
+    ITransactionRunner transactions, QuestionSnapshots questions, SiteHeartbeat heartbeat, TimeProvider time)
 {
     private readonly ItemQueries _queries = new();
 
@@ -17,13 +20,14 @@ internal sealed class AnswerRecorder(ITransactionRunner transactions, QuestionSn
     /// <exception cref="DatabaseUnavailableException">Nothing is saved; the same may be sent again.</exception>
     public async Task<AnswerResult> Record(Submission submission, CancellationToken cancel)
     {
+        submission = submission with { ReceivedAt = submission.ReceivedAt ?? time.GetNow() };
         try
         {
-            var (result, drill) = await transactions.Run(db => TrySave(db, submission, graded: null), cancel);
-            while (result is null)
+            var result = await Save(submission, cancel);
+            if (result.Outcome == AnswerOutcome.Closed)
             {
-                var graded = Grade(drill!, submission);
-                (result, drill) = await transactions.Run(db => TrySave(db, submission, graded), cancel);
+                await heartbeat.ConfirmDeadline(submission.Session, cancel);
+                result = await Save(submission, cancel);
             }
 
             return DataMeter.RecordAnswer(result);
@@ -95,6 +99,18 @@ internal sealed class AnswerRecorder(ITransactionRunner transactions, QuestionSn
         return new GradedAnswer(snapshot, result, attempt);
     }
 
+    private async Task<AnswerResult> Save(Submission submission, CancellationToken cancel)
+    {
+        var (result, drill) = await transactions.Run(db => TrySave(db, submission, graded: null), cancel);
+        while (result is null)
+        {
+            var graded = Grade(drill!, submission);
+            (result, drill) = await transactions.Run(db => TrySave(db, submission, graded), cancel);
+        }
+
+        return result;
+    }
+
     /// <summary>
     /// Returns the result, or else a drill for the caller to grade first: that runs a simulation, which is too slow for
     /// a transaction.
@@ -121,6 +137,7 @@ internal sealed class AnswerRecorder(ITransactionRunner transactions, QuestionSn
         if (graded.Attempt is { } attempt)
         {
             await AttemptLog.Add(db, attempt);
+            await AttemptCompletion.RepeatIfEnded(db, session, snapshot.Now);
         }
 
         return (graded.Result, null);

@@ -25,7 +25,7 @@ internal static class AnswerRules
         ResponseReading reading,
         DateTimeOffset now)
     {
-        if (session.EndedAt(now) is not null)
+        if (!session.AcceptsAnswer(submission.ReceivedAt ?? now, now))
         {
             return new AnswerResult(AnswerOutcome.Closed, standing);
         }

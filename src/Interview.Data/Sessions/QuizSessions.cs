@@ -1,6 +1,7 @@
 using Interview.Data.Code;
 using Interview.Data.Model;
-using Interview.Data.Teams.Webhooks;
+using Interview.Data.Outages;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Writing;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
@@ -19,6 +20,7 @@ public sealed class QuizSessions
     private readonly HistoryReader _history;
     private readonly AnswerRecorder _recorder;
     private readonly SessionCode _code;
+    private readonly SiteHeartbeat _heartbeat;
     private readonly TimeProvider _time;
 
     internal QuizSessions(
@@ -26,6 +28,7 @@ public sealed class QuizSessions
         IDbContextFactory<InterviewDb> contexts,
         IQuestionSource bank,
         SessionCode code,
+        SiteHeartbeat heartbeat,
         TimeProvider time)
     {
         var questions = new QuestionSnapshots(bank);
@@ -33,8 +36,10 @@ public sealed class QuizSessions
         _starter = new SessionStarter(transactions, questions, time);
         _reader = new SessionReader(contexts, questions, time);
         _history = new HistoryReader(contexts, time);
-        _recorder = new AnswerRecorder(transactions, questions, time);
-        (_code, _time) = (code, time);
+        _recorder = new AnswerRecorder(transactions, questions, heartbeat, time);
+        _code = code;
+        _heartbeat = heartbeat;
+        _time = time;
     }
 
     /// <summary>Starts a session and freezes its questions, seeds and clock.</summary>
@@ -48,8 +53,17 @@ public sealed class QuizSessions
         _starter.StartRetry(user, session, cancel);
 
     /// <summary>A session of this learner, or null.</summary>
-    public Task<Session?> Find(Guid user, Guid session, CancellationToken cancel = default) =>
-        _reader.Find(user, session, cancel);
+    public async Task<Session?> Find(Guid user, Guid session, CancellationToken cancel = default)
+    {
+        var found = await _reader.Find(user, session, cancel);
+        if (found?.FinishedAt is null || found.FinishedAt != found.Deadline)
+        {
+            return found;
+        }
+
+        await _heartbeat.ConfirmDeadline(session, cancel);
+        return await _reader.Find(user, session, cancel);
+    }
 
     /// <summary>The newest running session of this learner for a quiz, or null.</summary>
     public Task<Guid?> FindRunning(Guid user, string quiz, CancellationToken cancel = default) =>
@@ -78,10 +92,11 @@ public sealed class QuizSessions
     /// said twice; false where this learner has no such session.</summary>
     public async Task<bool> Finish(Guid user, Guid session, CancellationToken cancel = default)
     {
+        await _heartbeat.ConfirmDeadline(session, cancel);
         var (isFound, hasCode) = await _transactions.Run(db => Finish(db, user, session), cancel);
         if (hasCode && await _code.Judge(session, cancel))
         {
-            await _transactions.Run(db => WebhookEvents.PublishFinished(db, session, _time.GetNow()), cancel);
+            await _transactions.Run(db => AttemptCompletion.TryPublish(db, session, _time.GetNow()), cancel);
         }
 
         return isFound;
@@ -130,7 +145,7 @@ public sealed class QuizSessions
                 .SetProperty(it => it.FinishedAt, it => it.Deadline < now ? it.Deadline : now));
         if (ended == 1)
         {
-            return (true, !await WebhookEvents.PublishFinished(db, session, now));
+            return (true, !await AttemptCompletion.TryPublish(db, session, now));
         }
 
         return (await db.Sessions.AnyAsync(row => row.Id == session && row.UserId == user), false);

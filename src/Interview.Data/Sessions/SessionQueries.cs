@@ -1,5 +1,6 @@
 using Interview.Data.Code;
 using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Sessions;
 
@@ -12,6 +13,13 @@ internal static class SessionQueries
         sessions.Where(session => session.UserId == user
             && session.FinishedAt == null
             && (session.Deadline == null || session.Deadline > now));
+
+    /// <summary>Saves a locked session's deadline, end, and paused time.</summary>
+    public static Task SaveClock(this InterviewDb db, SessionRow session) =>
+        db.Sessions.Where(row => row.Id == session.Id).ExecuteUpdateAsync(set => set
+            .SetProperty(row => row.Deadline, session.Deadline)
+            .SetProperty(row => row.FinishedAt, session.FinishedAt)
+            .SetProperty(row => row.PausedSeconds, session.PausedSeconds));
 
     /// <summary>Queries the answers that count: each item's last attempt.</summary>
     public static IQueryable<AttemptRow> QueryLatestAttempts(this InterviewDb db) =>

@@ -1,5 +1,8 @@
 using Interview.Data.Drafts;
 using Interview.Data.Model;
+using Interview.Data.Outages;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Marking;
 using Interview.Data.Writing;
 using Interview.Practice;
 using Interview.Questions;
@@ -23,11 +26,16 @@ public sealed class TypedAnswers
 
     private readonly ITransactionRunner _transactions;
     private readonly QuestionSnapshots _questions;
+    private readonly SiteHeartbeat _heartbeat;
     private readonly TimeProvider _time;
 
-    internal TypedAnswers(ITransactionRunner transactions, IQuestionSource bank, TimeProvider time)
+    internal TypedAnswers(
+        ITransactionRunner transactions, IQuestionSource bank, SiteHeartbeat heartbeat, TimeProvider time)
     {
-        (_transactions, _questions, _time) = (transactions, new QuestionSnapshots(bank), time);
+        _transactions = transactions;
+        _questions = new QuestionSnapshots(bank);
+        _heartbeat = heartbeat;
+        _time = time;
     }
 
     /// <summary>How long after the deadline text still counts: the page sends it when its clock shows zero.</summary>
@@ -40,49 +48,33 @@ public sealed class TypedAnswers
 
     /// <summary>
     /// Replaces the draft of an item, unless it has changed since the writer saw it. Text that arrives too late is kept
-    /// beside the answer, and doesn't count.
+    /// beside the answer, and counts only if it's written again in time.
     /// </summary>
     /// <param name="browser">Whose session it is, or in whose browser a candidate's attempt runs.</param>
     /// <param name="session">The session.</param>
     /// <param name="place">The item's index.</param>
     /// <param name="draft">The new text, with the number of the one that it replaces.</param>
     /// <param name="submission">What the item's question has to read for a text.</param>
+    /// <param name="receivedAt">When the text first reached a node. Null means now.</param>
     /// <param name="cancel">Stops waiting, not the commit.</param>
     /// <returns>The draft that stands now; null where this person has no such item.</returns>
-    public Task<Draft?> Write(
+    public async Task<Draft?> Write(
         Guid browser,
         Guid session,
         int place,
         Draft draft,
         Func<Question, string, string> submission,
-        CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
-        {
-            if (draft.Text.Length > TextMost
-                || await Find(db, browser, session, place) is not var (row, item, question))
-            {
-                return null;
-            }
-
-            if (item.Draft is { } before && (before == draft.Text || item.DraftNumber != draft.Number))
-            {
-                return new Draft(before, item.DraftNumber);
-            }
-
-            var now = _time.GetNow();
-            var late = row.TakesText(now) ? null : (int?)(now - row.EndedAt(now))!.Value.TotalSeconds;
-            await db.SessionItems.Where(itemRow => itemRow.SessionId == session && itemRow.Place == place)
-                .ExecuteUpdateAsync(rows => rows
-                    .SetProperty(itemRow => itemRow.Draft, draft.Text)
-                    .SetProperty(itemRow => itemRow.DraftNumber, item.DraftNumber + 1)
-                    .SetProperty(itemRow => itemRow.DraftLateSeconds, late));
-            if (row.Mode == QuizMode.Exam && late is null)
-            {
-                await SaveAnswer(db, row, item, question, submission(question, draft.Text), now);
-            }
-
-            return draft with { Number = item.DraftNumber + 1 };
-        }, cancel);
+        DateTimeOffset? receivedAt = null,
+        CancellationToken cancel = default)
+    {
+        var arrival = receivedAt ?? _time.GetNow();
+        await _heartbeat.ConfirmDeadline(session, cancel);
+        return await _transactions.Run(
+            async db => draft.Text.Length <= TextMost && await Find(db, browser, session, place) is { } asked
+                ? await SaveDraft(db, asked, draft, submission, arrival)
+                : null,
+            cancel);
+    }
 
     /// <summary>Adds to a typed answer of an exam what only its page knows; false where there is none.</summary>
     /// <param name="user">Whose session it is.</param>
@@ -140,6 +132,38 @@ public sealed class TypedAnswers
         await rows.ExecuteDeleteAsync();
         var took = TimeSpan.FromMilliseconds(tries.Sum(row => (long)(row.TookMs ?? 0)));
         return new PreviousAttempt(last, took);
+    }
+
+    private async Task<Draft> SaveDraft(
+        InterviewDb db, AskedItem asked, Draft draft, Func<Question, string, string> submission, DateTimeOffset arrival)
+    {
+        var (session, item, question) = asked;
+        var now = _time.GetNow();
+
+        // The grace period ends once the page has finished the session, because the score is visible from then on.
+        var isInTime = session.AcceptsAnswer(session.FinishedAt is null ? arrival - Grace : arrival, now);
+        var isSameText = item.Draft == draft.Text;
+        var needsSaving = isSameText ? isInTime && item.DraftLateSeconds is not null : item.DraftNumber == draft.Number;
+        if (item.Draft is not null && !needsSaving)
+        {
+            return new Draft(item.Draft, item.DraftNumber);
+        }
+
+        var number = isSameText ? item.DraftNumber : item.DraftNumber + 1;
+        var late = isInTime ? null : (int?)(now - session.EndedAt(now))!.Value.TotalSeconds;
+        await db.SessionItems.Where(row => row.SessionId == session.Id && row.Place == item.Place)
+            .ExecuteUpdateAsync(rows => rows
+                .SetProperty(row => row.Draft, draft.Text)
+                .SetProperty(row => row.DraftNumber, number)
+                .SetProperty(row => row.DraftLateSeconds, late));
+        if (session.Mode == QuizMode.Exam && isInTime)
+        {
+            await SaveAnswer(db, session, item, question, submission(question, draft.Text), now);
+            await GradeStore.Discard(db, session.Id, item.Place);
+            await AttemptCompletion.RepeatIfEnded(db, session, now);
+        }
+
+        return draft with { Number = number };
     }
 
     private async Task<AskedItem?> Find(InterviewDb db, Guid user, Guid session, int place)

@@ -159,6 +159,18 @@ public enum TeamAct
     /// <summary>As a candidate, withdrew by deleting their data.</summary>
     WithdrewApplication,
 
+    /// <summary>Added time to a running attempt.</summary>
+    ExtendedAttempt,
+
+    /// <summary>Reopened a finished attempt, or canceled that.</summary>
+    ReopenedAttempt,
+
+    /// <summary>As a candidate, continued a reopened attempt.</summary>
+    ResumedAttempt,
+
+    /// <summary>The app gave a candidate back the time that an outage took.</summary>
+    CompensatedForOutage,
+
     /// <summary>As a candidate, chose extra time.</summary>
     ChoseExtraTime,
 

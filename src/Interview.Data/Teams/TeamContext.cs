@@ -28,6 +28,13 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization,
         var (assessment, number) = facts.Assessment is null
             ? await ResolveSubject(subject)
             : (facts.Assessment, facts.Candidate ?? (await ResolveSubject(subject)).Number);
+        AddAuditEntry(act, subject, facts with { Assessment = assessment, Candidate = number });
+        await Db.SaveChangesAsync();
+        return true;
+    }
+
+    /// <summary>Adds an entry whose assessment and candidate are already known. The caller saves it.</summary>
+    public void AddAuditEntry(TeamAct act, Guid subject, AuditDetails facts) =>
         Db.AuditEntries.Add(new AuditEntryRow
         {
             OrganizationId = Organization,
@@ -37,16 +44,13 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization,
             Act = act,
             Subject = subject,
             Detail = facts.Detail,
-            AssessmentId = assessment,
-            CandidateNumber = number,
+            AssessmentId = facts.Assessment,
+            CandidateNumber = facts.Candidate,
             Before = facts.Before,
             After = facts.After,
             Reason = facts.Reason,
             Affected = facts.Affected,
         });
-        await Db.SaveChangesAsync();
-        return true;
-    }
 
     /// <summary>Lets nobody else change who belongs to an organization until the transaction ends.</summary>
     internal static Task Lock(InterviewDb db, Guid organization) => db.Organizations

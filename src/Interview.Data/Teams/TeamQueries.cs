@@ -34,6 +34,13 @@ internal static class TeamQueries
             row => row.Id == id && seen.Any(assessmentRow => assessmentRow.Id == row.AssessmentId));
     }
 
+    /// <summary>Queries the candidate whose link has this secret.</summary>
+    public static IQueryable<CandidateRow> QueryCandidateByLink(this InterviewDb db, string key)
+    {
+        var hash = LinkKey.Hash(key);
+        return db.Candidates.Where(row => row.KeyHash == hash);
+    }
+
     /// <summary>Loads an assessment's question set.</summary>
     public static async Task<FrozenSet> LoadSet(InterviewDb db, AssessmentRow assessment, CancellationToken cancel) =>
         FrozenSet.Deserialize(await db.SetVersions

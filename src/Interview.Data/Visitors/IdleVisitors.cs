@@ -77,8 +77,6 @@ public sealed class IdleVisitors
         }
 
         // Staying away isn't a withdrawal: a team keeps its candidates until its own deletion date.
-        await db.Candidates.Where(row => row.BrowserId == visitor)
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.BrowserId, (Guid?)null));
         await LearnerTables.Delete(db, visitor);
         return true;
     }

@@ -44,7 +44,7 @@ public abstract class AssessedCodeTests(Database database)
         database.Clock.Advance(TimeSpan.FromMinutes(30) + TypedAnswers.Grace);
         Assert.Null((await Answer(team, attempt)).Score);
 
-        await database.TimedEvents.Tell(Learner.Cancel);
+        await database.TimedEvents.PublishDue(Learner.Cancel);
 
         Assert.Equal((1, 1), ((await Answer(team, attempt)).Score, await Told(team)));
     }
@@ -63,7 +63,7 @@ public abstract class AssessedCodeTests(Database database)
         await Type(attempt, final, number: 1);
 
         database.Clock.Advance(TimeSpan.FromMinutes(30) + TypedAnswers.Grace);
-        await database.TimedEvents.Tell(Learner.Cancel);
+        await database.TimedEvents.PublishDue(Learner.Cancel);
 
         var item = await Answer(team, attempt);
         Assert.Equal((counted, failed, 1.0), (item.Response, item.FailedCode, item.Score));
@@ -77,7 +77,7 @@ public abstract class AssessedCodeTests(Database database)
         database.Clock.Advance(TimeSpan.FromMinutes(30) + TypedAnswers.Grace);
 
         await Test(attempt, CodeSamples.Holds);
-        await database.TimedEvents.Tell(Learner.Cancel);
+        await database.TimedEvents.PublishDue(Learner.Cancel);
 
         Assert.Equal(0, (await Answer(team, attempt)).Score);
     }
@@ -178,7 +178,8 @@ public abstract class AssessedCodeTests(Database database)
     private async Task Type(Attempt attempt, string code, int number)
     {
         var (typed, seat) = (database.Services.GetRequiredService<TypedAnswers>(), attempt.Seat);
-        await typed.Write(attempt.Browser, seat.Session, 0, new Draft(code, number), (_, text) => text, Learner.Cancel);
+        await typed.Write(
+            attempt.Browser, seat.Session, 0, new Draft(code, number), (_, text) => text, cancel: Learner.Cancel);
         await typed.Annotate(seat.Learner, seat.Session, 0, certainty: null, TimeSpan.FromSeconds(1), Learner.Cancel);
     }
 

@@ -122,7 +122,7 @@ public abstract class DraftTests(Database database)
         QuestionBank.Load(Path.GetFullPath("../../../../content", thisFile));
 
     private Task<Draft?> Type(Learner learner, string text, int basedOn) =>
-        Answers.Write(learner.User, learner.Session, 0, new Draft(text, basedOn), (_, typed) => typed, Cancel);
+        Answers.Write(learner.User, learner.Session, 0, new Draft(text, basedOn), (_, typed) => typed, cancel: Cancel);
 
     private async Task<Learner> Start(QuizMode mode)
     {

@@ -29,7 +29,7 @@ public abstract class BackgroundFailureTests(Database database)
         await using var db = database.Context();
 
         await AssertOnlyOneItemIsDelayed<TimedEvents>(
-            events => events.Tell(Cancel), () => db.Assessments.CountAsync(row => !row.IsClosed, Cancel));
+            events => events.PublishDue(Cancel), () => db.Assessments.CountAsync(row => !row.IsClosed, Cancel));
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Interview.Data.Accounts;
 using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
@@ -200,7 +201,7 @@ public abstract class RestoreTests(Database database) : IAsyncLifetime
             await database.Services.GetRequiredService<ReportLinks>()
                 .Withdraw(owner, team.Id, (await db.ReportLinks.SingleAsync(Cancel)).Id, Cancel),
             await database.CandidateData.Delete(owner, team.Id, candidates[0].Id, Cancel),
-            await database.Candidates.Withdraw(owner, team.Id, candidates[1].Id, Cancel),
+            await database.Candidates.Withdraw(owner, team.Id, candidates[1].Id, Cancel) == InvitationOutcome.Succeeded,
             await teams.Withdraw(owner, team.Id, (await db.MemberInvitations.SingleAsync(Cancel)).Id, Cancel),
             await teams.ChangeRole(owner, team.Id, team.Reviewer, TeamRole.Viewer, Cancel),
             await teams.ChangeRole(owner, team.Id, team.Curator, TeamRole.Owner, Cancel),

@@ -15,7 +15,7 @@ namespace Interview.Data.Tests.Startup;
 public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
 {
     /// <summary>The last migration of the last release.</summary>
-    private const string Released = "Partners";
+    private const string Released = "Format4";
 
     /// <summary>
     /// Migrations that drop what the last release no longer uses, each with a comment that says since when.
@@ -116,18 +116,18 @@ public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
         await using var source = NpgsqlDataSource.Create(options.ConnectionString);
         await using var report = await source.OpenConnectionAsync(Cancel);
         await using var slow = await report.BeginTransactionAsync(Cancel);
-        await using var read = new NpgsqlCommand("SELECT count(*) FROM mock_sessions", report, slow);
+        await using var read = new NpgsqlCommand("SELECT count(*) FROM sessions", report, slow);
         await read.ExecuteScalarAsync(Cancel);
 
         var upgrade = Start(options);
         await using var waiting = source.CreateCommand(
-            "SELECT count(*) FROM pg_locks WHERE NOT granted AND relation = 'mock_sessions'::regclass");
+            "SELECT count(*) FROM pg_locks WHERE NOT granted AND relation = 'sessions'::regclass");
         while (!upgrade.IsCompleted && await waiting.ExecuteScalarAsync(Cancel) is 0L)
         {
             await Task.Yield();
         }
 
-        await using var other = source.CreateCommand("SELECT count(*) FROM mock_sessions");
+        await using var other = source.CreateCommand("SELECT count(*) FROM sessions");
         Assert.Equal(0L, await other.ExecuteScalarAsync(Cancel)); // behind a migration that insists, it would time out
         await slow.RollbackAsync(Cancel);
         await upgrade;
@@ -148,7 +148,7 @@ public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
 
     private static string FileAt(string path) => $"Data Source={path};Pooling=false";
 
-    private DatabaseOptions OldFile(string format = "3")
+    private DatabaseOptions OldFile(string format = "4")
     {
         var file = Path.Combine(_folder.FullName, "old.db");
         File.Copy(new DataFormat(format).File, file);

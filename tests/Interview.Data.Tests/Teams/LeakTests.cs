@@ -50,12 +50,14 @@ public abstract class LeakTests(Database database)
         CandidateResults.Find: Viewer
         CandidateResults.Page: Viewer
         CandidateReviews.Mark: Reviewer
+        Candidates.Extend: Curator
         Candidates.Find: Curator
         Candidates.Invite: Curator
         Candidates.List: Curator
         Candidates.Of: Curator
         Candidates.Page: Curator
         Candidates.Renew: Curator
+        Candidates.Reopen: Curator
         Candidates.UpdateInvitation: Curator
         Candidates.Withdraw: Curator
         Corrections.Apply: Curator

@@ -109,7 +109,8 @@ internal sealed class TeamThings
         var task = (Task)method.Invoke(service, [.. values])!;
         await task;
         var result = task.GetType().GetProperty(nameof(Task<object>.Result))!.GetValue(task);
-        return result is false ? null : result;
+        var outcome = result as InvitationOutcome? ?? result?.GetType().GetProperty("Outcome")?.GetValue(result);
+        return result is false || outcome is InvitationOutcome.NotFound ? null : result;
     }
 
     /// <summary>Re-scores a question, and gives it yet another text.</summary>

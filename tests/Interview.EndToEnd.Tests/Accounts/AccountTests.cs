@@ -73,7 +73,7 @@ public sealed class AccountTests(Chromium chromium, AppProcess app) : BrowserTes
         var quiz = new QuizPage(page);
         await quiz.IsAt(1);
         var session = quiz.Session;
-        await page.RouteAsync("**/healthz/ready", route => route.AbortAsync()); // or the page reloads by itself
+        await page.RouteAsync("**/healthz/pages", route => route.AbortAsync()); // or the page reloads by itself
         await page.EvaluateAsync("""
             () => {
               const dialog = document.getElementById("components-reconnect-modal");

@@ -47,7 +47,7 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
 
         Visitor.ExpectLostServer();
         line.Cut();
-        await Expect(Page.GetByText("Offline. We'll save your answer")).ToBeVisibleAsync();
+        await Expect(Page.GetByText("we'll send your answer")).ToBeVisibleAsync();
         await laptop.Inputs.Nth(1).CheckAsync(new() { Force = true });
         line.Mend();
         await laptop.IsAt(2);

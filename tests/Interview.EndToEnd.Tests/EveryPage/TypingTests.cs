@@ -24,7 +24,7 @@ public sealed class TypingTests(Chromium chromium, FilledApp app) : TourTest(chr
         }
 
         await Expect(Page.Locator("h1")).ToHaveTextAsync("Time's up");
-        await Expect(Page.Locator("all-saved")).ToContainTextAsync("We saved everything");
+        await Expect(Page.Locator("all-saved")).ToContainTextAsync("You can close this page");
         var item = (await Tour.Report(candidate)).Items[0];
         var typed = await Page.EvaluateAsync<string>("sessionStorage.typed");
         Assert.Equal(typed, item.Question.Describe(item.Response!).Plain);
@@ -46,7 +46,7 @@ public sealed class TypingTests(Chromium chromium, FilledApp app) : TourTest(chr
         App.Database.EndIn(session, TimeSpan.FromMinutes(-12));
         line.Mend();
 
-        await Expect(Page.Locator("all-saved")).ToContainTextAsync("We saved everything");
+        await Expect(Page.Locator("main")).ToContainTextAsync("Some text reached us after the end");
         var item = (await Tour.Report(candidate)).Items[0];
         Assert.Equal("In time.", item.Question.Describe(item.Response!).Plain);
         Assert.Equal(("In time. And more.", 12), (item.Uncounted?.Text, (int?)item.Uncounted?.Late?.TotalMinutes));

@@ -171,9 +171,9 @@ internal sealed class Company(IServiceProvider services)
             user, team, assessment, [new NewCandidate("Second Name", "second@example.org")], Cancel);
         var key = links!.Single().Key;
         var visitors = Of<VisitorAccounts>();
-        Assert.NotNull(await seats.Start(key, await visitors.Create(Cancel), Cancel));
+        Assert.True((await seats.Start(key, await visitors.Create(Cancel), Cancel)).Succeeded);
         var browser = await visitors.Create(Cancel);
-        var candidate = (await seats.Move(key, browser, Cancel))!.Value;
+        var candidate = (await seats.Continue(key, browser, Cancel))!.Value;
         var seat = (await seats.Find(browser, candidate, Cancel))!;
         Assert.True(await Of<QuizSessions>().Finish(seat.Learner, seat.Session, Cancel));
         return candidate;

@@ -69,7 +69,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
         var again = await greenhouse.Calls("send_test", Test(assessment));
         var status = $"test_status?partner_interview_id={id}";
 
-        await team.Answers(await Link(), "0", OpenQuestion.Submission("", "My own words"));
+        await Finish(team, "0", OpenQuestion.Submission("", "My own words"));
         await Marks(team, id);
         Assert.Single(await Told());
         var early = await greenhouse.Calls(status);
@@ -103,7 +103,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
             ashby.Calls("assessment.start", Start(assessment)), ashby.Calls("assessment.start", Start(assessment)));
         var id = (string)starts[0]["results"]!["assessment_id"]!;
 
-        await team.Answers(await Link(), "0");
+        await Finish(team, "0");
         var update = Assert.Single(await Told());
         await Decides(team, id);
         var decided = Assert.Single(await Told()).Body!;
@@ -180,7 +180,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
         var ashby = await Connect(team, "ashby", "a-wrong-key");
         await ashby.Calls("assessment.start", Start(assessment));
 
-        await team.Answers(await Link(), "0");
+        await Finish(team, "0");
         await Told();
 
         Assert.Contains(
@@ -194,8 +194,8 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
     {
         var (team, assessment, ashby) = await Connect("ashby", Choice);
         await ashby.Calls("assessment.start", Start(assessment));
-        await team.Answers(await Link(), "0");
-        await app.Services.GetRequiredService<TimedEvents>().Tell(Cancel);
+        await Finish(team, "0");
+        await app.Services.GetRequiredService<TimedEvents>().PublishDue(Cancel);
         var delivery = Assert.Single(await app.Services.GetRequiredService<DeliveryQueue>().Take(10, Cancel));
         using var sender = ActivatorUtilities.CreateInstance<WebhookSender>(app.Services);
 
@@ -231,8 +231,8 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
         var (team, assessment, greenhouse) = await Connect("greenhouse", Choice);
         await greenhouse.Calls(
             "send_test", Test(assessment, app.Systems.Address.Replace("http:", "https:", StringComparison.Ordinal)));
-        await team.Answers(await Link(), "0");
-        await app.Services.GetRequiredService<TimedEvents>().Tell(Cancel);
+        await Finish(team, "0");
+        await app.Services.GetRequiredService<TimedEvents>().PublishDue(Cancel);
         using var guarded = new WebhookClient(new WebhookUrlPolicy(allowsPrivate: false), TimeProvider.System);
         var client = ActivatorUtilities.CreateInstance<TrackerClient>(app.Services, guarded);
         var connections = app.Systems.Connections;
@@ -309,6 +309,16 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
         return new Tracker(app, name, (await connected.Page()).QuerySelector("#tracker-key")!.GetAttribute("value")!);
     }
 
+    /// <summary>Takes the next invitation's assessment. In real time, its start would be delivered by then.</summary>
+    private async Task Finish(HiringTeam team, params string[] answers)
+    {
+        await team.Answers(await Link(), answers);
+        var queue = app.Services.GetRequiredService<DeliveryQueue>();
+        var start = Assert.Single(await queue.Take(1, Cancel));
+        Assert.Contains("started", start.Body, StringComparison.Ordinal);
+        await queue.Note(start.Id, new DeliveryOutcome(HasArrived: true, "Delivered"), Cancel);
+    }
+
     /// <summary>The key of the link in the next invitation.</summary>
     private async Task<string> Link()
     {
@@ -326,7 +336,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
     {
         var (queue, client) =
             (app.Services.GetRequiredService<DeliveryQueue>(), app.Services.GetRequiredService<TrackerClient>());
-        await app.Services.GetRequiredService<TimedEvents>().Tell(Cancel);
+        await app.Services.GetRequiredService<TimedEvents>().PublishDue(Cancel);
         foreach (var due in await queue.Take(10, Cancel))
         {
             await queue.Note(due.Id, await client.Send(due, Cancel), Cancel);

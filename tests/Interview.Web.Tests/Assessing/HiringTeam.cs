@@ -76,8 +76,14 @@ internal sealed class HiringTeam
     }
 
     /// <summary>Withdraws an invitation.</summary>
-    public Task<bool> Withdraw(Guid candidate) =>
+    public Task Withdraw(Guid candidate) =>
         _services.GetRequiredService<Candidates>().Withdraw(_owner, _id, candidate, Cancel);
+
+    public Task<bool> Change(AssessmentTerms terms) =>
+        _services.GetRequiredService<Assessments>().Change(_owner, _id, Assessment, terms, Cancel);
+
+    public async Task<IReadOnlyList<Candidate>> ListCandidates() =>
+        (await _services.GetRequiredService<Candidates>().Of(_owner, _id, Assessment, Cancel))!;
 
     /// <summary>Makes a link for so many people, and gives the secret part of it.</summary>
     public async Task<string> OpenToAll(int most) => (await _services.GetRequiredService<Assessments>().OpenToAll(

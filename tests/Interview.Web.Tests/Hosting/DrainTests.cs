@@ -9,6 +9,7 @@ public sealed class DrainTests(DrainedApp app) : IClassFixture<DrainedApp>
     [Theory]
     [InlineData("/healthz", HttpStatusCode.OK)]
     [InlineData("/healthz/live", HttpStatusCode.OK)]
+    [InlineData("/healthz/pages", HttpStatusCode.ServiceUnavailable)]
     [InlineData("/healthz/ready", HttpStatusCode.ServiceUnavailable)]
     [InlineData("/_blazor", HttpStatusCode.ServiceUnavailable)]
     [InlineData("/quiz/first", HttpStatusCode.OK)]

@@ -21,11 +21,12 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
         await using var receiver = new WebhookReceiver();
         var owner = await Member.Register(app);
         var team = await owner.CreatesTeam();
+        var (candidate, seat) = await Start(owner, team, await owner.Assesses(team, await owner.Publishes(team)));
         var page = $"{team}/integrations";
         using var added = await owner.Sends(page, "add", ("address", receiver.Address));
         var secret = (await added.Page()).QuerySelector("#webhook-secret")!.GetAttribute("value")!;
 
-        var candidate = await Finish(owner, team, await owner.Assesses(team, await owner.Publishes(team)));
+        await app.Services.GetRequiredService<QuizSessions>().Finish(seat.Learner, seat.Session, Cancel);
         var (body, headers) = await receiver.Next();
         new StandardWebhook(secret).Verify(body, headers);
         Assert.Contains($"{candidate}", body, StringComparison.Ordinal);
@@ -120,8 +121,8 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
     public void An_address_begins_with_https(string text, bool isAddress) =>
         Assert.Equal(isAddress, new WebhookUrlPolicy(allowsPrivate: false).Parse(text) is not null);
 
-    /// <summary>Invites somebody who submits right away.</summary>
-    private async Task<Guid> Finish(Member owner, string team, string candidates)
+    /// <summary>Invites a candidate who starts right away.</summary>
+    private async Task<(Guid Candidate, Seat Seat)> Start(Member owner, string team, string candidates)
     {
         var services = app.Services;
         var (id, assessment) = (Guid.Parse(team.Split('/')[^1]), Guid.Parse(candidates.Split('/')[^2]));
@@ -130,8 +131,6 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
         var browser = await services.GetRequiredService<VisitorAccounts>().Create(Cancel);
         var seats = services.GetRequiredService<AssessmentSeats>();
         var candidate = (await seats.Start(links!.Single().Key, browser, Cancel))!.Value;
-        var (learner, session) = (await seats.Find(browser, candidate, Cancel))!;
-        await services.GetRequiredService<QuizSessions>().Finish(learner, session, Cancel);
-        return candidate;
+        return (candidate, (await seats.Find(browser, candidate, Cancel))!);
     }
 }

@@ -81,13 +81,10 @@ internal sealed class TeamRevocations(
         {
             TeamAct.Joined or TeamAct.ChangedRole or TeamAct.GaveAssessments or TeamAct.RemovedMember =>
                 UpdateMember(db, entry),
-            TeamAct.WithdrewCandidate or TeamAct.RenewedInvitation =>
-                Candidates.ReplaceLink(
-                    new TeamContext(db, entry.By, team, TeamRole.Owner, entry.At), candidate, linkHash),
+            TeamAct.WithdrewCandidate or TeamAct.RenewedInvitation or TeamAct.AskedForDeletion =>
+                InvitationStore.Apply(db, candidate, entry.At, invitation => invitation.Replay(entry, linkHash)),
             TeamAct.ChangedPublicLink => db.Assessments.Where(row => row.Id == entry.Subject)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.OpenKeyHash, linkHash)),
-            TeamAct.AskedForDeletion =>
-                candidate.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DeletionAskedAt, entry.At)),
             _ => Removals[entry.Act](db, entry.Subject),
         });
 

@@ -629,6 +629,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("integer")
                         .HasColumnName("published_status");
 
+                    b.Property<int?>("ReopenedMinutes")
+                        .HasColumnType("integer")
+                        .HasColumnName("reopened_minutes");
+
                     b.Property<DateTimeOffset?>("ResultDueAt")
                         .HasColumnType("timestamp with time zone")
                         .HasColumnName("result_due_at");
@@ -673,6 +677,9 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.HasIndex("AssessmentId", "Number")
                         .IsUnique()
                         .HasDatabaseName("ix_candidates_assessment_id_number");
+
+                    b.HasIndex("PublishedStatus", "AssessmentId")
+                        .HasDatabaseName("ix_candidates_published_status_assessment_id");
 
                     b.ToTable("candidates");
                 });
@@ -987,6 +994,23 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasName("pk_group_counts");
 
                     b.ToTable("group_counts");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.HeartbeatRow", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("uuid")
+                        .HasColumnName("id");
+
+                    b.Property<DateTimeOffset>("At")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("at");
+
+                    b.HasKey("Id")
+                        .HasName("pk_heartbeats");
+
+                    b.ToTable("heartbeats");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>
@@ -2115,6 +2139,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .IsRequired()
                         .HasColumnType("text")
                         .HasColumnName("mode");
+
+                    b.Property<int>("PausedSeconds")
+                        .HasColumnType("integer")
+                        .HasColumnName("paused_seconds");
 
                     b.Property<int>("Position")
                         .HasColumnType("integer")

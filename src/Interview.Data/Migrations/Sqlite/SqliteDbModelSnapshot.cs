@@ -624,6 +624,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("INTEGER")
                         .HasColumnName("published_status");
 
+                    b.Property<int?>("ReopenedMinutes")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("reopened_minutes");
+
                     b.Property<long?>("ResultDueAt")
                         .HasColumnType("INTEGER")
                         .HasColumnName("result_due_at");
@@ -668,6 +672,9 @@ namespace Interview.Data.Migrations.Sqlite
                     b.HasIndex("AssessmentId", "Number")
                         .IsUnique()
                         .HasDatabaseName("ix_candidates_assessment_id_number");
+
+                    b.HasIndex("PublishedStatus", "AssessmentId")
+                        .HasDatabaseName("ix_candidates_published_status_assessment_id");
 
                     b.ToTable("candidates");
                 });
@@ -982,6 +989,23 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasName("pk_group_counts");
 
                     b.ToTable("group_counts");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.HeartbeatRow", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("id");
+
+                    b.Property<long>("At")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("at");
+
+                    b.HasKey("Id")
+                        .HasName("pk_heartbeats");
+
+                    b.ToTable("heartbeats");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>
@@ -2110,6 +2134,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .IsRequired()
                         .HasColumnType("TEXT")
                         .HasColumnName("mode");
+
+                    b.Property<int>("PausedSeconds")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("paused_seconds");
 
                     b.Property<int>("Position")
                         .HasColumnType("INTEGER")

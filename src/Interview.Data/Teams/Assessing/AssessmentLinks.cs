@@ -1,4 +1,5 @@
 using Interview.Data.Model;
+using Interview.Data.Outages;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 
@@ -9,12 +10,19 @@ public sealed class AssessmentLinks
 {
     private readonly ITransactionRunner _transactions;
     private readonly IDbContextFactory<InterviewDb> _contexts;
+    private readonly SiteHeartbeat _heartbeat;
     private readonly TimeProvider _time;
 
     internal AssessmentLinks(
-        ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
+        ITransactionRunner transactions,
+        IDbContextFactory<InterviewDb> contexts,
+        SiteHeartbeat heartbeat,
+        TimeProvider time)
     {
-        (_transactions, _contexts, _time) = (transactions, contexts, time);
+        _transactions = transactions;
+        _contexts = contexts;
+        _heartbeat = heartbeat;
+        _time = time;
     }
 
     /// <summary>What a link offers; null where it does not work. Nothing changes by opening it.</summary>
@@ -35,6 +43,7 @@ public sealed class AssessmentLinks
         }
 
         var attempt = candidate?.SessionId;
+        await _heartbeat.ConfirmDeadline(attempt, cancel);
         var session = await db.Sessions.SingleOrDefaultAsync(row => row.Id == attempt, cancel);
         var organization = await db.Organizations.SingleAsync(row => row.Id == assessment.OrganizationId, cancel);
         var set = await TeamQueries.LoadSet(db, assessment, cancel);
@@ -49,13 +58,16 @@ public sealed class AssessmentLinks
                 _ when candidate is { Name: null } => AttemptState.Withdrawn,
                 null when assessment.Terms.IsOpenAt(now, candidate?.Deadline) => AttemptState.Ready,
                 null => AttemptState.Shut,
-                _ when session.EndedAt(now) is not null => AttemptState.Over,
+                _ when session.EndedAt(now) is not null =>
+                    candidate?.ReopenedMinutes is null ? AttemptState.Over : AttemptState.Reopened,
                 _ when candidate?.BrowserId == browser => AttemptState.Here,
                 _ => AttemptState.Elsewhere,
             })
         {
             Deadline = assessment.Terms.ClampDeadline(
                 candidate is null ? assessment.Terms.ComputeDeadline(now) : candidate.Deadline),
+            Person = candidate is { Name: { } name, Email: { } email } ? new NewCandidate(name, email) : null,
+            ReopenedMinutes = candidate?.ReopenedMinutes,
             Kinds = set.ListKinds(),
             DeletionAskedAt = candidate?.DeletionAskedAt,
             Decision = candidate is { DecisionMessage: { } message, DecisionSentAt: { } sentAt }
@@ -65,40 +77,67 @@ public sealed class AssessmentLinks
     }
 
     /// <summary>
-    /// Gives somebody who came by the public link a link of their own; the same browser gets one candidate, not two.
+    /// Gives a person who came by the public link a link of their own. Signing up again with the same address, in the
+    /// same browser, replaces that link.
     /// </summary>
-    /// <returns>The secret part of the new link; null where the public one is used up, shut, or gone.</returns>
-    public Task<string?> Enroll(
+    /// <returns>The secret part of the new link.</returns>
+    public Task<InvitationResult<string>> Enroll(
         string openKey, Guid browser, string name, string email, CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
+        _transactions.Run<InvitationResult<string>>(async db =>
         {
             var (hash, now) = (LinkKey.Hash(openKey), _time.GetNow());
             var person = new NewCandidate(name, email);
-            if (!Candidates.IsValid(person)
-                || await db.Assessments.SingleOrDefaultAsync(row => row.OpenKeyHash == hash) is not { } assessment
-                || !assessment.Terms.IsOpenAt(now))
+            if (!Candidates.IsValid(person))
             {
-                return null;
+                return InvitationOutcome.InvalidPerson;
             }
 
-            var number = await TeamQueries.ReserveNextNumber(db, assessment.Id);
-            var link = new CandidateLink(Guid.CreateVersion7(now), LinkKey.Generate());
-            var newHash = LinkKey.Hash(link.Key);
-            var enrolled = db.Candidates.Where(row => row.AssessmentId == assessment.Id && row.IsFromOpenLink);
-            if (await enrolled.Where(row => row.BrowserId == browser).OrderBy(row => row.Number).Take(1)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, newHash)) == 1)
+            var linked = db.Assessments.Where(row => row.OpenKeyHash == hash);
+            var assessmentId = await linked.Select(row => row.Id).SingleOrDefaultAsync();
+            var number = await TeamQueries.ReserveNextNumber(db, assessmentId);
+
+            // Read after that lock, so that a change of the terms can't miss the new invitation.
+            if (await linked.SingleOrDefaultAsync() is not { } assessment)
             {
-                return link.Key;
+                return InvitationOutcome.NotFound;
             }
 
-            if (await enrolled.CountAsync() >= assessment.OpenMost)
+            if (!assessment.Terms.IsOpenAt(now))
             {
-                return null;
+                return InvitationOutcome.NotOpen;
             }
 
-            person = person with { Deadline = assessment.Terms.ComputeDeadline(now) };
-            db.Candidates.Add(Candidates.CreateRow(link, assessment.Id, number, person, browser));
-            await db.SaveChangesAsync();
-            return link.Key;
+            var key = LinkKey.Generate();
+            var invited = db.Candidates.Where(row => row.AssessmentId == assessment.Id);
+            if (await FindEarlierInvitation(invited, browser, email) is { } id)
+            {
+                var result = await InvitationStore.Apply(
+                    db, invited.Where(row => row.Id == id), now, invitation => invitation.EnrollAgain(key, browser));
+                return result.Map(_ => key);
+            }
+
+            if (await invited.CountAsync(row => row.IsFromOpenLink) >= assessment.OpenMost)
+            {
+                return InvitationOutcome.Full;
+            }
+
+            var created = Invitation.CreateRow(assessment, number, person, key, now) with
+            {
+                IsFromOpenLink = true,
+                BrowserId = browser,
+            };
+            await InvitationStore.Add(db, [created]);
+            await AssessmentSeats.ReleaseOthers(db, created, now);
+            return key;
         }, cancel);
+
+    /// <summary>Finds this browser's sign-up with an address, or else that address's withdrawn invitation.</summary>
+    private static async Task<Guid?> FindEarlierInvitation(IQueryable<CandidateRow> invited, Guid browser, string email)
+    {
+        var rows = await invited
+            .Where(row => row.KeyHash == null || (row.IsFromOpenLink && row.BrowserId == browser))
+            .OrderBy(row => row.KeyHash == null)
+            .ToListAsync();
+        return rows.Find(row => row.HasEmail(email))?.Id;
+    }
 }

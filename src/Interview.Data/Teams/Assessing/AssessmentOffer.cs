@@ -1,3 +1,5 @@
+using Interview.Data.Teams.Reports;
+
 namespace Interview.Data.Teams.Assessing;
 
 /// <summary>What somebody reads who opens the link to an assessment.</summary>
@@ -10,6 +12,12 @@ namespace Interview.Data.Teams.Assessing;
 public sealed record AssessmentOffer(
     Guid? Candidate, string Organization, AssessmentTerms Terms, int Minutes, int Questions, AttemptState State)
 {
+    /// <summary>Whose invitation it is. Null for the public link, and after they deleted their data.</summary>
+    public NewCandidate? Person { get; init; }
+
+    /// <summary>The time that the candidate gets if they continue, or null unless the attempt is reopened.</summary>
+    public int? ReopenedMinutes { get; init; }
+
     /// <summary>When the candidate has to start by.</summary>
     public DateTimeOffset Deadline { get; init; }
 
@@ -46,6 +54,9 @@ public enum AttemptState
     /// <summary>It was submitted, or its time is up.</summary>
     Over,
 
+    /// <summary>It was over, and the team lets the candidate continue.</summary>
+    Reopened,
+
     /// <summary>The candidate deleted their data on this site, so it can't be started or continued.</summary>
     Withdrawn,
 }
@@ -54,3 +65,8 @@ public enum AttemptState
 /// <param name="Learner">The learner to whom the answers belong.</param>
 /// <param name="Session">The session.</param>
 public sealed record Seat(Guid Learner, Guid Session);
+
+/// <summary>The clock of an attempt.</summary>
+/// <param name="Deadline">When the time runs out.</param>
+/// <param name="LastChange">The latest outage, extension, or reopening, if any.</param>
+public sealed record AttemptClock(DateTimeOffset? Deadline, Evidence? LastChange);

@@ -14,6 +14,12 @@ public sealed record AssessmentResult(double? Points, double? Highest, Immutable
     /// <summary>How many questions the candidate got.</summary>
     public int QuestionCount { get; init; }
 
+    /// <summary>How many of them have a saved answer.</summary>
+    public int Answered { get; init; }
+
+    /// <summary>Whether any typed text arrived after the end.</summary>
+    public bool HasLateText { get; init; }
+
     /// <summary>How many of them are reserved, and so never shown.</summary>
     public int Reserved { get; init; }
 

@@ -50,6 +50,8 @@ public sealed class AssessmentResults
             Session = session,
             Reserved = paper.Items.Count(item => QuestionIds.IsReserved(item.Question.Id)),
             QuestionCount = paper.Items.Length,
+            Answered = paper.Items.Count(item => item.Response is not null),
+            HasLateText = paper.Items.Any(item => item.Uncounted?.Late is not null),
             RanOutOfTime = run.EndedAt(now) == run.Deadline,
         };
         if (terms.Shows != CandidateView.Answers || now < terms.ClosesAt)

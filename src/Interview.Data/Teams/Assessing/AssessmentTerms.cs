@@ -81,7 +81,7 @@ public sealed record AssessmentTerms
 
     /// <summary>The deadline after a new link: the days start over, unless the invitation has longer anyway.</summary>
     public DateTimeOffset? RenewDeadline(DateTimeOffset? deadline, DateTimeOffset now) =>
-        deadline <= (ComputeDeadline(now) ?? now) ? ComputeDeadline(now) : deadline;
+        deadline <= (ComputeDeadline(now) ?? now) || deadline <= OpensAt ? ComputeDeadline(now) : deadline;
 
     /// <summary>Whether an invitation can get this deadline: in the future, while the assessment is open.</summary>
     public bool AllowsDeadline(DateTimeOffset deadline, DateTimeOffset now) =>

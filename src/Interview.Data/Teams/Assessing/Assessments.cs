@@ -73,15 +73,28 @@ public sealed class Assessments
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
-            return row is not null
-                && terms.AreGood
-                && (terms.HasSameRules(row.Terms) || !await work.Db.Candidates
-                    .AnyAsync(candidate => candidate.AssessmentId == assessment && candidate.SessionId != null))
-                && await work.QueryAssessment(assessment).ExecuteUpdateAsync(rows => rows
-                    .SetProperty(it => it.Terms, terms)
-                    .SetProperty(it => it.IsClosed, row.IsClosed && terms.ClosesAt <= work.Now)) == 1
-                && await work.WriteAuditEntry(
-                    TeamAct.ChangedAssessment, assessment, TermsDiff.Compare(row.Terms, terms));
+            if (row is null || !terms.AreGood)
+            {
+                return false;
+            }
+
+            var invited = work.Db.Candidates.Where(candidate => candidate.AssessmentId == assessment);
+            if (!terms.HasSameRules(row.Terms) && await invited.AnyAsync(candidate => candidate.SessionId != null))
+            {
+                return false;
+            }
+
+            await work.QueryAssessment(assessment).ExecuteUpdateAsync(rows => rows
+                .SetProperty(it => it.Terms, terms)
+                .SetProperty(it => it.IsClosed, row.IsClosed && terms.ClosesAt <= work.Now));
+            await work.WriteAuditEntry(TeamAct.ChangedAssessment, assessment, TermsDiff.Compare(row.Terms, terms));
+            if (terms.OpensAt > row.Terms.OpensAt)
+            {
+                var waiting = invited.Where(candidate => candidate.SessionId == null && candidate.Deadline != null);
+                await InvitationStore.Apply(work.Db, waiting, work.Now, invitation => invitation.Reschedule(), work);
+            }
+
+            return true;
         }, cancel);
 
     /// <summary>Makes a link by which anybody can take part, in the place of an earlier one.</summary>

@@ -30,6 +30,12 @@ public sealed record Candidate(
     /// <summary>When they have to start by.</summary>
     public DateTimeOffset Deadline { get; init; }
 
+    /// <summary>When their time runs out, or null before the start.</summary>
+    public DateTimeOffset? AttemptDeadline { get; init; }
+
+    /// <summary>The time that they get if they continue, or null unless the attempt is reopened.</summary>
+    public int? ReopenedMinutes { get; init; }
+
     /// <summary>Whether it's a colleague who tries the questions.</summary>
     public bool IsColleague { get; init; }
 

@@ -1,3 +1,4 @@
+using Interview.Data.Emails;
 using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
 
@@ -20,14 +21,13 @@ public sealed class CandidateApplications
         return await Query(db, user).ToListAsync(cancel);
     }
 
-    /// <summary>Records each withdrawal in its team's audit log. Call it before the learner is deleted.</summary>
-    internal static async Task LogWithdrawals(InterviewDb db, Guid user, DateTimeOffset now)
+    /// <summary>Withdraws and anonymizes the applications of a learner who is being deleted.</summary>
+    internal static async Task Withdraw(InterviewDb db, Guid user, DateTimeOffset now)
     {
-        foreach (var application in await Query(db, user).ToListAsync())
-        {
-            var work = new TeamContext(db, application.CandidateId, application.TeamId, TeamRole.Viewer, now);
-            await work.WriteAuditEntry(TeamAct.WithdrewApplication, application.CandidateId);
-        }
+        await db.LockUser(user);
+        await EmailQueue.DeleteForBrowser(db, user);
+        var rows = db.Candidates.Where(row => row.BrowserId == user);
+        await InvitationStore.Apply(db, rows, now, invitation => invitation.Anonymize());
     }
 
     private static IQueryable<CandidateApplication> Query(InterviewDb db, Guid user) =>

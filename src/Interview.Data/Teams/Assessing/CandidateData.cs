@@ -141,7 +141,7 @@ public sealed class CandidateData
         await WebhookEvents.DeleteForCandidate(db, row);
         var candidate = db.Candidates.Where(candidateRow => candidateRow.Id == row.Id);
         await CandidateInterviews.DeleteTeamHosted(db, candidate);
-        await candidate.ExecuteDeleteAsync();
+        await InvitationStore.Delete(candidate);
     }
 
     /// <summary>Saves the grades under new IDs that don't reveal a timestamp.</summary>

@@ -1,5 +1,6 @@
-using Interview.Data.Emails;
 using Interview.Data.Model;
+using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.Messages;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Assessing;
@@ -8,10 +9,10 @@ namespace Interview.Data.Teams.Assessing;
 public sealed class Candidates
 {
     /// <summary>The most people who can be invited at the same time.</summary>
-    public const int InvitedMost = 1000;
+    public const int MaxInvitations = 1000;
 
     /// <summary>The most extra time, in minutes.</summary>
-    public const int ExtraMost = 24 * 60;
+    public const int MaxExtraMinutes = 24 * 60;
 
     /// <summary>How many a page of <see cref="List"/> has.</summary>
     public const int PageSize = 50;
@@ -52,7 +53,7 @@ public sealed class Candidates
             return await LoadCandidates(work, rows, cancel);
         }, cancel);
 
-    /// <summary>A page of those who aren't ranked: colleagues, and candidates who haven't finished.</summary>
+    /// <summary>A page of colleagues, and of candidates who haven't finished or whose attempt is reopened.</summary>
     /// <param name="user">Who reads.</param>
     /// <param name="organization">Whose assessment it is.</param>
     /// <param name="assessment">The assessment.</param>
@@ -69,8 +70,8 @@ public sealed class Candidates
             }
 
             var ended = work.Db.Sessions.Where(session => session.FinishedAt != null || session.Deadline <= work.Now);
-            var all = QueryInvited(work, assessment)
-                .Where(row => row.IsColleague || !ended.Any(session => session.Id == row.SessionId));
+            var all = QueryInvited(work, assessment).Where(row =>
+                row.IsColleague || row.ReopenedMinutes != null || !ended.Any(session => session.Id == row.SessionId));
             var found = search.Length == 0 ? all : await FilterBySearch(all, search, cancel);
             var count = await found.CountAsync(cancel);
             var shown = Math.Clamp(page, 1, Math.Max(1, (count + PageSize - 1) / PageSize));
@@ -106,93 +107,65 @@ public sealed class Candidates
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
             AreValid(people) && await work.QueryAssessment(assessment).AnyAsync()
-                ? await Add(work, assessment, people, [.. people.Select(_ => LinkKey.Generate())])
+                ? await Add(work, assessment, new(people), [.. people.Select(_ => LinkKey.Generate())])
                 : null, cancel);
 
-    /// <summary>Gives a candidate another link, such as for a lost email; the old one works no more.</summary>
-    /// <returns>The secret part of the link, which is told only here.</returns>
-    public Task<string?> Renew(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
-        {
-            var key = LinkKey.Generate();
-            var isRenewed = await RenewLink(work, candidate, key);
-            return isRenewed && await work.WriteAuditEntry(TeamAct.RenewedInvitation, candidate) ? key : null;
-        }, cancel);
+    /// <summary>Replaces a candidate's link, and restarts their deadline.</summary>
+    /// <returns>The secret part of the new link, which isn't stored.</returns>
+    public async Task<InvitationResult<string>> Renew(
+        Guid user, Guid organization, Guid candidate, CancellationToken cancel = default)
+    {
+        var key = LinkKey.Generate();
+        var outcome = await Apply(user, organization, candidate, invitation => invitation.Renew(key), cancel);
+        return outcome == InvitationOutcome.Succeeded ? key : outcome;
+    }
 
     /// <summary>Withdraws the invitation of a candidate who hasn't started.</summary>
-    public Task<bool> Withdraw(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
-            await ReplaceLink(work, work.QueryCandidate(candidate).Where(row => row.SessionId == null), hash: null)
-            && await work.WriteAuditEntry(TeamAct.WithdrewCandidate, candidate), cancel);
+    public Task<InvitationOutcome> Withdraw(
+        Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
+        Apply(user, organization, candidate, invitation => invitation.Withdraw(), cancel);
 
     /// <summary>Changes the extra time and deadline of a candidate who hasn't started. Null keeps a value.</summary>
-    /// <returns>False if they've started, or a value is out of range.</returns>
-    public Task<bool> UpdateInvitation(
+    public Task<InvitationOutcome> UpdateInvitation(
         Guid user,
         Guid organization,
         Guid candidate,
         int? extraMinutes,
         DateTimeOffset? deadline,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
-        {
-            var unstarted = work.QueryCandidate(candidate).Where(row => row.SessionId == null);
-            if (extraMinutes is < 0 or > ExtraMost || await unstarted.SingleOrDefaultAsync() is not { } before)
-            {
-                return false;
-            }
+        Apply(user, organization, candidate, invitation => invitation.Update(extraMinutes, deadline), cancel);
 
-            var terms = await work.QueryAssessment(before.AssessmentId).Select(row => row.Terms).SingleAsync();
-            var minutes = extraMinutes ?? before.ExtraMinutes;
-            var startBy = deadline?.ToUniversalTime() ?? before.Deadline;
-            var isUpdated = (deadline is not { } time || terms.AllowsDeadline(time, work.Now))
-                && await unstarted.ExecuteUpdateAsync(rows => rows
-                    .SetProperty(row => row.ExtraMinutes, minutes)
-                    .SetProperty(row => row.Deadline, startBy)) == 1;
-            if (isUpdated && minutes != before.ExtraMinutes)
-            {
-                await work.WriteAuditEntry(TeamAct.SetExtraTime, candidate, new AuditDetails
-                {
-                    Detail = $"{minutes}",
-                    Before = $"{before.ExtraMinutes} minutes",
-                    After = $"{minutes} minutes",
-                });
-            }
+    /// <summary>Adds time to a running attempt.</summary>
+    public Task<InvitationOutcome> Extend(
+        Guid user, Guid organization, Guid candidate, int minutes, CancellationToken cancel = default) =>
+        Apply(user, organization, candidate, invitation => invitation.Extend(minutes), cancel);
 
-            if (isUpdated && startBy != before.Deadline)
-            {
-                await work.WriteAuditEntry(TeamAct.SetDeadline, candidate, new AuditDetails
-                {
-                    Before = TermsDiff.FormatTime(terms.ClampDeadline(before.Deadline)),
-                    After = TermsDiff.FormatTime(terms.ClampDeadline(startBy)),
-                });
-            }
-
-            return isUpdated;
-        }, cancel);
+    /// <summary>Lets a candidate continue a finished attempt for some minutes. Zero cancels an unused offer.</summary>
+    public Task<InvitationOutcome> Reopen(
+        Guid user, Guid organization, Guid candidate, int minutes, CancellationToken cancel = default) =>
+        Apply(user, organization, candidate, invitation => invitation.Reopen(minutes), cancel);
 
     /// <summary>Invites people in the transaction of a member, each with the secret part of their link.</summary>
     internal static async Task<IReadOnlyList<CandidateLink>> Add(
-        TeamContext work, Guid assessment, IReadOnlyList<NewCandidate> people, IReadOnlyList<string> keys)
+        TeamContext work, Guid assessmentId, InvitationRequest request, IReadOnlyList<string> keys)
     {
-        var number = await TeamQueries.ReserveNextNumber(work.Db, assessment);
-        var terms = await work.QueryAssessment(assessment).Select(row => row.Terms).SingleAsync();
-        var links = new List<CandidateLink>();
-        foreach (var (person, key) in people.Zip(keys))
-        {
-            var link = new CandidateLink(Guid.CreateVersion7(work.Now), key);
-            links.Add(link);
-            var deadline = person.Deadline ?? terms.ComputeDeadline(work.Now);
-            work.Db.Candidates.Add(CreateRow(link, assessment, number++, person with { Deadline = deadline }));
-        }
-
-        await work.WriteAuditEntry(TeamAct.InvitedCandidates, assessment, $"{people.Count}");
-        return links;
+        var number = await TeamQueries.ReserveNextNumber(work.Db, assessmentId);
+        var assessment = await work.QueryAssessment(assessmentId).SingleAsync();
+        var rows = request.People.Select((person, index) =>
+            Invitation.CreateRow(assessment, number + index, person, keys[index], work.Now) with
+            {
+                IsColleague = request.AreColleagues,
+                AwaitsReminder = request.WantsEmails
+                    && CandidateReminders.IsEarlyEnough(assessment.Terms, work.Now, person.Deadline),
+            }).ToList();
+        await InvitationStore.Add(work.Db, rows);
+        await work.WriteAuditEntry(TeamAct.InvitedCandidates, assessmentId, $"{rows.Count}");
+        return [.. rows.Zip(keys, (row, key) => new CandidateLink(row.Id, key))];
     }
 
     /// <summary>Whether these people can be invited in one batch.</summary>
     internal static bool AreValid(IReadOnlyList<NewCandidate> people) =>
-        people.Count is > 0 and <= InvitedMost && people.All(IsValid);
+        people.Count is > 0 and <= MaxInvitations && people.All(IsValid);
 
     /// <summary>Whether a person can be invited.</summary>
     internal static bool IsValid(NewCandidate person) =>
@@ -200,53 +173,18 @@ public sealed class Candidates
         && person.Name.Length <= MaxNameLength
         && person.Email.Length <= MaxEmailLength
         && NewCandidate.IsExternalId(person.ExternalId)
-        && person.ExtraMinutes is >= 0 and <= ExtraMost;
+        && person.ExtraMinutes is >= 0 and <= MaxExtraMinutes;
 
-    internal static CandidateRow CreateRow(
-        CandidateLink link, Guid assessment, int number, NewCandidate person, Guid? browser = null) =>
-        new()
-        {
-            Id = link.Candidate,
-            AssessmentId = assessment,
-            Number = number,
-            Name = person.Name.Trim(),
-            Email = person.Email.Trim(),
-            ExtraMinutes = person.ExtraMinutes,
-            Deadline = person.Deadline?.ToUniversalTime(),
-            PublishedStatus = InvitationStatus.Invited,
-            ExternalId = person.ExternalId,
-            KeyHash = LinkKey.Hash(link.Key),
-            IsFromOpenLink = browser is not null,
-            BrowserId = browser,
-        };
-
-    /// <summary>Replaces the link, and restarts the deadline. Fails if the candidate deleted their data.</summary>
-    internal static async Task<bool> RenewLink(TeamContext work, Guid candidate, string key)
+    private async Task<InvitationOutcome> Apply(
+        Guid user,
+        Guid organization,
+        Guid candidate,
+        Func<Invitation, InvitationResult<Invitation>> command,
+        CancellationToken cancel)
     {
-        var query = work.QueryCandidate(candidate).Where(row => row.Email != null);
-        if (await query.SingleOrDefaultAsync() is not { } found)
-        {
-            return false;
-        }
-
-        var terms = await work.QueryAssessment(found.AssessmentId).Select(row => row.Terms).SingleAsync();
-        var deadline = terms.RenewDeadline(found.Deadline, work.Now);
-        await query.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Deadline, deadline));
-        return await ReplaceLink(work, query, LinkKey.Hash(key));
-    }
-
-    /// <summary>An email that still waits would bring the link that works no more.</summary>
-    internal static async Task<bool> ReplaceLink(TeamContext work, IQueryable<CandidateRow> candidate, string? hash)
-    {
-        var isReplaced = await candidate.ExecuteUpdateAsync(rows => rows
-            .SetProperty(row => row.KeyHash, hash)
-            .SetProperty(row => row.LockedKey, (byte[]?)null)
-            .SetProperty(row => row.EmailState, (EmailState?)null)) == 1;
-        await work.Db.Emails
-            .Where(row => candidate.Any(candidateRow => candidateRow.Id == row.CandidateId))
-            .Where(row => row.Later == null || row.Later == FollowUpEmailKind.Reminder)
-            .ExecuteDeleteAsync();
-        return isReplaced;
+        var result = await _authorizer.Write(
+            user, organization, TeamRight.Curate, work => InvitationStore.Apply(work, candidate, command), cancel);
+        return result.Outcome;
     }
 
     private static IQueryable<CandidateRow> QueryInvited(TeamContext work, Guid assessment) =>

@@ -20,23 +20,21 @@ public sealed class DeletionRequests
     /// <summary>Asks, as a candidate; said again, it is the same request.</summary>
     /// <param name="key">The secret part of the candidate's link.</param>
     /// <param name="cancel">Stops waiting, not the commit.</param>
-    public Task<bool> Ask(string key, CancellationToken cancel = default) => _transactions.Run(
+    public Task<InvitationOutcome> Ask(string key, CancellationToken cancel = default) => _transactions.Run(
         async db =>
         {
-            var (hash, now) = (LinkKey.Hash(key), _time.GetNow());
-            var own = db.Candidates.Where(row => row.KeyHash == hash);
-            if (await own.Where(row => row.DeletionAskedAt == null)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DeletionAskedAt, now)) == 0)
+            var now = _time.GetNow();
+            var result = await InvitationStore.Apply(
+                db, db.QueryCandidateByLink(key), now, invitation => invitation.RequestDeletion());
+            if (result.Value is { AuditEntries.IsEmpty: false, Row: var candidate })
             {
-                return await own.AnyAsync();
+                var assessment = await db.Assessments.SingleAsync(row => row.Id == candidate.AssessmentId);
+                var work = new TeamContext(db, candidate.Id, assessment.OrganizationId, TeamRole.Viewer, now);
+                await TeamNotifications.NotifyOthers(work, News.DeletionAsked, assessment.Id);
+                await db.SaveChangesAsync();
             }
 
-            var candidate = await own.Select(row => row.Id).SingleAsync();
-            var assessment = await own.Join(db.Assessments, row => row.AssessmentId, row => row.Id, (_, row) => row)
-                .SingleAsync();
-            var work = new TeamContext(db, candidate, assessment.OrganizationId, TeamRole.Viewer, now);
-            await TeamNotifications.NotifyOthers(work, News.DeletionAsked, assessment.Id);
-            return await work.WriteAuditEntry(TeamAct.AskedForDeletion, candidate);
+            return result.Outcome;
         },
         cancel);
 

@@ -1,5 +1,4 @@
 using Interview.Data.Emails;
-using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Assessing;
 
@@ -11,7 +10,7 @@ internal sealed record EncryptedInvitation(byte[] Email, byte[] Key)
         new(queue.Protect(email), queue.ProtectKey(key));
 
     /// <summary>Queues the candidates' invitations in order, if the team's quota allows that many.</summary>
-    /// <param name="work">Who invites; the caller saves.</param>
+    /// <param name="work">Who invites.</param>
     /// <param name="candidates">The candidates.</param>
     /// <param name="invitations">Null where no email can be sent.</param>
     public static async Task<EmailState> Enqueue(
@@ -20,15 +19,18 @@ internal sealed record EncryptedInvitation(byte[] Email, byte[] Key)
         var state = invitations is null ? EmailState.NoServer
             : await InvitationEmails.TryReserveQuota(work, invitations.Count) ? EmailState.Waiting
             : EmailState.OverLimit;
-        await work.Db.Candidates.Where(row => candidates.Contains(row.Id))
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.EmailState, state));
+        var keys = new Dictionary<Guid, byte[]>();
         foreach (var (id, (email, key)) in candidates.Zip(state == EmailState.Waiting ? invitations! : []))
         {
             work.Db.Emails.Add(EmailQueue.CreateRow(email, work.Now, EmailQueue.LifetimeMost, candidate: id));
-            await work.Db.Candidates.Where(row => row.Id == id)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LockedKey, key));
+            keys[id] = key;
         }
 
+        await InvitationStore.Apply(
+            work.Db,
+            work.Db.Candidates.Where(row => candidates.Contains(row.Id)),
+            work.Now,
+            invitation => invitation.RecordEmail(state, keys.GetValueOrDefault(invitation.Row.Id)));
         return state;
     }
 }

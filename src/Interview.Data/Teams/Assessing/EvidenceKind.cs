@@ -14,4 +14,13 @@ public enum EvidenceKind
 
     /// <summary>Text was pasted: its size, not the text; only where the assessment says so.</summary>
     Pasted,
+
+    /// <summary>The site was down, and the time was given back. The size is in seconds.</summary>
+    Outage,
+
+    /// <summary>The team added time to the running attempt. The size is in minutes.</summary>
+    Extended,
+
+    /// <summary>The candidate continued an attempt that the team had reopened. The size is in minutes.</summary>
+    Reopened,
 }

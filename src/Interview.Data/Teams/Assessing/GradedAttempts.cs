@@ -17,12 +17,16 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
     /// <summary>Used instead of a real quiz slug. It also finds attempts whose candidate was anonymized.</summary>
     public static string GetQuizSlug(Guid assessment) => $"{QuizSlugPrefix}{assessment:n}";
 
-    /// <summary>The IDs of an assessment's finished sessions.</summary>
-    public static IQueryable<Guid> QueryFinishedIds(InterviewDb db, Guid assessment, DateTimeOffset now)
+    /// <summary>An assessment's finished sessions.</summary>
+    public static IQueryable<SessionRow> QueryFinished(InterviewDb db, Guid assessment, DateTimeOffset now)
     {
         var quiz = GetQuizSlug(assessment);
-        return QueryFinishedSessions(db, now).Where(row => row.Quiz == quiz).Select(row => row.Id);
+        return QueryFinishedSessions(db, now).Where(row => row.Quiz == quiz);
     }
+
+    /// <summary>The IDs of an assessment's finished sessions.</summary>
+    public static IQueryable<Guid> QueryFinishedIds(InterviewDb db, Guid assessment, DateTimeOffset now) =>
+        QueryFinished(db, assessment, now).Select(row => row.Id);
 
     /// <summary>Loads and grades all attempts, or just one.</summary>
     /// <param name="db">The database.</param>
@@ -144,11 +148,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
     private static async Task<List<AttemptMetadata>> LoadMetadata(
         InterviewDb db, IQueryable<Guid> over, CancellationToken cancel)
     {
-        var sessions = await db.Sessions
-            .Where(row => over.Contains(row.Id))
-            .OrderBy(row => row.Id)
-            .Select(row => new { row.Id, row.StartedAt, row.FinishedAt, row.Deadline })
-            .ToListAsync(cancel);
+        var sessions = await db.Sessions.Where(row => over.Contains(row.Id)).OrderBy(row => row.Id).ToListAsync(cancel);
         var taken = db.Candidates.Where(row => over.Contains(row.SessionId!.Value));
         var candidates = await taken.ToDictionaryAsync(row => row.SessionId!.Value, cancel);
         var reviews = (await taken
@@ -159,17 +159,13 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
                 (candidate, review) => new { candidate.SessionId, review.ReviewerId, review.Marks })
             .ToListAsync(cancel))
             .ToLookup(review => review.SessionId, review => (review.ReviewerId, ReviewMark.Deserialize(review.Marks)));
-        return sessions.ConvertAll(session =>
-        {
-            var isSubmitted = session.FinishedAt < session.Deadline;
-            var end = (isSubmitted ? session.FinishedAt : session.Deadline) ?? session.StartedAt;
-            return new AttemptMetadata(
-                session.Id,
-                candidates.GetValueOrDefault(session.Id),
-                new AttemptTime(session.StartedAt, end).Took,
-                RanOutOfTime: !isSubmitted,
-                [.. reviews[session.Id]]);
-        });
+        return sessions.ConvertAll(session => new AttemptMetadata(
+            session.Id,
+            session.Deadline,
+            candidates.GetValueOrDefault(session.Id),
+            AttemptTime.From(session).Took,
+            RanOutOfTime: !(session.FinishedAt < session.Deadline),
+            [.. reviews[session.Id]]));
     }
 
     private async Task<StoredAttempts> Assemble(

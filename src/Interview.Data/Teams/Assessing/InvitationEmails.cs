@@ -11,7 +11,7 @@ namespace Interview.Data.Teams.Assessing;
 public static class InvitationEmails
 {
     /// <summary>How many within 24 hours: as many as can be invited at the same time.</summary>
-    public const int PerDay = Candidates.InvitedMost;
+    public const int PerDay = Candidates.MaxInvitations;
 
     /// <summary>How many samples of an invitation members can send to themselves within 24 hours.</summary>
     public const int SamplesPerDay = 50;

@@ -15,7 +15,7 @@ internal sealed class InvitationRecord
 
     public required InvitationStatus Status { get; init; }
 
-    /// <summary>The only definition of the status. It becomes a SQL CASE, so callers can filter by it.</summary>
+    /// <summary>Computes <see cref="Invitation.Status"/> as a SQL CASE, so that callers can filter by it.</summary>
     public static IQueryable<InvitationRecord> Query(
         InterviewDb db, IQueryable<CandidateRow> candidates, DateTimeOffset now) =>
         from row in candidates
@@ -52,6 +52,8 @@ internal sealed class InvitationRecord
     {
         Status = Status,
         Deadline = Deadline,
+        AttemptDeadline = Session?.Deadline,
+        ReopenedMinutes = Row.ReopenedMinutes,
         IsColleague = Row.IsColleague,
         ExternalId = Row.ExternalId,
     };

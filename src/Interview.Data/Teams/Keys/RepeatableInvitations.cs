@@ -3,7 +3,6 @@ using System.Text.Json;
 using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Sets;
 using Microsoft.EntityFrameworkCore;
 
@@ -93,14 +92,8 @@ public sealed class RepeatableInvitations
             return new InvitationAnswer(Links: null, IsRepeated: false) { Known = known, Assessment = assessment };
         }
 
-        var links = await Candidates.Add(work, assessment, inviting.People, batch.Keys);
+        var links = await Candidates.Add(work, assessment, inviting, batch.Keys);
         var ids = links.Select(link => link.Candidate).ToList();
-        var terms = await work.QueryAssessment(assessment).Select(row => row.Terms).SingleAsync();
-        var reminded = ids.Where((_, index) => inviting.WantsEmails
-            && CandidateReminders.IsEarlyEnough(terms, work.Now, inviting.People[index].Deadline)).ToList();
-        await work.Db.Candidates.Where(row => ids.Contains(row.Id)).ExecuteUpdateAsync(rows => rows
-            .SetProperty(row => row.IsColleague, inviting.AreColleagues)
-            .SetProperty(row => row.AwaitsReminder, row => reminded.Contains(row.Id)));
         var state =
             inviting.WantsEmails ? await EncryptedInvitation.Enqueue(work, ids, batch.Emails) : (EmailState?)null;
         StoreResponse(work, inviting.Name, new StoredResponse(batch.Body, [.. links], state, assessment));

@@ -54,6 +54,27 @@ internal static class GradeStore
             new AuditDetails { Detail = detail });
     }
 
+    /// <summary>Removes the grades of an answer that has changed, as it can in a reopened attempt.</summary>
+    public static async Task Discard(InterviewDb db, Guid session, int place)
+    {
+        var candidate = db.Candidates.Where(row => row.SessionId == session).Select(row => row.Id);
+        var reviews = db.Reviews.Where(row => candidate.Contains(row.CandidateId));
+        foreach (var review in await reviews.ToListAsync())
+        {
+            var own = reviews.Where(row => row.ReviewerId == review.ReviewerId);
+            var marks = ReviewMark.Deserialize(review.Marks);
+            if (marks is [var only] && only.Place == place && review.Comment.Length == 0)
+            {
+                // A review without grades would mean that the member chose not to grade.
+                await own.ExecuteDeleteAsync();
+                continue;
+            }
+
+            var others = ReviewMark.Serialize(marks.Where(mark => mark.Place != place));
+            await own.ExecuteUpdateAsync(set => set.SetProperty(row => row.Marks, others));
+        }
+    }
+
     /// <summary>Notifies the other graders if these grades differ too much from another reviewer's.</summary>
     private static async Task RequestThirdGrade(TeamContext work, GradedAttempt paper, IReadOnlyList<ReviewMark> marks)
     {

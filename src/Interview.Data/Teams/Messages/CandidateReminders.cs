@@ -77,8 +77,8 @@ public sealed class CandidateReminders
         _transactions.Run(async db =>
         {
             var (id, hash, now) = (read.Id, read.KeyHash, _time.GetNow());
-            if (await QueryAwaitingReminder(db).Where(row => row.Id == id && row.KeyHash == hash)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.AwaitsReminder, false)) == 0)
+            var unchanged = QueryAwaitingReminder(db).Where(row => row.Id == id && row.KeyHash == hash);
+            if (await InvitationStore.ClearReminder(unchanged) == 0)
             {
                 return false;
             }

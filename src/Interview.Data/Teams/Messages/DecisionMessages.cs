@@ -102,11 +102,7 @@ public sealed class DecisionMessages
     private static async Task Notify(TeamContext work, Guid candidate, DecisionLetter letter, byte[]? email)
     {
         var state = email is null ? EmailState.NoServer : EmailState.Waiting;
-        await work.Db.Candidates.Where(row => row.Id == candidate).ExecuteUpdateAsync(rows => rows
-            .SetProperty(row => row.SentDecision, letter.Decision)
-            .SetProperty(row => row.DecisionMessage, letter.Message)
-            .SetProperty(row => row.DecisionSentAt, work.Now)
-            .SetProperty(row => row.DecisionEmailState, state));
+        await InvitationStore.SetSentDecision(work.QueryCandidate(candidate), letter, state, work.Now);
 
         // An earlier decision that is delayed must not arrive after this one.
         await work.Db.Emails.Where(row => row.CandidateId == candidate && row.Later != null).ExecuteDeleteAsync();

@@ -69,20 +69,20 @@ public sealed class InvitationCopies
     /// <param name="candidate">The candidate.</param>
     /// <param name="write">Writes the email, given the secret part of the link.</param>
     /// <param name="cancel">Stops waiting, not the commit.</param>
-    public Task<RenewedLink?> Renew(
+    public Task<InvitationResult<RenewedLink>> Renew(
         Guid user, Guid organization, Guid candidate, Func<string, Email> write, CancellationToken cancel = default)
     {
         var key = LinkKey.Generate();
-        var invitation = EncryptedInvitation.Of(_emails, write(key), key);
-        return _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        var email = EncryptedInvitation.Of(_emails, write(key), key);
+        return _authorizer.Write<InvitationResult<RenewedLink>>(user, organization, TeamRight.Curate, async work =>
         {
-            if (!await Candidates.RenewLink(work, candidate, key))
+            var renewed = await InvitationStore.Apply(work, candidate, invitation => invitation.Renew(key));
+            if (!renewed.Succeeded)
             {
-                return null;
+                return renewed.Outcome;
             }
 
-            var state = await EncryptedInvitation.Enqueue(work, [candidate], [invitation]);
-            await work.WriteAuditEntry(TeamAct.RenewedInvitation, candidate);
+            var state = await EncryptedInvitation.Enqueue(work, [candidate], [email]);
             return new RenewedLink(key, state);
         }, cancel);
     }

@@ -33,21 +33,22 @@ internal static class TeamNotifications
         }
     }
 
-    /// <summary>Reports an invitation that failed or expired, or a candidate who withdrew.</summary>
-    public static async Task NotifyStatus(
-        InterviewDb db, CandidateRow candidate, InvitationStatus status, DateTimeOffset now)
+    /// <summary>Reports invitations that failed or expired, and candidates who withdrew.</summary>
+    public static async Task NotifyStatuses(
+        InterviewDb db, Guid assessmentId, IEnumerable<CandidateRow> candidates, DateTimeOffset now)
     {
-        var kind = status switch
+        var kinds = candidates.Select(candidate => candidate.PublishedStatus switch
         {
             InvitationStatus.Undelivered => News.Undelivered,
             InvitationStatus.Expired => News.Expired,
             InvitationStatus.Withdrawn when candidate.Name is null => News.Withdrew,
             _ => News.None,
-        };
-        if (kind != News.None)
+        }).Where(kind => kind != News.None).ToList();
+        if (kinds.Count > 0)
         {
-            var assessment = await db.Assessments.SingleAsync(row => row.Id == candidate.AssessmentId);
-            Add(db, await QueryMembers(db, assessment.OrganizationId).ToListAsync(), kind, assessment.Id, now);
+            var assessment = await db.Assessments.SingleAsync(row => row.Id == assessmentId);
+            var members = await QueryMembers(db, assessment.OrganizationId).ToListAsync();
+            kinds.ForEach(kind => Add(db, members, kind, assessmentId, now));
             await db.SaveChangesAsync();
         }
     }

@@ -1,4 +1,5 @@
 using Interview.Data.Model;
+using Interview.Data.Outages;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Reports;
@@ -14,15 +15,18 @@ public sealed class CandidateFiles
     private readonly TeamAuthorizer _authorizer;
     private readonly GradedAttempts _papers;
     private readonly WrittenAnswers _written;
+    private readonly SiteHeartbeat _heartbeat;
 
     internal CandidateFiles(
         IDbContextFactory<InterviewDb> contexts,
         TimeProvider time,
         TeamAuthorizer authorizer,
         GradedAttempts papers,
-        WrittenAnswers written)
+        WrittenAnswers written,
+        SiteHeartbeat heartbeat)
     {
         (_contexts, _time, _authorizer, _papers, _written) = (contexts, time, authorizer, papers, written);
+        _heartbeat = heartbeat;
     }
 
     /// <summary>A file, with a note in the log; null while an answer in it waits for the member's marks.</summary>
@@ -124,6 +128,7 @@ public sealed class CandidateFiles
         var view = await LoadCandidateView(work, cancel);
 
         // Who could see a score while typed text still counts could try answers until one fits.
+        await _heartbeat.ConfirmDeadline(row.SessionId, cancel);
         var session = await db.Sessions.SingleOrDefaultAsync(sessionRow => sessionRow.Id == row.SessionId, cancel);
         var showsScore = assessment.Terms.Shows != CandidateView.Nothing && session?.TakesText(work.Now) == false;
         return await Load(
@@ -154,7 +159,7 @@ public sealed class CandidateFiles
         var file = new CandidateFile(
             team.Name, assessment.Terms, row.Number, row.Name, row.Email, row.ExternalId, row.ExtraMinutes)
         {
-            Time = ended is { } end ? new AttemptTime(session!.StartedAt, end) : null,
+            Time = ended is null ? null : AttemptTime.From(session!),
             Score = paper is not null && view.HasScore ? (paper.Points, paper.Highest) : null,
             IsFinal = paper?.IsFinal == true,
             Answers = [.. (paper?.Items ?? []).Select(item => view.ToFiledAnswer(item, saved[item.Place].Max()))],

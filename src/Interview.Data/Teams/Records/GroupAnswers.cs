@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Model;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Writing;
 using Interview.Practice.Hiring;
@@ -47,9 +48,13 @@ public sealed class GroupAnswers
                     && question.Groups.Contains(group, StringComparer.Ordinal))
                 .Select(question => question.GetCounterName(answers[question.Name]))
                 .ToList();
-            if (counters.Count == 0 || counters.Count != answers.Count || await QueryEligibleCandidate(db, key)
-                .Where(row => !row.HasAnsweredGroups)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.HasAnsweredGroups, true)) == 0)
+            if (counters.Count == 0 || counters.Count != answers.Count)
+            {
+                return false;
+            }
+
+            var unanswered = QueryEligibleCandidate(db, key).Where(row => !row.HasAnsweredGroups);
+            if (await InvitationStore.SetSurveyAnswered(unanswered) == 0)
             {
                 return false;
             }

@@ -1,5 +1,6 @@
 using Interview.Data.Code;
 using Interview.Data.Model;
+using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
 using Microsoft.EntityFrameworkCore;
 
@@ -7,10 +8,10 @@ namespace Interview.Data.Teams.Reports;
 
 /// <summary>A value that changes with a finished attempt's answers. Read it before the answers.</summary>
 internal sealed record AnswersVersion(
-    Guid Session, DateTimeOffset? EndedAt, int ScoredAnswers, long? TookMs, long DraftSaves)
+    Guid Session, DateTimeOffset? EndedAt, int ScoredAnswers, long? TookMs, long DraftSaves, int LateDrafts)
 {
-    /// <summary>Covers the grace period for typed text, writes in flight, and clock skew between nodes.</summary>
-    private static readonly TimeSpan LateWriteWindow = TimeSpan.FromMinutes(5);
+    /// <summary>Covers answers that a node is still retrying, writes in flight, and clock skew between nodes.</summary>
+    private static readonly TimeSpan LateWriteWindow = Submission.MaxSaveDelay + TimeSpan.FromMinutes(5);
 
     public static async Task<List<AnswersVersion>> List(
         InterviewDb db, List<Guid> sessions, CancellationToken cancel) => sessions.Count == 0
@@ -21,7 +22,8 @@ internal sealed record AnswersVersion(
                 session.FinishedAt ?? session.Deadline,
                 db.Attempts.Count(row => row.SessionId == session.Id && row.Verdict != StoredVerdicts.Pending),
                 db.Attempts.Where(row => row.SessionId == session.Id).Sum(row => (long?)row.TookMs),
-                db.SessionItems.Where(row => row.SessionId == session.Id).Sum(row => (long)row.DraftNumber)))
+                db.SessionItems.Where(row => row.SessionId == session.Id).Sum(row => (long)row.DraftNumber),
+                db.SessionItems.Count(row => row.SessionId == session.Id && row.DraftLateSeconds != null)))
             .ToListAsync(cancel);
 
     /// <summary>Whether an answer, a verdict, or late text that needs a grade can still arrive.</summary>

@@ -1,3 +1,4 @@
+using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Reports;
@@ -32,9 +33,7 @@ public sealed class AttemptTimes
                 .ToListAsync(cancel);
             return attempts
                 .Where(item => item.Session.EndedAt(work.Now) is not null)
-                .ToDictionary(
-                    item => item.Id,
-                    item => new AttemptTime(item.Session.StartedAt, item.Session.EndedAt(work.Now)!.Value));
+                .ToDictionary(item => item.Id, item => AttemptTime.From(item.Session));
         }, cancel);
 }
 
@@ -43,6 +42,14 @@ public sealed class AttemptTimes
 /// <param name="EndedAt">When they submitted, or their time was up.</param>
 public sealed record AttemptTime(DateTimeOffset StartedAt, DateTimeOffset EndedAt)
 {
-    /// <summary>How long it took.</summary>
-    public TimeSpan Took => EndedAt > StartedAt ? EndedAt - StartedAt : TimeSpan.Zero;
+    /// <summary>How long it took, without outages and the wait for a reopening.</summary>
+    public TimeSpan Took => EndedAt - Paused > StartedAt ? EndedAt - Paused - StartedAt : TimeSpan.Zero;
+
+    private TimeSpan Paused { get; init; }
+
+    internal static AttemptTime From(SessionRow ended) =>
+        new(ended.StartedAt, ended.FinishedAt ?? ended.Deadline ?? ended.StartedAt)
+        {
+            Paused = TimeSpan.FromSeconds(ended.PausedSeconds),
+        };
 }

@@ -10,6 +10,9 @@ internal sealed record AttemptVersion(
 {
     private string Grades { get; init; } = "";
 
+    /// <summary>Changes when the attempt continues after an outage or a reopening.</summary>
+    private DateTimeOffset? Deadline { get; init; }
+
     public static AttemptVersion Of(GradedAttempt attempt)
     {
         var row = attempt.Candidate;
@@ -17,6 +20,7 @@ internal sealed record AttemptVersion(
         return new(attempt.Session, row?.Name, row?.Email, row?.ExternalId, row?.Decision, row?.SentDecision)
         {
             Grades = FormatGrades(reviews),
+            Deadline = attempt.Sitting.Deadline,
         };
     }
 
@@ -25,11 +29,13 @@ internal sealed record AttemptVersion(
         InterviewDb db, Guid assessment, DateTimeOffset now, CancellationToken cancel)
     {
         var versions = await (
-            from session in GradedAttempts.QueryFinishedIds(db, assessment, now)
-            from row in db.Candidates.Where(candidate => candidate.SessionId == session).DefaultIfEmpty()
-            orderby session
-            select new AttemptVersion(session, row.Name, row.Email, row.ExternalId, row.Decision, row.SentDecision))
-            .ToListAsync(cancel);
+            from session in GradedAttempts.QueryFinished(db, assessment, now)
+            from row in db.Candidates.Where(candidate => candidate.SessionId == session.Id).DefaultIfEmpty()
+            orderby session.Id
+            select new AttemptVersion(session.Id, row.Name, row.Email, row.ExternalId, row.Decision, row.SentDecision)
+            {
+                Deadline = session.Deadline,
+            }).ToListAsync(cancel);
         var reviews = await (
             from candidate in db.Candidates
             join review in db.Reviews on candidate.Id equals review.CandidateId

@@ -98,13 +98,12 @@ public sealed class CandidateDecisions
     /// <summary>Saves a decision under an ID, logs it, and notifies the team's systems.</summary>
     internal static async Task<bool> Save(TeamContext work, Guid candidate, Guid id, Decision decision, string reason)
     {
-        var own = work.QueryCandidate(candidate);
-        if (await own.SingleOrDefaultAsync() is not { Decision: var before })
+        var decided = await InvitationStore.Apply(work, candidate, invitation => invitation.Decide(decision, reason));
+        if (decided.Value is not { Row: var row })
         {
             return false;
         }
 
-        await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Decision, decision));
         work.Db.Decisions.Add(new DecisionRow
         {
             CandidateId = candidate,
@@ -114,13 +113,12 @@ public sealed class CandidateDecisions
             Reason = reason,
             At = work.Now,
         });
-        await WebhookEvents.PublishDecision(work, candidate);
+        await work.Db.SaveChangesAsync();
+        await WebhookEvents.Publish(work.Db, WebhookEvents.CandidateDecided, row, work.Now);
 
         // With a decision, one mark for each answer is enough.
         await FinalResultPublisher.FlagCandidate(work, candidate);
-        var after = $"{decision}";
-        var facts = new AuditDetails { Detail = after, Before = $"{before}", After = after, Reason = reason };
-        return await work.WriteAuditEntry(TeamAct.DecidedCandidate, candidate, facts);
+        return true;
     }
 
     private static bool IsValid(Decision decision, string reason) =>

@@ -24,13 +24,21 @@ public sealed record CandidateReport(
 {
     /// <summary>The line, and how sure the score is.</summary>
     public required ScoreScale Scale { get; init; }
+
+    /// <summary>The time that the candidate gets if they continue, or null unless the attempt is reopened.</summary>
+    public int? ReopenedMinutes { get; init; }
 }
 
 /// <summary>Something that happened during an attempt, apart from answers.</summary>
 /// <param name="At">When.</param>
 /// <param name="Kind">What.</param>
-/// <param name="Size">How many characters were pasted; 0 for anything else.</param>
-public sealed record Evidence(DateTimeOffset At, EvidenceKind Kind, int Size);
+/// <param name="Size">The amount that the kind defines, or 0.</param>
+public sealed record Evidence(DateTimeOffset At, EvidenceKind Kind, int Size)
+{
+    /// <summary>The kinds of event that add time to an attempt.</summary>
+    public static IReadOnlyList<EvidenceKind> ClockChanges { get; } =
+        [EvidenceKind.Outage, EvidenceKind.Extended, EvidenceKind.Reopened];
+}
 
 /// <summary>How a member marked a candidate's answers.</summary>
 /// <param name="By">The address of the member; null where the account is gone.</param>

@@ -84,7 +84,7 @@ public sealed class CandidateResults
             .. from session in sessions
                let paper = board.Cohort.Find(session.Id)
                where paper?.Candidate is not null
-               select BuildResult(board, paper, new AttemptTime(session.StartedAt, session.EndedAt(work.Now)!.Value)),
+               select BuildResult(board, paper, AttemptTime.From(session)),
         ];
     }
 }

@@ -34,11 +34,14 @@ public sealed class Openers
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
             var json = places.Count == 0 ? null : JsonSerializer.Serialize(places.Distinct());
-            return places.Count <= Most
-                && await Load(work, candidate, CancellationToken.None) is { } list
-                && places.All(place => list.Answers.Any(item => item.Place == place))
-                && await work.QueryCandidate(candidate)
-                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Openers, json)) == 1;
+            if (places.Count > Most
+                || await Load(work, candidate, CancellationToken.None) is not { } list
+                || !places.All(place => list.Answers.Any(item => item.Place == place)))
+            {
+                return false;
+            }
+
+            return await InvitationStore.SetOpeners(work.QueryCandidate(candidate), json) == 1;
         }, cancel);
 
     /// <summary>What the room of an interview opens with; null for anyone but its interviewer.</summary>

@@ -42,8 +42,7 @@ public sealed class TrackedCandidates
                 _ => await LinkApplication(work, known, application),
             };
 
-            bool HasSameEmail(CandidateRow row) =>
-                string.Equals(row.Email, application.Email, StringComparison.OrdinalIgnoreCase);
+            bool HasSameEmail(CandidateRow row) => row.HasEmail(application.Email);
         }, cancel);
 
     /// <summary>The assessment of a candidate; null for a colleague.</summary>
@@ -56,20 +55,15 @@ public sealed class TrackedCandidates
     /// <summary>Tells the system nothing more about a candidate.</summary>
     public Task<bool> Release(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
-            await work.QueryCandidate(candidate).ExecuteUpdateAsync(rows => rows
-                .SetProperty(row => row.Tracker, (Tracker?)null)
-                .SetProperty(row => row.TrackerAddress, (string?)null)) == 1, cancel);
+            await InvitationStore.ClearTracker(work.QueryCandidate(candidate)) == 1, cancel);
 
     private static async Task<Tracking> LinkApplication(TeamContext work, CandidateRow known, Application application)
     {
         if ((known.Tracker, known.TrackerAddress) != (application.Tracker, application.Address))
         {
             var own = work.QueryCandidate(known.Id);
-            await own.ExecuteUpdateAsync(rows => rows
-                .SetProperty(row => row.ExternalId, application.Id)
-                .SetProperty(row => row.Tracker, application.Tracker)
-                .SetProperty(row => row.TrackerAddress, application.Address)
-                .SetProperty(row => row.ResultDueAt, row => row.IsFinished ? work.Now : row.ResultDueAt));
+            await InvitationStore.SetTracker(own, application);
+            await FinalResultPublisher.FlagCandidate(work, known.Id);
             await work.WriteAuditEntry(TeamAct.TrackedCandidate, known.Id, $"{application.Tracker}");
             var linked = await own.SingleAsync();
             if (linked.ToldResult is not null || linked.PublishedStatus != InvitationStatus.Invited)

@@ -48,8 +48,7 @@ internal sealed class FinalResultPublisher(
 
     private static async Task<bool> Flag(TeamContext work, IQueryable<CandidateRow> candidates)
     {
-        await candidates.Where(row => row.IsFinished)
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ResultDueAt, work.Now));
+        await InvitationStore.SetResultDue(candidates.Where(row => row.IsFinished), work.Now);
         return true;
     }
 
@@ -57,8 +56,7 @@ internal sealed class FinalResultPublisher(
     {
         // Clear the flag first: any change that commits after this sets it again.
         var query = db.Candidates.Where(row => row.Id == candidateId);
-        if (await query.Where(row => row.ResultDueAt != null)
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ResultDueAt, (DateTimeOffset?)null)) == 0)
+        if (await InvitationStore.SetResultDue(query.Where(row => row.ResultDueAt != null), dueAt: null) == 0)
         {
             return false;
         }
@@ -78,7 +76,7 @@ internal sealed class FinalResultPublisher(
             return false;
         }
 
-        await query.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ToldResult, result));
+        await InvitationStore.SetPublishedResult(query, result);
         var type = candidate.ToldResult is null ? WebhookEvents.ResultFinal : WebhookEvents.ResultCorrected;
         await WebhookEvents.Publish(db, type, await query.SingleAsync(), time.GetNow());
         return true;

@@ -1,55 +1,54 @@
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Messages;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Teams.Webhooks;
 
-/// <summary>Notifies webhooks, tracking systems, and members when an invitation's status changes.</summary>
-/// <remarks>
-/// It compares each status with the last one published, so it covers every cause, including the passage of time.
-/// </remarks>
+/// <summary>Publishes the status changes that no command did: passed deadlines, and writes by older nodes.</summary>
 internal sealed class InvitationStatusPublisher(
     ITransactionRunner transactions,
     IDbContextFactory<InterviewDb> contexts,
     TimeProvider time,
     ILogger<InvitationStatusPublisher> log)
 {
+    /// <summary>How often to check every invitation. Only an older node changes a closed one unannounced.</summary>
+    private static readonly TimeSpan FullScanInterval = TimeSpan.FromHours(1);
+
+    private DateTimeOffset _nextFullScan;
+
     public async Task PublishChanges(CancellationToken cancel)
     {
+        var now = time.GetNow();
+        var isFullScan = now >= _nextFullScan;
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        foreach (var id in await QueryChanged(db).Select(invitation => invitation.Row.Id).ToListAsync(cancel))
+        var changed = await InvitationRecord.Query(db, isFullScan ? db.Candidates : QueryActive(db, now), now)
+            .Where(invitation => invitation.Status != invitation.Row.PublishedStatus)
+            .Select(invitation => invitation.Row.Id)
+            .ToListAsync(cancel);
+        foreach (var id in changed)
         {
-            await WorkItem.Run(log, id, () => transactions.Run(work => PublishIfChanged(work, id), cancel), cancel);
+            await WorkItem.Run(log, id, () => transactions.Run(work => Publish(work, id), cancel), cancel);
+        }
+
+        if (isFullScan)
+        {
+            _nextFullScan = now + FullScanInterval;
         }
     }
 
-    private IQueryable<InvitationRecord> QueryChanged(InterviewDb db) =>
-        InvitationRecord.Query(db, db.Candidates.Where(row => !row.IsColleague), time.GetNow())
-            .Where(invitation => invitation.Status != invitation.Row.PublishedStatus);
-
-    private async Task<bool> PublishIfChanged(InterviewDb db, Guid id)
+    /// <summary>The invitations whose status can change with time, or with their assessment's closing date.</summary>
+    internal static IQueryable<CandidateRow> QueryActive(InterviewDb db, DateTimeOffset now)
     {
-        if (await QueryChanged(db).SingleOrDefaultAsync(invitation => invitation.Row.Id == id)
-            is not { Row: var candidate, Status: var status })
-        {
-            return false;
-        }
-
-        // If several nodes see the change, only one updates the row.
-        var isFirst = await db.Candidates.Where(row => row.Id == id && row.PublishedStatus == candidate.PublishedStatus)
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.PublishedStatus, status)) == 1;
-
-        // After an upgrade, old invitations aren't announced, unless a tracking system is still waiting for them.
-        var isNews = candidate is { PublishedStatus: not null } or { Tracker: not null, ToldResult: null };
-        if (isFirst && isNews)
-        {
-            await WebhookEvents.PublishStatus(db, candidate, status, time.GetNow());
-            await TeamNotifications.NotifyStatus(db, candidate, status, time.GetNow());
-        }
-
-        return isFirst;
+        var open = db.Assessments.Where(row => row.Terms.ClosesAt > now).Select(row => row.Id);
+        return db.Candidates.Where(row => row.PublishedStatus == null
+            || row.PublishedStatus == InvitationStatus.Invited
+            || row.PublishedStatus == InvitationStatus.Undelivered
+            || row.PublishedStatus == InvitationStatus.Started
+            || (row.PublishedStatus == InvitationStatus.Expired && open.Contains(row.AssessmentId)));
     }
+
+    private Task<InvitationResult<Invitation>> Publish(InterviewDb db, Guid id) => InvitationStore.Apply(
+        db, db.Candidates.Where(row => row.Id == id), time.GetNow(), invitation => invitation.PublishStatus());
 }

@@ -7,7 +7,7 @@ internal sealed partial class TimedEventService(TimedEvents events, TimeProvider
     : PeriodicService(TimeSpan.FromSeconds(10), time)
 {
     /// <inheritdoc/>
-    protected override Task RunOnce(CancellationToken cancel) => events.Tell(cancel);
+    protected override Task RunOnce(CancellationToken cancel) => events.PublishDue(cancel);
 
     [LoggerMessage(LogLevel.Warning, "Hiring team events are delayed; retrying in a few seconds.")]
     protected override partial void LogFailure(Exception reason);

@@ -1,13 +1,15 @@
 using Interview.Data.Code;
 using Interview.Data.Model;
+using Interview.Data.Outages;
 using Interview.Data.Sessions;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Teams.Webhooks;
 
-/// <summary>Tells what the clock ends: attempts whose time is up, and assessments that are closed by then.</summary>
+/// <summary>Publishes the events that time causes: attempts that time out, and assessments that close.</summary>
 public sealed class TimedEvents
 {
     private readonly ITransactionRunner _transactions;
@@ -15,6 +17,7 @@ public sealed class TimedEvents
     private readonly SessionCode _code;
     private readonly FinalResultPublisher _results;
     private readonly InvitationStatusPublisher _statuses;
+    private readonly SiteHeartbeat _heartbeat;
     private readonly TimeProvider _time;
     private readonly ILogger<TimedEvents> _log;
 
@@ -24,6 +27,7 @@ public sealed class TimedEvents
         SessionCode code,
         FinalResultPublisher results,
         InvitationStatusPublisher statuses,
+        SiteHeartbeat heartbeat,
         TimeProvider time,
         ILogger<TimedEvents> log)
     {
@@ -32,15 +36,17 @@ public sealed class TimedEvents
         _code = code;
         _results = results;
         _statuses = statuses;
+        _heartbeat = heartbeat;
         _time = time;
         _log = log;
     }
 
-    /// <summary>Writes the events of all that has ended by now and was not told yet, and of final results.</summary>
-    public async Task Tell(CancellationToken cancel = default)
+    /// <summary>Publishes the events that are due, including final results.</summary>
+    public async Task PublishDue(CancellationToken cancel = default)
     {
         var now = _time.GetNow();
         var ended = now - TypedAnswers.Grace;
+        await _heartbeat.Beat(cancel);
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var sessions = await db.Candidates
             .Where(row => row.SessionId != null && !row.IsFinished)
@@ -69,7 +75,7 @@ public sealed class TimedEvents
     private async Task FinishAttempt(Guid session, DateTimeOffset now, CancellationToken cancel)
     {
         await _code.Judge(session, cancel);
-        await RunInTransaction(db => WebhookEvents.PublishFinished(db, session, now), cancel);
+        await RunInTransaction(db => AttemptCompletion.TryPublish(db, session, now), cancel);
     }
 
     private Task<bool> CloseAssessment(Guid assessment, DateTimeOffset now, CancellationToken cancel) =>

@@ -1,9 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Interview.Data.Code;
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Trackers;
 using Microsoft.EntityFrameworkCore;
 
@@ -26,32 +24,6 @@ internal static class WebhookEvents
     {
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     };
-
-    /// <summary>Publishes the end of an attempt, once. Ignores sessions that don't belong to a candidate.</summary>
-    /// <returns>False while code in it waits for its verdict: the news would come before the result.</returns>
-    public static async Task<bool> PublishFinished(InterviewDb db, Guid session, DateTimeOffset now)
-    {
-        if (await SessionCode.QueryPending(db, session).AnyAsync())
-        {
-            return false;
-        }
-
-        var candidates = db.Candidates.Where(row => row.SessionId == session);
-        if (await candidates.Where(row => !row.IsFinished).ExecuteUpdateAsync(rows => rows
-            .SetProperty(row => row.IsFinished, true)
-            .SetProperty(row => row.ResultDueAt, now)) == 1)
-        {
-            var candidate = await candidates.SingleAsync();
-            await Publish(db, CandidateFinished, candidate, now);
-            await TeamNotifications.NotifyFinished(db, candidate.Id, now);
-        }
-
-        return true;
-    }
-
-    /// <summary>Publishes a decision that was just saved or reopened.</summary>
-    public static async Task PublishDecision(TeamContext work, Guid candidate) =>
-        await Publish(work.Db, CandidateDecided, await work.QueryCandidate(candidate).SingleAsync(), work.Now);
 
     /// <summary>Publishes that an assessment can no longer be started: once, and again if it was reopened.</summary>
     public static async Task PublishClosed(InterviewDb db, Guid assessment, DateTimeOffset now)
@@ -79,16 +51,23 @@ internal static class WebhookEvents
         return candidate.IsColleague ? Task.CompletedTask : Publish(db, webhooks, type, data, now);
     }
 
-    /// <summary>Publishes an invitation's new status.</summary>
-    public static Task PublishStatus(
-        InterviewDb db, CandidateRow candidate, InvitationStatus status, DateTimeOffset now)
+    /// <summary>Publishes the new statuses of an assessment's invitations.</summary>
+    public static async Task PublishStatuses(
+        InterviewDb db, Guid assessment, IEnumerable<CandidateRow> candidates, DateTimeOffset now)
     {
-        // Don't repeat what candidate.finished has told webhooks, or what the result has told a tracking system.
-        var isFinished = status == InvitationStatus.Finished;
-        var tracker = isFinished && candidate.ToldResult is not null ? null : candidate.Tracker;
-        var webhooks = QueryReceivers(db, candidate.AssessmentId)
-            .Where(row => row.Tracker == null ? !isFinished : row.Tracker == tracker);
-        return Publish(db, webhooks, InvitationUpdated, ToEventData(candidate) with { Status = status }, now);
+        var receivers = await QueryReceivers(db, assessment).ToListAsync();
+        var deliveries = new List<DeliveryRow>();
+        foreach (var candidate in candidates)
+        {
+            // Don't repeat what candidate.finished has told webhooks, or what the result has told a tracking system.
+            var isFinished = candidate.PublishedStatus == InvitationStatus.Finished;
+            var tracker = isFinished && candidate.ToldResult is not null ? null : candidate.Tracker;
+            var data = ToEventData(candidate) with { Status = candidate.PublishedStatus };
+            deliveries.AddRange(receivers.Where(row => row.Tracker == null ? !isFinished : row.Tracker == tracker)
+                .Select(row => CreateDelivery(row.Id, InvitationUpdated, data, now, due: now)));
+        }
+
+        await Enqueue(db, deliveries, now);
     }
 
     /// <summary>Sends a tracking system an event that webhooks don't receive.</summary>
@@ -139,6 +118,12 @@ internal static class WebhookEvents
         InterviewDb db, IQueryable<WebhookRow> receivers, string type, WebhookData data, DateTimeOffset now)
     {
         var webhooks = await receivers.Select(row => row.Id).ToListAsync();
+        await Enqueue(db, webhooks.ConvertAll(webhook => CreateDelivery(webhook, type, data, now, due: now)), now);
+    }
+
+    private static async Task Enqueue(InterviewDb db, List<DeliveryRow> deliveries, DateTimeOffset now)
+    {
+        var webhooks = deliveries.Select(row => row.WebhookId).Distinct().ToList();
         if (webhooks.Count == 0)
         {
             return;
@@ -148,7 +133,7 @@ internal static class WebhookEvents
         await db.Deliveries
             .Where(row => webhooks.Contains(row.WebhookId) && row.CreatedAt <= old && row.DueAt == null)
             .ExecuteDeleteAsync();
-        db.Deliveries.AddRange(webhooks.Select(webhook => CreateDelivery(webhook, type, data, now, due: now)));
+        db.Deliveries.AddRange(deliveries);
         await db.SaveChangesAsync();
     }
 }

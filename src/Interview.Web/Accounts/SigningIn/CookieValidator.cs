@@ -66,7 +66,14 @@ internal sealed class CookieValidator(SignIns signIns, SecondFactorRule rule) : 
         var (http, user) = (context.HttpContext, context.Principal!);
         var isAccepted = http.RequestServices.GetRequiredService<SecondFactorRule>().Accepts(user);
         http.Features.Set(isAccepted && user.GetSignInId() is not null ? AccountCookieFeature.Present : null);
-        if (await http.RequestServices.GetRequiredService<CookieValidator>().IsValid(user))
+        var validator = http.RequestServices.GetRequiredService<CookieValidator>();
+        if (isAccepted && http.GetEndpoint()?.Metadata.GetMetadata<DefersCookieCheckAttribute>() is not null)
+        {
+            http.Features.Set(new DeferredCookieCheck(() => validator.IsValid(user)));
+            return;
+        }
+
+        if (await validator.IsValid(user))
         {
             return;
         }

@@ -65,10 +65,10 @@ internal sealed class ApiInvitationHandler(
 
     private ProblemHttpResult? Validate(IReadOnlyList<CandidateToInvite?> people, AssessmentTerms? terms)
     {
-        if (people.Count is 0 or > Candidates.InvitedMost)
+        if (people.Count is 0 or > Candidates.MaxInvitations)
         {
             return ApiProblems.Create(
-                StatusCodes.Status400BadRequest, $"Send 1 to {Candidates.InvitedMost} candidates.");
+                StatusCodes.Status400BadRequest, $"Send 1 to {Candidates.MaxInvitations} candidates.");
         }
 
         var now = time.GetUtcNow();

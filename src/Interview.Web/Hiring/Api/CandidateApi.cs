@@ -61,27 +61,21 @@ internal static class CandidateApi
         Candidates candidates,
         CancellationToken cancel)
     {
-        if (body is { ExtraMinutes: null, Deadline: null } or { ExtraMinutes: < 0 or > Candidates.ExtraMost })
+        if (body is { ExtraMinutes: null, Deadline: null } or { ExtraMinutes: < 0 or > Candidates.MaxExtraMinutes })
         {
             return ApiProblems.Create(
                 StatusCodes.Status400BadRequest,
-                $"Send extraMinutes, from 0 to {Candidates.ExtraMost}, or a deadline.");
+                $"Send extraMinutes, from 0 to {Candidates.MaxExtraMinutes}, or a deadline.");
         }
 
         var (key, team) = caller;
-        if (await candidates.Find(key, team, assessment, candidate, cancel) is not { } found)
+        if (await candidates.Find(key, team, assessment, candidate, cancel) is null)
         {
             return ApiProblems.NotFound("candidate");
         }
 
-        if (await candidates.UpdateInvitation(key, team, candidate, body.ExtraMinutes, body.Deadline, cancel))
-        {
-            return TypedResults.NoContent();
-        }
-
-        return found.StartedAt is null && body.Deadline is not null
-            ? ApiProblems.Create(StatusCodes.Status400BadRequest, CandidateValidator.InvalidDeadlineMessage)
-            : AlreadyStarted();
+        return ToResult(
+            await candidates.UpdateInvitation(key, team, candidate, body.ExtraMinutes, body.Deadline, cancel));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Withdraw(
@@ -92,13 +86,19 @@ internal static class CandidateApi
             return ApiProblems.NotFound("candidate");
         }
 
-        return await candidates.Withdraw(caller.Key, caller.Team, candidate, cancel)
-            ? TypedResults.NoContent()
-            : AlreadyStarted();
+        return ToResult(await candidates.Withdraw(caller.Key, caller.Team, candidate, cancel));
     }
 
-    private static ProblemHttpResult AlreadyStarted() =>
-        ApiProblems.Create(StatusCodes.Status409Conflict, "This candidate has already started.");
+    private static Results<NoContent, ProblemHttpResult> ToResult(InvitationOutcome outcome)
+    {
+        if (outcome == InvitationOutcome.Succeeded)
+        {
+            return TypedResults.NoContent();
+        }
+
+        var status = InvitationRefusals.GetStatusCode(outcome);
+        return ApiProblems.Create(status, InvitationRefusals.DescribeForTeam(outcome));
+    }
 }
 
 /// <summary>What to change about a candidate.</summary>

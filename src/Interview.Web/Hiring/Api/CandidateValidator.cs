@@ -29,9 +29,9 @@ internal static class CandidateValidator
             yield return new(index, "email", "Send an email address like name@example.org.");
         }
 
-        if (person?.ExtraMinutes is < 0 or > Candidates.ExtraMost)
+        if (person?.ExtraMinutes is < 0 or > Candidates.MaxExtraMinutes)
         {
-            yield return new(index, "extraMinutes", $"Send 0 to {Candidates.ExtraMost} minutes.");
+            yield return new(index, "extraMinutes", $"Send 0 to {Candidates.MaxExtraMinutes} minutes.");
         }
 
         if (!NewCandidate.IsExternalId(person?.ExternalId))

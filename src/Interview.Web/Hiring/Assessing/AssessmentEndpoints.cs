@@ -4,6 +4,7 @@ using Interview.Data.Visitors;
 using Interview.Web.Accounts.Forms;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Visitors;
+using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Hiring.Assessing;
@@ -19,20 +20,11 @@ internal static class AssessmentEndpoints
     /// <summary>Receives events other than answers during an attempt.</summary>
     public const string EvidenceUrl = "/assess/evidence";
 
-    /// <summary>Added to the URL when the form lacks a name or an email address.</summary>
-    public const string MissingPersonCode = "person";
-
-    /// <summary>Added to the URL when the public link accepts no more candidates.</summary>
-    public const string LinkFullCode = "full";
-
-    /// <summary>Added to the URL when the selected extra time is no longer offered.</summary>
-    public const string NotStartedCode = "start";
-
     public static void MapAssessmentEndpoints(this IEndpointRouteBuilder routes)
     {
         routes.MapPost("/assess/{key}/enroll", Enroll);
         routes.MapPost("/assess/{key}/start", Start);
-        routes.MapPost("/assess/{key}/move", SwitchBrowser);
+        routes.MapPost("/assess/{key}/move", Continue);
         routes.MapPost("/assess/{key}/delete", RequestDeletion);
         routes.MapPost(EvidenceUrl, RecordEvidence);
     }
@@ -40,6 +32,9 @@ internal static class AssessmentEndpoints
     /// <summary>The URL of a link's page, which covers everything from invitation to result.</summary>
     /// <param name="key">The secret part of the link.</param>
     public static string GetUrl(string key) => $"/assess/{Uri.EscapeDataString(key)}";
+
+    private static RedirectHttpResult Redirect(string key, InvitationOutcome outcome) => TypedResults.LocalRedirect(
+        outcome == InvitationOutcome.Succeeded ? GetUrl(key) : $"{GetUrl(key)}?problem={outcome}");
 
     /// <summary>Leads from the public link to one that is only this person's.</summary>
     private static async Task<IResult> Enroll(
@@ -52,12 +47,12 @@ internal static class AssessmentEndpoints
     {
         if (!EmailedNames.IsPlain(name) || name.Length > MaxNameLength || EmailAddress.Parse(email) is not { } address)
         {
-            return TypedResults.LocalRedirect($"{GetUrl(key)}?problem={MissingPersonCode}");
+            return Redirect(key, InvitationOutcome.InvalidPerson);
         }
 
         var browser = await context.EnsureVisitor(visitors);
         var own = await links.Enroll(key, browser, name, address, context.RequestAborted);
-        return TypedResults.LocalRedirect(own is null ? $"{GetUrl(key)}?problem={LinkFullCode}" : GetUrl(own));
+        return Redirect(own.Value ?? key, own.Outcome);
     }
 
     /// <summary>Starts the clock. Where that can't be, the page says why.</summary>
@@ -66,16 +61,15 @@ internal static class AssessmentEndpoints
     {
         var minutes = FormText.ParseInt(extra) ?? 0;
         var started = await seats.Start(key, await context.EnsureVisitor(visitors), minutes, context.RequestAborted);
-        return TypedResults.LocalRedirect(
-            started is null && minutes != 0 ? $"{GetUrl(key)}?problem={NotStartedCode}" : GetUrl(key));
+        return Redirect(key, started.Outcome);
     }
 
-    /// <summary>Continues the attempt in this browser and ends it in the previous one.</summary>
-    private static async Task<IResult> SwitchBrowser(
+    /// <summary>Continues a running or reopened attempt in this browser, and ends it in the previous one.</summary>
+    private static async Task<IResult> Continue(
         string key, [FromForm] string? _, AssessmentSeats seats, VisitorAccounts visitors, HttpContext context)
     {
-        await seats.Move(key, await context.EnsureVisitor(visitors), context.RequestAborted);
-        return TypedResults.LocalRedirect(GetUrl(key));
+        var continued = await seats.Continue(key, await context.EnsureVisitor(visitors), context.RequestAborted);
+        return Redirect(key, continued.Outcome);
     }
 
     /// <summary>Asks the team to delete the candidate's data.</summary>

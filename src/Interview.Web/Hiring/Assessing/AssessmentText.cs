@@ -1,4 +1,5 @@
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Reports;
 using Interview.Playback.Formatting;
 using Interview.Web.Shared.Controls;
 
@@ -74,16 +75,15 @@ internal static class AssessmentText
             _ => null,
         };
 
-    /// <summary>
-    /// Explains why someone couldn't participate, based on the code in the URL. Null if there was no problem.
-    /// </summary>
-    public static string? DescribeProblem(string? problem, string organization) => problem switch
-    {
-        AssessmentEndpoints.MissingPersonCode => "Enter your name, and an email address like name@example.org.",
-        AssessmentEndpoints.NotStartedCode => "The clock hasn't started. Check the terms and your time, and try again.",
-        AssessmentEndpoints.LinkFullCode => $"This assessment is full. Ask {organization} for a link of your own.",
-        _ => null,
-    };
+    /// <summary>Says what the database holds, which may be less than the candidate entered.</summary>
+    public static string DescribeSavedAnswers(AssessmentResult result, string team) =>
+        $"{team} has your answers to {result.Answered} of {FormatCount(result.QuestionCount, "question")}."
+        + (result.HasLateText ? " Some text reached us after the end. The team can read it, marked as late." : "");
+
+    /// <summary>Tells a candidate why their clock has changed.</summary>
+    public static string DescribeClockChange(Evidence change) => change.Kind == EvidenceKind.Outage
+        ? $"The site was down for {TimeText.FormatDuration(TimeSpan.FromSeconds(change.Size))}. You got that time back."
+        : $"The team gave you {FormatCount(change.Size, "more minute")}.";
 
     private static string FormatCount(int count, string noun) =>
         $"{Numbers.FormatCount(count)} {noun}{(count == 1 ? "" : "s")}";

@@ -1,14 +1,16 @@
 using Interview.Data.Teams.Assessing;
+using Interview.Web.Shared;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Hiring.Inviting;
 
-/// <summary>Idempotent endpoints that withdraw an invitation or close a public link.</summary>
+/// <summary>Idempotent endpoints that withdraw an invitation, reopen an attempt, or close a public link.</summary>
 internal static class CandidateEndpoints
 {
     public static void MapCandidates(this IEndpointRouteBuilder team)
     {
         team.MapPost("/assessments/{assessment:guid}/candidates/withdraw", Withdraw);
+        team.MapPost("/assessments/{assessment:guid}/candidates/{candidate:guid}/report/reopen", Reopen);
         team.MapPost("/assessments/{assessment:guid}/candidates/close", ClosePublicLink);
     }
 
@@ -20,8 +22,38 @@ internal static class CandidateEndpoints
             return TypedResults.NotFound();
         }
 
-        await candidates.Withdraw(context.GetMemberId(), organization, id);
-        return TypedResults.LocalRedirect(GetListUrl(organization, assessment, context));
+        var outcome = await candidates.Withdraw(context.GetMemberId(), organization, id);
+        var query = QueryString.Create(context.Request.Query.Where(parameter => parameter.Key != "problem"));
+        if (outcome != InvitationOutcome.Succeeded)
+        {
+            query = query.Add("problem", $"{outcome}");
+        }
+
+        return TypedResults.LocalRedirect($"/teams/{organization}/assessments/{assessment}{query}#invited");
+    }
+
+    private static async Task<IResult> Reopen(
+        Guid organization,
+        Guid assessment,
+        Guid candidate,
+        [FromForm] string? minutes,
+        Candidates candidates,
+        HttpContext context)
+    {
+        var outcome =
+            await candidates.Reopen(context.GetMemberId(), organization, candidate, FormText.ParseInt(minutes) ?? -1);
+        var list = $"/teams/{organization}/assessments/{assessment}";
+        var report = $"{list}/candidates/{candidate}/report";
+        return outcome switch
+        {
+            InvitationOutcome.NotFound => TypedResults.NotFound(),
+            InvitationOutcome.Succeeded => TypedResults.LocalRedirect($"{report}#reopen-heading"),
+            InvitationOutcome.InvalidMinutes or InvitationOutcome.AlreadyDecided =>
+                TypedResults.LocalRedirect($"{report}?problem={outcome}#reopen-heading"),
+
+            // The report, or its form, is gone.
+            _ => TypedResults.LocalRedirect($"{list}?problem={outcome}#invited"),
+        };
     }
 
     private static async Task<IResult> ClosePublicLink(
@@ -30,7 +62,4 @@ internal static class CandidateEndpoints
         var isDone = await assessments.CloseToAll(context.GetMemberId(), organization, assessment);
         return isDone.RedirectOrNotFound($"/teams/{organization}/assessments/{assessment}/invite");
     }
-
-    private static string GetListUrl(Guid organization, Guid assessment, HttpContext context) =>
-        $"/teams/{organization}/assessments/{assessment}{context.Request.QueryString}#invited";
 }

@@ -10,13 +10,16 @@ public sealed partial class CandidateTable
 {
     private CandidateList? _list;
     private SentInvitations? _renewed;
+    private InvitationOutcome? _refusal;
 
     [Parameter, EditorRequired] public required Organization Team { get; set; }
     [Parameter, EditorRequired] public required Assessment Assessment { get; set; }
 
     [SupplyParameterFromQuery(Name = "q")] private string? Search { get; set; }
     [SupplyParameterFromQuery] private string? ListPage { get; set; }
+    [SupplyParameterFromQuery] private string? Problem { get; set; }
     [SupplyParameterFromForm(FormName = "renew", Name = "candidate")] private Guid? RenewedId { get; set; }
+    [SupplyParameterFromForm(FormName = "extra", Name = "candidate")] private string? EditedId { get; set; }
     [CascadingParameter] private HttpContext Context { get; set; } = null!;
     [Inject] private Candidates Candidates { get; set; } = null!;
     [Inject] private InvitationSender Invitations { get; set; } = null!;
@@ -24,6 +27,13 @@ public sealed partial class CandidateTable
     [Inject] private TimeProvider Time { get; set; } = null!;
 
     private Guid User => Context.GetMemberId();
+
+    private string? RefusalText => (_refusal ?? InvitationRefusals.Parse(Problem)) is { } refusal
+        ? $"Nothing changed. {InvitationRefusals.DescribeForTeam(refusal)}"
+        : null;
+
+    /// <summary>A posted form shows its outcome here, even if the last candidate has just left the list.</summary>
+    private bool IsHidden => _list?.Invited == 0 && RefusalText is null && EditedId is null;
 
     private string WithdrawUrl =>
         $"/teams/{Team.Id}/assessments/{Assessment.Id}/candidates/withdraw{Context.Request.QueryString}";
@@ -33,17 +43,23 @@ public sealed partial class CandidateTable
     private async Task LoadData() =>
         _list = await Candidates.List(User, Team.Id, Assessment.Id, Search?.Trim() ?? "", Pager.ParsePage(ListPage));
 
-    private string GetUrl(string name, string? value) => $"{Navigation.WithQueryValue(name, value)}#invited";
+    private string GetUrl(string name, string? value)
+    {
+        var changes = new Dictionary<string, object?>(StringComparer.Ordinal) { ["problem"] = null, [name] = value };
+        return $"/{Navigation.ToBaseRelativePath(Navigation.GetUriWithQueryParameters(changes))}#invited";
+    }
 
-    private bool CanRenew(Candidate candidate) => candidate is { EndedAt: null, Name: not null }
+    private bool CanRenew(Candidate candidate) =>
+        candidate is { EndedAt: null, Name: not null } or { ReopenedMinutes: not null }
         && (candidate.StartedAt is not null || Time.GetUtcNow() < Assessment.Terms.ClosesAt);
 
     private async Task RenewLink()
     {
-        if (await Candidates.Find(User, Team.Id, Assessment.Id, RenewedId ?? Guid.Empty) is { } candidate)
-        {
-            _renewed = await Invitations.Renew(User, Team, Assessment, candidate, Context.Request);
-            await LoadData();
-        }
+        var result = await Candidates.Find(User, Team.Id, Assessment.Id, RenewedId ?? Guid.Empty) is { } candidate
+            ? await Invitations.Renew(User, Team, Assessment, candidate, Context.Request)
+            : InvitationOutcome.NotFound;
+        _renewed = result.Value;
+        _refusal = result.Succeeded ? null : result.Outcome;
+        await LoadData();
     }
 }

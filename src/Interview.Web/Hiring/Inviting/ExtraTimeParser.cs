@@ -22,7 +22,7 @@ internal static partial class ExtraTimeParser
 
         var number = int.Parse(read.Groups["number"].ValueSpan, CultureInfo.InvariantCulture);
         var minutes = read.Groups["percent"].Success ? ((limitMinutes * number) + 99) / 100 : number;
-        return minutes <= Candidates.ExtraMost ? minutes : null;
+        return minutes <= Candidates.MaxExtraMinutes ? minutes : null;
     }
 
     [GeneratedRegex(

@@ -74,8 +74,8 @@ internal sealed class InvitationSender(
         return answer;
     }
 
-    /// <summary>Gives a candidate a new link, and emails it if the old one was emailed. Null if refused.</summary>
-    public async Task<SentInvitations?> Renew(
+    /// <summary>Gives a candidate a new link, and emails it if the old one was emailed.</summary>
+    public async Task<InvitationResult<SentInvitations>> Renew(
         Guid user, Organization team, Assessment assessment, Candidate candidate, HttpRequest request)
     {
         if (CanSend && candidate.EmailState is not null)
@@ -85,21 +85,21 @@ internal sealed class InvitationSender(
 
         var offer = await LoadOffer(user, team, assessment);
         var person = candidate.ToRenewed(assessment.Terms, time.GetUtcNow());
-        return await candidates.Renew(user, team.Id, candidate.Id) is { } key
-            ? new(assessment.Id, [Compose(offer, person, key, request)], Emails: null)
-            : null;
+        var result = await candidates.Renew(user, team.Id, candidate.Id);
+        return result.Map(key => new SentInvitations(assessment.Id, [Compose(offer, person, key, request)], null));
     }
 
-    /// <summary>Gives a candidate a new link, and emails it. Null if refused.</summary>
-    public async Task<SentInvitations?> Resend(
+    /// <summary>Gives a candidate a new link, and emails it.</summary>
+    public async Task<InvitationResult<SentInvitations>> Resend(
         Guid user, Organization team, Assessment assessment, Candidate candidate, HttpRequest request)
     {
         var offer = await LoadOffer(user, team, assessment);
         var person = candidate.ToRenewed(assessment.Terms, time.GetUtcNow());
-        var link = await copies.Renew(
+        var result = await copies.Renew(
             user, team.Id, candidate.Id, key => CandidateEmails.BuildInvitation(offer, person, GetUrl(key, request)));
         outbox.Signal();
-        return link is null ? null : new(assessment.Id, [Compose(offer, person, link.Key, request)], link.Email);
+        return result.Map(link =>
+            new SentInvitations(assessment.Id, [Compose(offer, person, link.Key, request)], link.Email));
     }
 
     /// <summary>Emails the member what a candidate would get, without a link, and returns a status message.</summary>

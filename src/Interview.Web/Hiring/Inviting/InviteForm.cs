@@ -21,10 +21,10 @@ public sealed class InviteForm
     public static InviteForm Empty => new() { Extra = "0", Send = "on" };
 
     public static string InvalidMinutesMessage { get; } =
-        $"Enter the extra time in minutes, from 0 to {Candidates.ExtraMost}.";
+        $"Enter the extra time in minutes, from 0 to {Candidates.MaxExtraMinutes}.";
 
     public static string TooLongMessage =>
-        $"You can invite up to {Numbers.FormatCount(Candidates.InvitedMost)} people at a time.";
+        $"You can invite up to {Numbers.FormatCount(Candidates.MaxInvitations)} people at a time.";
 
     /// <summary>Names and addresses.</summary>
     public string? People { get; set; }
@@ -93,10 +93,10 @@ public sealed class InviteForm
     public static int? ParseMinutes(string? text) =>
         string.IsNullOrEmpty(text) ? 0
         : int.TryParse(text, CultureInfo.InvariantCulture, out var minutes)
-            && minutes is >= 0 and <= Candidates.ExtraMost ? minutes
+            && minutes is >= 0 and <= Candidates.MaxExtraMinutes ? minutes
         : null;
 
-    public static bool IsTooLong(InviteeList list) => list.People.Length > Candidates.InvitedMost;
+    public static bool IsTooLong(InviteeList list) => list.People.Length > Candidates.MaxInvitations;
 
     /// <summary>Ties a choice to the texts that it was made for.</summary>
     public static string Hash(IEnumerable<string> texts) =>

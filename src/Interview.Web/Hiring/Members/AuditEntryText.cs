@@ -2,6 +2,8 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
+using Interview.Web.Shared;
+using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Hiring.Members;
 
@@ -70,6 +72,8 @@ internal static class AuditEntryText
     public static string DescribeActor(AuditEntry entry) => entry switch
     {
         { By: { } name } => name,
+        { Act: TeamAct.CompensatedForOutage } => "Automatically",
+        { Act: TeamAct.ResumedAttempt } => "A candidate",
         { Act: TeamAct.AskedForDeletion or TeamAct.ChoseExtraTime or TeamAct.WithdrewApplication } => "A candidate",
         { Act: TeamAct.DeletedOnDate } => "Automatically",
         { Act: TeamAct.RestoredBackup } => "The site's operator",
@@ -139,6 +143,13 @@ internal static class AuditEntryText
         TeamAct.WithdrewCandidate => "Withdrew a candidate's invitation",
         TeamAct.SetDeadline => "Changed a candidate's deadline",
         TeamAct.WithdrewApplication => "Withdrew by deleting their data",
+        TeamAct.ExtendedAttempt => $"Added {entry.Detail} min to a running attempt",
+        TeamAct.ReopenedAttempt when entry.Detail == "0" => "Canceled the reopening of an attempt",
+        TeamAct.ReopenedAttempt => $"Reopened an attempt for {entry.Detail} min",
+        TeamAct.ResumedAttempt => "Continued a reopened attempt",
+        TeamAct.CompensatedForOutage when FormText.ParseInt(entry.Detail) is { } seconds =>
+            $"Gave back {TimeText.FormatDuration(TimeSpan.FromSeconds(seconds))} lost to an outage",
+        TeamAct.CompensatedForOutage => "Moved a deadline that passed during an outage",
         TeamAct.AddedInterview => "Added an interview to a candidate's report",
         TeamAct.DecidedCandidate => "Decided on a candidate",
         TeamAct.DeletedCandidate => "Deleted a candidate's data",

@@ -26,7 +26,7 @@ internal static class CandidateFileText
             (answer, place) => BuildSection(file, $"{place + 1}. {answer.Title}", DescribeAnswer(answer))),
         .. BuildSection(
             file, "Recorded events", file.Evidence.Select(
-                evidence => (TimeText.FormatDateTime(evidence.At), (string?)DescribeEvidence(evidence)))),
+                evidence => (TimeText.FormatDateTime(evidence.At), (string?)EvidenceText.Describe(evidence)))),
         .. BuildSection(file, "Comments and decisions", DescribeEvaluations(file)),
         .. BuildSection(file, "Who got the data", DescribeRecipients(file)),
     ];
@@ -126,14 +126,6 @@ internal static class CandidateFileText
         (_, nameof(Download.Table)) => "The points were downloaded without names",
         (_, nameof(Download.Log)) => "The audit log was downloaded",
         _ => "Names and scores were downloaded",
-    };
-
-    private static string DescribeEvidence(Evidence evidence) => evidence.Kind switch
-    {
-        EvidenceKind.MovedDevice => "Continued on another device",
-        EvidenceKind.LeftPage => "Left the page",
-        EvidenceKind.CameBack => "Came back to the page",
-        _ => $"Pasted {Numbers.FormatCount(evidence.Size)} characters",
     };
 
     private static string FormatByline(string? member) => member is null ? "" : $", by {member}";

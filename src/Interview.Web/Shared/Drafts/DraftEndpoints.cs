@@ -23,6 +23,10 @@ internal static class DraftEndpoints
     private static readonly JsonSerializerOptions RelaxedJsonOptions =
         new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
+    public static IServiceCollection AddDrafts(this IServiceCollection services) => services
+        .AddSingleton<PendingAnswers>()
+        .AddHostedService(provider => provider.GetRequiredService<PendingAnswers>());
+
     public static void MapDrafts(this IEndpointRouteBuilder routes)
     {
         routes.MapPut("/drafts/form", WriteForm).WithMetadata(SizeLimit);
@@ -42,6 +46,19 @@ internal static class DraftEndpoints
     public static string SerializeFields(Dictionary<string, string[]> fields) =>
         fields.Count == 0 ? "" : JsonSerializer.Serialize(fields, RelaxedJsonOptions);
 
+    /// <summary>Creates the function that turns a typed text into a submission for its question.</summary>
+    public static Func<Question, string, string> CreateReader(string text)
+    {
+        // The transaction runs elsewhere, where numbers aren't read as this visitor writes them.
+        var numbers = TypedNumber.Normalize(text);
+        return (question, typed) => question switch
+        {
+            OpenQuestion => OpenQuestion.Submission(found: "", typed),
+            CodeQuestion => typed,
+            _ => numbers,
+        };
+    }
+
     private static async Task<IResult> WriteForm(
         string name, DraftChange change, FormDrafts drafts, VisitorAccounts visitors, HttpContext context)
     {
@@ -58,8 +75,9 @@ internal static class DraftEndpoints
             : DraftChange.TooLarge;
     }
 
+    [DefersCookieCheck]
     private static async Task<IResult> WriteAnswer(
-        Guid session, int place, DraftChange change, TypedAnswers answers, HttpContext context)
+        Guid session, int place, DraftChange change, TypedAnswers answers, PendingAnswers pending, HttpContext context)
     {
         var gaps = change.GetValues("answer");
         var text = gaps is [var item]
@@ -70,19 +88,16 @@ internal static class DraftEndpoints
             return DraftChange.TooLarge;
         }
 
-        // The transaction runs elsewhere, where numbers aren't read as this visitor writes them.
-        var numbers = TypedNumber.Normalize(text);
-        return context.User.GetVisitorId() is { } user
-            && await answers.Write(user, session, place, new Draft(text, change.Number), ToSubmission) is { } standing
-            ? DraftChange.CreateResponse(text, standing, ToFields)
-            : TypedResults.NotFound();
-
-        string ToSubmission(Question question, string typed) => question switch
+        if (context.User.GetVisitorId() is not { } user || context.Features.Get<DeferredCookieCheck>() is not { } check)
         {
-            OpenQuestion => OpenQuestion.Submission(found: "", typed),
-            CodeQuestion => typed,
-            _ => numbers,
-        };
+            return TypedResults.NotFound();
+        }
+
+        var draft = new Draft(text, change.Number);
+        var reader = CreateReader(text);
+        var standing = await pending.Save((user, session, place), text, async receivedAt =>
+            await check.IsValid() ? await answers.Write(user, session, place, draft, reader, receivedAt) : null);
+        return standing is null ? TypedResults.NotFound() : DraftChange.CreateResponse(text, standing, ToFields);
 
         object ToFields(string other) =>
             new { Answer = gaps.Length > 1 ? other.Split(ClozeQuestion.Separator) : [other] };

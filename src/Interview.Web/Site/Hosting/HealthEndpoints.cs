@@ -25,6 +25,9 @@ internal static class HealthEndpoints
         routes.MapHealthChecks("/healthz", new() { Predicate = check => check.Name == Store }).ShortCircuit();
         routes.MapHealthChecks("/healthz/live", new() { Predicate = _ => false }).ShortCircuit();
         routes.MapHealthChecks("/healthz/ready").ShortCircuit();
+
+        // Pages ask this before they reload. A candidate's clock is running again, so they can't wait for search.
+        routes.MapHealthChecks("/healthz/pages", new() { Predicate = check => check.Name != "search" }).ShortCircuit();
     }
 
     /// <summary>Unhealthy until search is ready, shortly after startup.</summary>

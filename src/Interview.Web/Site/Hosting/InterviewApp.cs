@@ -51,6 +51,7 @@ internal static class InterviewApp
             .AddInterviewData(builder.Configuration.GetDatabaseOptions())
             .AddHttpContextAccessor()
             .AddVisitors()
+            .AddDrafts()
             .AddAccounts(builder.Configuration, builder.Environment)
             .AddCircuitLimits()
             .AddFeatures(builder.Configuration)

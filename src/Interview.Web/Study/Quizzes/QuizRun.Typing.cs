@@ -1,6 +1,7 @@
 using Interview.Data.Sessions;
 using Interview.Questions.Kinds.Open;
 using Interview.Web.Library.Answering;
+using Interview.Web.Shared.Drafts;
 
 namespace Interview.Web.Study.Quizzes;
 
@@ -33,6 +34,17 @@ public sealed partial class QuizRun
         await Enqueue(LoadSession);
         return Session.Items[index].Draft?.Text;
     }
+
+    /// <summary>Counts text that arrived late, if the session is running again: its field shows it as saved.</summary>
+    public Task CountLateText() => Enqueue(async () =>
+    {
+        foreach (var item in Session.Items.Where(item => item.Uncounted?.Late is not null && !IsFinished))
+        {
+            var reader = DraftEndpoints.CreateReader(item.Draft!.Text);
+            await _retries.Run(() => typed.Write(user, Session.Id, item.Index, item.Draft, reader));
+            await ReloadAndShow();
+        }
+    });
 
     private async Task SaveConfidenceAndTime()
     {

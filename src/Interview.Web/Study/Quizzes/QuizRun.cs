@@ -14,7 +14,6 @@ public sealed partial class QuizRun(
     QuizSessions sessions, TypedAnswers typed, PracticeSessions practice, TimeProvider time, Guid user, Session session)
 {
     private readonly DatabaseRetryPolicy _retries = new(time);
-    private Task _last = Task.CompletedTask;
     private long _shownAt = time.GetTimestamp();
 
     /// <summary>The session as last read or changed here.</summary>
@@ -80,28 +79,28 @@ public sealed partial class QuizRun(
     };
 
     /// <summary>Sets an item's selected or typed answer. An exam saves it immediately.</summary>
-    public Task SetDraft(int index, string draft) => Enqueue(index, async () =>
+    public Task SetDraft(int index, string draft) => EnqueueAnswer(index, async () =>
     {
         Draft = IsTypingExam ? Draft : draft;
         await SaveExamAnswer();
     });
 
     /// <summary>Checks or unchecks one of several checkboxes.</summary>
-    public Task ToggleOption(int index, int place) => Enqueue(index, async () =>
+    public Task ToggleOption(int index, int place) => EnqueueAnswer(index, async () =>
     {
         Draft = OptionPositions.Toggle(Draft, place);
         await SaveExamAnswer();
     });
 
     /// <summary>Sets the value of one of several inputs.</summary>
-    public Task SetAnswerPart(int index, AnswerPart part) => Enqueue(index, async () =>
+    public Task SetAnswerPart(int index, AnswerPart part) => EnqueueAnswer(index, async () =>
     {
         Draft = IsTypingExam ? Draft : AnswerParts.WithPart(Item.Question, Draft, part);
         await SaveExamAnswer();
     });
 
     /// <summary>Sets the learner's confidence. An exam saves it with the answer.</summary>
-    public Task SetConfidence(int index, Certainty certainty) => Enqueue(index, async () =>
+    public Task SetConfidence(int index, Certainty certainty) => EnqueueAnswer(index, async () =>
     {
         Certainty = certainty;
         await (IsTypingExam ? SaveConfidenceAndTime() : SaveExamAnswer());
@@ -159,23 +158,22 @@ public sealed partial class QuizRun(
     /// <summary>Reads the session again: its time may be up, or another tab may have gone on.</summary>
     public Task Reload() => Enqueue(ReloadAndShow);
 
-    /// <summary>Drops work meant for an item that's no longer shown.</summary>
-    private Task Enqueue(int index, Func<Task> work) =>
-        Enqueue(() => index == Index && !IsFinished ? work() : Task.CompletedTask);
-
-    /// <summary>
-    /// Runs events one at a time, because they can arrive while an earlier one is waiting for the database.
-    /// </summary>
-    private Task Enqueue(Func<Task> work)
+    /// <summary>Ends the session at its deadline, unless that has moved.</summary>
+    public Task FinishIfExpired() => Enqueue(async () =>
     {
-        _last = RunAfter(_last, work);
-        return _last;
-
-        static async Task RunAfter(Task before, Func<Task> work)
+        await LoadSession();
+        if (IsFinished)
         {
-            await before.ConfigureAwait(
-                ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
-            await work();
+            await EndSession();
+        }
+    });
+
+    /// <summary>Applies a deadline that was moved after the session was loaded.</summary>
+    public void ExtendDeadline(DateTimeOffset? deadline)
+    {
+        if (deadline > Session.Deadline)
+        {
+            Session = Session with { Deadline = deadline };
         }
     }
 
@@ -228,15 +226,16 @@ public sealed partial class QuizRun(
         }
 
         Notice = IsExam ? MissingAnswerNotice : null;
-        if (IsExam && Notice is null)
-        {
-            await Save();
-        }
+        var outcome = IsExam && Notice is null ? await Save() : (AnswerOutcome?)null;
 
-        Heard++;
+        // Without this acknowledgment, the browser keeps the answer and reports it as unsaved.
+        if (outcome is not (AnswerOutcome.Closed or AnswerOutcome.NotFound))
+        {
+            Heard++;
+        }
     }
 
-    private async Task Save()
+    private async Task<AnswerOutcome> Save()
     {
         var submitted = Item.Question is OpenQuestion
             ? OpenQuestion.Submission(Found, Draft)
@@ -251,6 +250,7 @@ public sealed partial class QuizRun(
             Session.AsksCertainty ? Certainty : null)
         {
             Took = time.GetElapsedTime(_shownAt),
+            ReceivedAt = _receivedAt,
         };
         var result = await _retries.Run(() => sessions.Answer(submission));
         switch (result.Outcome)
@@ -270,6 +270,8 @@ public sealed partial class QuizRun(
                 await ReloadAndShow();
                 break;
         }
+
+        return result.Outcome;
     }
 
     private void ApplyResult(AnswerResult saved)

@@ -1,3 +1,4 @@
+using Interview.Data;
 using Interview.Data.Sessions;
 using Interview.Mocks.Listening;
 using Interview.Questions;
@@ -37,6 +38,8 @@ public sealed partial class QuizRunner : IDisposable
 
     private QuizRun? _run;
     private ITimer? _end;
+    private DateTimeOffset? _scheduledDeadline;
+    private int _renderedHeard;
     private ElementReference _heading;
     private QuestionActions _actions = null!;
     private FocusTarget _focus = FocusTarget.Heading;
@@ -53,6 +56,9 @@ public sealed partial class QuizRunner : IDisposable
         _ => "Next",
     };
 
+    /// <summary>Applies a deadline that was moved after the session was loaded.</summary>
+    public void ExtendDeadline(DateTimeOffset? deadline) => _run?.ExtendDeadline(deadline);
+
     protected override async Task OnInitializedAsync()
     {
         var learner = Owner ?? await Authentication.GetVisitorId();
@@ -64,7 +70,7 @@ public sealed partial class QuizRunner : IDisposable
                 AskNext = sofar => Picker.AskNext(user, sofar),
                 Suggest = (text, question) => new AnswerListener(Bank, text).FormatHeardPoints(question),
             };
-            StartDeadlineTimer();
+            await _run.CountLateText();
         }
     }
 
@@ -75,6 +81,7 @@ public sealed partial class QuizRunner : IDisposable
             return; // the database hasn't answered yet, and the heading needs its focus once it has
         }
 
+        ScheduleDeadline();
         var focus = _focus;
         _focus = FocusTarget.None;
         if (Next is not null && _run is { IsFinished: true } or { IsGone: true })
@@ -93,7 +100,12 @@ public sealed partial class QuizRunner : IDisposable
     }
 
     /// <summary>Blazor also renders when an event begins to wait; here there is nothing new to show by then.</summary>
-    protected override bool ShouldRender() => !_isProceeding || _run?.Notice == QuizNotice.NotYetSaved;
+    protected override bool ShouldRender()
+    {
+        var hasNewAcknowledgment = _renderedHeard < _run?.Heard;
+        _renderedHeard = _run?.Heard ?? 0;
+        return !_isProceeding || hasNewAcknowledgment || _run?.Notice == QuizNotice.NotYetSaved;
+    }
 
     private async Task Proceed(int index, bool revealed)
     {
@@ -140,10 +152,13 @@ public sealed partial class QuizRunner : IDisposable
         _focus = FocusTarget.Primary;
     }
 
-    private void StartDeadlineTimer()
+    private void ScheduleDeadline()
     {
-        if (RendererInfo.IsInteractive && TimeLeft is { } left)
+        if (_run!.Session.Deadline != _scheduledDeadline && TimeLeft is { } left)
         {
+            _scheduledDeadline = _run.Session.Deadline;
+            _end?.Dispose();
+
             // A second later than the deadline, so that the session is surely read as finished.
             var wait = (left > TimeSpan.Zero ? left : TimeSpan.Zero) + TimeSpan.FromSeconds(1);
             _end = Time.CreateTimer(_ => _ = InvokeAsync(HandleDeadline), null, wait, Timeout.InfiniteTimeSpan);
@@ -152,9 +167,17 @@ public sealed partial class QuizRunner : IDisposable
 
     private async Task HandleDeadline()
     {
-        // Once the page has sent its last words, there is nothing to wait for, and the result can be shown.
-        await (await AreDraftsSaved() ? _run!.Finish() : _run!.Reload());
-        StateHasChanged();
+        try
+        {
+            // Once the page has sent its last words, there is nothing to wait for, and the result can be shown.
+            await (await AreDraftsSaved() ? _run!.FinishIfExpired() : _run!.Reload());
+            StateHasChanged();
+        }
+        catch (Exception error) when (DatabaseUnavailableException.IsCauseOf(error))
+        {
+            // The outage outlasted the retries. A page that fails reloads itself once the site is back.
+            await DispatchExceptionAsync(error);
+        }
     }
 
     private async Task<bool> AreDraftsSaved()

@@ -39,7 +39,7 @@ public abstract class AssessmentTests(Database database)
         var started = await Task.WhenAll(Enumerable.Range(0, 50).Select(_ =>
             Task.Run(() => Seats.Start(key, browser, Learner.Cancel), Learner.Cancel)));
 
-        Assert.NotNull(Assert.Single(started.Distinct()));
+        Assert.True(Assert.Single(started.Distinct()).Succeeded);
         await using var db = database.Context();
         var quiz = GradedAttempts.GetQuizSlug(assessment);
         Assert.Equal(1, await db.Sessions.CountAsync(session => session.Quiz == quiz, Learner.Cancel));
@@ -55,8 +55,8 @@ public abstract class AssessmentTests(Database database)
         var phone = await database.Visitors.Create(Learner.Cancel);
 
         Assert.Equal(AttemptState.Elsewhere, (await database.Links.Open(key, phone, Learner.Cancel))!.State);
-        Assert.Null(await Seats.Start(key, phone, Learner.Cancel));
-        Assert.Equal(first.Candidate, await Seats.Move(key, phone, Learner.Cancel));
+        Assert.Equal(InvitationOutcome.AlreadyStarted, await Seats.Start(key, phone, Learner.Cancel));
+        Assert.Equal(first.Candidate, await Seats.Continue(key, phone, Learner.Cancel));
 
         Assert.Equal(AnswerOutcome.NotFound, await first.Answers(1, "1"));
         Assert.Null(await Seats.Find(first.Browser, first.Candidate, Learner.Cancel));
@@ -83,12 +83,12 @@ public abstract class AssessmentTests(Database database)
         var counted = await database.Assessments.Find(team.Viewer, team.Id, assessment, Learner.Cancel);
         Assert.Equal(2, counted!.Candidates);
         Assert.Null(await database.Links.Open(withdrawn.Key, browser, Learner.Cancel));
-        Assert.Null(await Seats.Start(withdrawn.Key, browser, Learner.Cancel));
-        Assert.Null(await Seats.Start(renewed.Key, browser, Learner.Cancel));
-        Assert.Equal(renewed.Candidate, await Seats.Start(key!, browser, Learner.Cancel));
+        Assert.Equal(InvitationOutcome.NotFound, await Seats.Start(withdrawn.Key, browser, Learner.Cancel));
+        Assert.Equal(InvitationOutcome.NotFound, await Seats.Start(renewed.Key, browser, Learner.Cancel));
+        Assert.Equal(renewed.Candidate, await Seats.Start(key.Value!, browser, Learner.Cancel));
         database.Clock.Advance(TimeSpan.FromDays(7));
         Assert.Equal(AttemptState.Shut, (await database.Links.Open(late.Key, browser, Learner.Cancel))!.State);
-        Assert.Null(await Seats.Start(late.Key, browser, Learner.Cancel));
+        Assert.Equal(InvitationOutcome.NotOpen, await Seats.Start(late.Key, browser, Learner.Cancel));
     }
 
     [Fact]
@@ -102,18 +102,18 @@ public abstract class AssessmentTests(Database database)
             browsers.Add(await database.Visitors.Create(Learner.Cancel));
         }
 
-        Assert.NotNull(await Enroll(browsers[0]));
+        Assert.True((await Enroll(browsers[0])).Succeeded);
         var again = await Enroll(browsers[0]);
-        Assert.NotNull(await Enroll(browsers[1]));
-        Assert.Null(await Enroll(browsers[2]));
+        Assert.True((await Enroll(browsers[1])).Succeeded);
+        Assert.Equal(InvitationOutcome.Full, await Enroll(browsers[2]));
 
-        Assert.NotNull(await Seats.Start(again!, browsers[0], Learner.Cancel));
+        Assert.True((await Seats.Start(again.Value!, browsers[0], Learner.Cancel)).Succeeded);
         var shown = await database.Assessments.Find(team.Viewer, team.Id, assessment, Learner.Cancel);
         Assert.Equal((2, 1), (shown!.Candidates, shown.Started));
         await database.Assessments.CloseToAll(team.Curator, team.Id, assessment, Learner.Cancel);
         Assert.Null(await database.Links.Open(open, browsers[2], Learner.Cancel));
 
-        Task<string?> Enroll(Guid browser) =>
+        Task<InvitationResult<string>> Enroll(Guid browser) =>
             database.Links.Enroll(open, browser, "A name", "a@example.org", Learner.Cancel);
     }
 

@@ -18,9 +18,9 @@ public abstract class DeletionRequestTests(Database database)
         var candidate = await team.Invites(assessment);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        Assert.False(await database.DeletionRequests.Ask("unknown", Learner.Cancel));
-        Assert.True(await database.DeletionRequests.Ask(candidate.Key, Learner.Cancel));
-        Assert.True(await database.DeletionRequests.Ask(candidate.Key, Learner.Cancel));
+        Assert.Equal(InvitationOutcome.NotFound, await database.DeletionRequests.Ask("unknown", Learner.Cancel));
+        Assert.Equal(InvitationOutcome.Succeeded, await database.DeletionRequests.Ask(candidate.Key, Learner.Cancel));
+        Assert.Equal(InvitationOutcome.Succeeded, await database.DeletionRequests.Ask(candidate.Key, Learner.Cancel));
 
         var asked = Assert.Single(await Open());
         Assert.Equal(

@@ -36,7 +36,7 @@ public abstract class InvitationStatusTests(Database database)
         await database.Services.GetRequiredService<LearnerData>().Delete(attempt.Browser, Cancel);
 
         Assert.Equal(AttemptState.Withdrawn, (await database.Links.Open(link.Key, phone, Cancel))!.State);
-        Assert.Null(await seats.Move(link.Key, phone, Cancel));
+        Assert.Equal(InvitationOutcome.DataDeleted, await seats.Continue(link.Key, phone, Cancel));
         Assert.Equal(Data.Sessions.AnswerOutcome.NotFound, await attempt.Answers(0, "1"));
     }
 
@@ -52,7 +52,7 @@ public abstract class InvitationStatusTests(Database database)
         await Expect(link, Expired);
         var key = await database.Candidates.Renew(_team.Owner, _team.Id, link.Candidate, Cancel);
         await Expect(link, Invited);
-        var attempt = await Attempt.Start(database, key!);
+        var attempt = await Attempt.Start(database, key.Value!);
         await Expect(link, Started);
         await attempt.Submits();
         await Expect(link, Finished);
@@ -79,14 +79,14 @@ public abstract class InvitationStatusTests(Database database)
         var late = await Invite();
         var browser = await database.Visitors.Create(Cancel);
 
-        Assert.Null(await database.Seats.Start(early.Key, browser, Cancel));
+        Assert.Equal(InvitationOutcome.NotOpen, await database.Seats.Start(early.Key, browser, Cancel));
         Assert.Equal(start.AddDays(7), (await Expect(late, Invited)).Deadline);
-        Assert.False(await Extend(3));
-        Assert.False(await Extend(8));
-        Assert.True(await Extend(5));
-        Assert.NotNull(await database.Seats.Start(early.Key, browser, Cancel));
+        Assert.Equal(InvitationOutcome.InvalidDeadline, await Extend(3));
+        Assert.Equal(InvitationOutcome.InvalidDeadline, await Extend(8));
+        Assert.Equal(InvitationOutcome.Succeeded, await Extend(5));
+        Assert.True((await database.Seats.Start(early.Key, browser, Cancel)).Succeeded);
 
-        Task<bool> Extend(int days) => database.Candidates.UpdateInvitation(
+        Task<InvitationOutcome> Extend(int days) => database.Candidates.UpdateInvitation(
             _team.Owner, _team.Id, early.Candidate, extraMinutes: null, start.AddDays(days), Cancel);
     }
 
@@ -122,6 +122,24 @@ public abstract class InvitationStatusTests(Database database)
         Assert.Empty(await ListPublished(link));
     }
 
+    [Fact]
+    public async Task Polling_skips_invitations_that_time_can_no_longer_change()
+    {
+        await CreateAssessment();
+        var (finished, expired) = (await Invite(), await Invite());
+        await (await Attempt.Start(database, finished.Key)).Submits();
+        await using var db = database.Context();
+
+        await Expect(finished, Finished);
+        Assert.Equal([expired.Candidate], await ListPolled());
+        database.Clock.Advance(TimeSpan.FromDays(8));
+        await Expect(expired, Expired);
+        Assert.Empty(await ListPolled());
+
+        Task<List<Guid>> ListPolled() => InvitationStatusPublisher.QueryActive(db, database.Clock.Now)
+            .Where(row => row.AssessmentId == _assessment).Select(row => row.Id).ToListAsync(Cancel);
+    }
+
     private async Task CreateAssessment()
     {
         _team = await Team.Create(database);
@@ -145,9 +163,10 @@ public abstract class InvitationStatusTests(Database database)
     private async Task<Candidate> Expect(CandidateLink link, InvitationStatus status)
     {
         database.Clock.Advance(TimeSpan.FromSeconds(1));
-        await Task.WhenAll(database.TimedEvents.Tell(Cancel), database.TimedEvents.Tell(Cancel));
+        await Task.WhenAll(database.TimedEvents.PublishDue(Cancel), database.TimedEvents.PublishDue(Cancel));
         var candidate = (await database.Candidates.Find(_team.Owner, _team.Id, _assessment, link.Candidate, Cancel))!;
         Assert.Equal(status, candidate.Status);
+        database.Clock.Advance(TimeSpan.FromSeconds(1)); // events are ordered by their time
         return candidate;
     }
 

@@ -25,7 +25,7 @@ public abstract class ManyStartsTests(Database database)
         var started = await Task.WhenAll(links.Zip(browsers, (link, browser) =>
             Task.Run(() => database.Seats.Start(link.Key, browser, Learner.Cancel), Learner.Cancel)));
 
-        Assert.Equal(links.Select(link => (Guid?)link.Candidate), started);
+        Assert.Equal(links.Select(link => link.Candidate), started.Select(result => result.Value));
         await using var db = database.Context();
         var rows = await db.Candidates.Where(row => row.AssessmentId == assessment).ToListAsync(Learner.Cancel);
         var sessions = rows.ConvertAll(row => row.SessionId!.Value);

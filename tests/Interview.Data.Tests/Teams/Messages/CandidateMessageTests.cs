@@ -91,7 +91,7 @@ public abstract class CandidateMessageTests(Database database)
         database.Clock.Advance(TimeSpan.FromMinutes((minutes ?? 1) - 1));
 
         var offer = (await database.Links.Open(links[0].Key, browser, Cancel))!;
-        Assert.Equal(minutes, started is null ? null : offer.Minutes);
+        Assert.Equal(minutes, started.Succeeded ? offer.Minutes : null);
         Assert.Equal(minutes is null ? AttemptState.Ready : AttemptState.Here, offer.State);
         await using var db = database.Context();
         Assert.Equal(

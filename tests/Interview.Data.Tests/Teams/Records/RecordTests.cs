@@ -196,7 +196,8 @@ public abstract class RecordTests(Database database)
         await database.Webhooks.Add(team.Owner, team.Id, "https://hooks.example.org/", Cancel);
         var (changed, _) = await round.Hears("1");
         await round.Hears("2");
-        Assert.Equal(["candidate.finished", "candidate.finished", "result.final", "result.final"], await News());
+        string[] perAttempt = ["candidate.finished", "invitation.updated", "result.final"];
+        Assert.Equal(perAttempt.SelectMany(type => Enumerable.Repeat(type, 2)), await News());
 
         await round.Decides(Decision.Decline, changed.Candidate);
         Assert.Equal(["candidate.decided decline"], await News());
@@ -214,7 +215,7 @@ public abstract class RecordTests(Database database)
 
         async Task<List<string>> News()
         {
-            await database.TimedEvents.Tell(round.Later);
+            await database.TimedEvents.PublishDue(round.Later);
             var bodies = (await database.Deliveries.Take(100, Cancel))
                 .Select(due => JsonSerializer.Deserialize<Sent>(due.Body, JsonSerializerOptions.Web)!)
                 .Where(body => body.Data["assessmentId"] == $"{round.Assessment}")

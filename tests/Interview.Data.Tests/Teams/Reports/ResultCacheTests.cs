@@ -100,7 +100,7 @@ public abstract class ResultCacheTests(Database database)
             1,
             new Draft("By votes.", 0),
             (_, text) => OpenQuestion.Submission("", text),
-            Cancel);
+            cancel: Cancel);
 
         Task Wait(TimeSpan time)
         {
@@ -138,8 +138,8 @@ public abstract class ResultCacheTests(Database database)
 
         database.Clock.Advance(TimeSpan.FromMinutes(30));
         var timedOut = await ReadVersion(round);
-        await round.Service<TypedAnswers>()
-            .Write(attempt.Browser, attempt.Seat.Session, 0, new Draft("By votes.", 0), (_, text) => text, Cancel);
+        await round.Service<TypedAnswers>().Write(
+            attempt.Browser, attempt.Seat.Session, 0, new Draft("By votes.", 0), (_, text) => text, cancel: Cancel);
 
         Assert.Distinct([running, timedOut, await ReadVersion(round)]);
     }

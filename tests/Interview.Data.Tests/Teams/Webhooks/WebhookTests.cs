@@ -19,7 +19,7 @@ public abstract class WebhookTests(Database database)
         var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);
         await attempt.Submits();
         await attempt.Submits();
-        await database.TimedEvents.Tell(Learner.Cancel);
+        await database.TimedEvents.PublishDue(Learner.Cancel);
 
         var delivery = Assert.Single(await Deliveries(team));
         Assert.Equal(("candidate.finished", Address), (delivery.Event, delivery.Address));
@@ -38,21 +38,21 @@ public abstract class WebhookTests(Database database)
         var (team, assessment) = await Assessment();
         await Attempt.Start(database, (await team.Invites(assessment)).Key);
         database.Clock.Advance(TimeSpan.FromMinutes(30));
-        await database.TimedEvents.Tell(Learner.Cancel);
+        await database.TimedEvents.PublishDue(Learner.Cancel);
         Assert.Empty(await Events()); // the last words may still be on their way
         database.Clock.Advance(TypedAnswers.Grace);
-        await database.TimedEvents.Tell(Learner.Cancel);
+        await database.TimedEvents.PublishDue(Learner.Cancel);
         Assert.Equal(["candidate.finished"], await Events());
 
         database.Clock.Advance(TimeSpan.FromDays(7));
-        await database.TimedEvents.Tell(Learner.Cancel);
-        await database.TimedEvents.Tell(Learner.Cancel);
+        await database.TimedEvents.PublishDue(Learner.Cancel);
+        await database.TimedEvents.PublishDue(Learner.Cancel);
         Assert.Equal(["assessment.closed", "candidate.finished"], await Events());
 
         Assert.True(await database.Assessments.Change(
             team.Curator, team.Id, assessment, Team.Terms(database), Learner.Cancel));
         database.Clock.Advance(TimeSpan.FromDays(7));
-        await database.TimedEvents.Tell(Learner.Cancel);
+        await database.TimedEvents.PublishDue(Learner.Cancel);
         Assert.Equal(["assessment.closed", "assessment.closed", "candidate.finished"], await Events());
 
         async Task<IEnumerable<string>> Events() => (await Deliveries(team)).Select(one => one.Event);
@@ -116,11 +116,11 @@ public abstract class WebhookTests(Database database)
         return (team, await team.Assesses(await team.Publishes(new FixedPart(question))));
     }
 
-    /// <summary>Without the news of results, which RecordTests follows.</summary>
+    /// <summary>Without results and statuses, which RecordTests and InvitationStatusTests cover.</summary>
     private async Task<IReadOnlyList<Delivery>> Deliveries(Team team) =>
     [
         .. (await database.Webhooks.Deliveries(team.Owner, team.Id, Learner.Cancel))!
-            .Where(one => one.Event != "result.final"),
+            .Where(one => one.Event is not ("result.final" or "invitation.updated")),
     ];
 }
 

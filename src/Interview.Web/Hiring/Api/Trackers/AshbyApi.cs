@@ -64,7 +64,8 @@ internal static class AshbyApi
             return TypedResults.Ok(new { success = false, errors = new List<string> { "assessment_not_found" } });
         }
 
-        return CreateSuccess(id, await candidates.Withdraw(caller.Key, caller.Team, id)
+        var outcome = await candidates.Withdraw(caller.Key, caller.Team, id);
+        return CreateSuccess(id, outcome == InvitationOutcome.Succeeded
             ? AshbyUpdate.CreateCanceled(id, time.GetUtcNow())
             : AshbyUpdate.CreateCanceled(
                 id, time.GetUtcNow(), "The candidate had started. The result stays in Interview."));

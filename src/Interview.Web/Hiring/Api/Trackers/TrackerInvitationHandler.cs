@@ -72,8 +72,11 @@ internal sealed class TrackerInvitationHandler(
         var (key, teamId) = CallerIdentity.Of(context);
         var link = await teams.Find(key, teamId) is { } team
             ? await invitations.Resend(key, team, assessment, candidate, context.Request)
-            : null;
-        return EmailStatusLabels.DescribeFailure(link?.Emails) is { } reason
+            : InvitationOutcome.NotFound;
+        var reason = link.Succeeded
+            ? EmailStatusLabels.DescribeFailure(link.Value!.Emails)
+            : InvitationRefusals.DescribeForTeam(link.Outcome);
+        return reason is not null
             ? TrackerStartResult.RejectUnprocessable(reason)
             : new TrackerStartResult(candidate.Id);
     }

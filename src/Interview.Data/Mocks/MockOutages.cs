@@ -1,0 +1,44 @@
+using Interview.Data.Model;
+using Interview.Mocks.Rounds;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Mocks;
+
+/// <summary>Records an outage as a pause in the mock rounds that it interrupted.</summary>
+internal static class MockOutages
+{
+    /// <summary>A round that had been silent for longer was abandoned.</summary>
+    private static readonly TimeSpan MaxIdleTime = TimeSpan.FromHours(1);
+
+    private static readonly List<MockEventKind> ClockEvents =
+        [MockEventKind.Started, MockEventKind.Paused, MockEventKind.Resumed, MockEventKind.Ended];
+
+    public static async Task Compensate(InterviewDb db, DateTimeOffset start, DateTimeOffset end)
+    {
+        var since = start - MaxIdleTime;
+        var active = db.MockEvents.Where(row => row.At > since && row.Kind != MockEventKind.Resumed);
+        foreach (var id in await active.Select(row => row.SessionId).Distinct().ToListAsync())
+        {
+            // Writing the row locks the round.
+            var round = db.MockSessions.Where(row => row.Id == id);
+            await round.ExecuteUpdateAsync(set => set.SetProperty(row => row.LastChange, row => row.LastChange));
+            var events = await db.MockEvents.Where(row => row.SessionId == id)
+                .Where(row => ClockEvents.Contains(row.Kind) || row.Kind == MockEventKind.Stage)
+                .OrderBy(row => row.Number)
+                .ToListAsync();
+            var clock = events.FindLast(row => ClockEvents.Contains(row.Kind));
+            if (clock?.Kind is MockEventKind.Started or MockEventKind.Resumed)
+            {
+                var number = await round.Select(row => row.LastChange).SingleAsync();
+                var pausedAt = events[^1].At > start ? events[^1].At : start;
+                db.MockEvents.Add(CreateEvent(id, number + 1, MockEventKind.Paused, pausedAt));
+                db.MockEvents.Add(CreateEvent(id, number + 2, MockEventKind.Resumed, end));
+                await db.SaveChangesAsync();
+                await MockSessions.SetLastChange(db, id, number + 2);
+            }
+        }
+    }
+
+    private static MockEventRow CreateEvent(Guid round, int number, MockEventKind kind, DateTimeOffset at) =>
+        new() { SessionId = round, Number = number, At = at, By = MockRole.Interviewer, Kind = kind, Text = "" };
+}

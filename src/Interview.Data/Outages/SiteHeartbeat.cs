@@ -1,0 +1,105 @@
+using Interview.Data.Mocks;
+using Interview.Data.Model;
+using Interview.Data.Sessions;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Writing;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Outages;
+
+/// <summary>Detects when no node could save answers, and gives that time back to every running clock.</summary>
+/// <remarks>
+/// All nodes update one row. A gap between updates means that the app or the database was down, whatever the cause.
+/// Browsers have no say in it, so going offline gains a candidate nothing.
+/// </remarks>
+internal sealed class SiteHeartbeat(
+    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
+{
+    public static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
+
+    /// <summary>The shortest gap that counts as an outage.</summary>
+    public static readonly TimeSpan MinOutage = TimeSpan.FromSeconds(10);
+
+    private long _lastBeatMs;
+
+    /// <summary>Whether this process serves the site. A command's silence isn't an outage.</summary>
+    public bool IsEnabled { get; set; }
+
+    /// <summary>Records that the site is up. Afterward, no outage can move a deadline that has passed.</summary>
+    public async Task Beat(CancellationToken cancel)
+    {
+        if (IsEnabled)
+        {
+            var at = await transactions.Run(Write, cancel);
+            Volatile.Write(ref _lastBeatMs, at.ToUnixTimeMilliseconds());
+        }
+    }
+
+    /// <summary>Gives back any time that a session is owed. Call it before treating the session as expired.</summary>
+    /// <remarks>After an outage, requests can reach the database before the next regular heartbeat does.</remarks>
+    public async Task ConfirmDeadline(Guid? session, CancellationToken cancel)
+    {
+        var lastBeat = DateTimeOffset.FromUnixTimeMilliseconds(Volatile.Read(ref _lastBeatMs));
+        var now = time.GetNow();
+        await using var db = await contexts.CreateDbContextAsync(cancel);
+        if (await QueryRunning(db, lastBeat).AnyAsync(row => row.Id == session && row.Deadline <= now, cancel))
+        {
+            await Beat(cancel);
+        }
+    }
+
+    private static IQueryable<SessionRow> QueryRunning(InterviewDb db, DateTimeOffset at) =>
+        db.Sessions.Where(row => row.FinishedAt == null && row.Deadline > at);
+
+    private static async Task Compensate(InterviewDb db, DateTimeOffset start, DateTimeOffset end)
+    {
+        var running = QueryRunning(db, start);
+        var ids = running.Select(session => (Guid?)session.Id);
+        var affected =
+            db.Candidates.Where(row => ids.Contains(row.SessionId) || (row.Deadline > start && row.Deadline <= end));
+        await InvitationStore.Apply(db, affected, end, invitation => invitation.CompensateForOutage(start));
+        await MockOutages.Compensate(db, start, end);
+
+        var exams = running.Where(row => !db.Candidates.Any(candidate => candidate.SessionId == row.Id));
+        foreach (var id in await exams.Select(row => row.Id).ToListAsync())
+        {
+            await db.LockSession(id);
+            var exam = await db.Sessions.SingleOrDefaultAsync(row => row.Id == id);
+            if (exam?.CompensateForOutage(start, end) is { } compensated)
+            {
+                await db.SaveClock(compensated);
+            }
+        }
+    }
+
+    private async Task<DateTimeOffset> Write(InterviewDb db)
+    {
+        await db.LockHeartbeat();
+        var last = await db.Heartbeats.SingleOrDefaultAsync();
+        var at = await GetDatabaseTime(db);
+        var now = time.GetNow();
+        if (last is null)
+        {
+            db.Heartbeats.Add(new HeartbeatRow { Id = Guid.CreateVersion7(now), At = at });
+            await db.SaveChangesAsync();
+            return now;
+        }
+
+        if (at - last.At >= MinOutage)
+        {
+            await Compensate(db, now - (at - last.At), now);
+
+            // Otherwise, the time that this took could look like the next outage.
+            at = await GetDatabaseTime(db);
+        }
+
+        await db.Heartbeats.ExecuteUpdateAsync(set => set.SetProperty(row => row.At, at));
+        return now;
+    }
+
+    private async Task<DateTimeOffset> GetDatabaseTime(InterviewDb db)
+    {
+        var now = await db.GetServerTime(CancellationToken.None) ?? time.GetNow();
+        return DateTimeOffset.FromUnixTimeMilliseconds(now.ToUnixTimeMilliseconds());
+    }
+}

@@ -1,0 +1,177 @@
+using Interview.Data.Model;
+using Interview.Data.Sessions;
+using Interview.Data.Teams.Reports;
+
+namespace Interview.Data.Teams.Assessing;
+
+/// <content>The commands on the attempt: its clock, and the browser that it runs in.</content>
+internal sealed partial record Invitation
+{
+    /// <summary>Starts the clock. Repeating it in the same browser changes nothing.</summary>
+    /// <param name="browser">The visitor who starts.</param>
+    /// <param name="extraMinutes">The extra time that they chose. If the team gave more, that applies.</param>
+    public InvitationResult<Invitation> Start(Guid browser, int extraMinutes)
+    {
+        if (Status == InvitationStatus.Withdrawn)
+        {
+            return RefuseForStatus();
+        }
+
+        if (Row.SessionId is not null)
+        {
+            return Row.BrowserId == browser ? this : InvitationOutcome.AlreadyStarted;
+        }
+
+        if (!Terms.IsOpenAt(Now, Row.Deadline))
+        {
+            return InvitationOutcome.NotOpen;
+        }
+
+        if (extraMinutes != 0 && !Terms.ExtraChoices().Contains(extraMinutes))
+        {
+            return InvitationOutcome.InvalidMinutes;
+        }
+
+        var extra = Math.Max(extraMinutes, Row.ExtraMinutes);
+        var session = CreateSession(Terms.Minutes + extra);
+        var started = this with
+        {
+            Row = Row with
+            {
+                SessionId = session.Id,
+                LearnerId = session.UserId,
+                BrowserId = browser,
+                ExtraMinutes = extra,
+            },
+            Session = session,
+        };
+        return extra > Row.ExtraMinutes
+            ? started.Audit(TeamAct.ChoseExtraTime, new() { Detail = $"{extra}" })
+            : started;
+    }
+
+    /// <summary>Continues a running attempt in this browser, or restarts the clock of a reopened one.</summary>
+    public InvitationResult<Invitation> Continue(Guid browser)
+    {
+        if (Status == InvitationStatus.Finished && Row.ReopenedMinutes is { } minutes)
+        {
+            return Resume(minutes).SetBrowser(browser);
+        }
+
+        if (Status != InvitationStatus.Started)
+        {
+            return RefuseForStatus();
+        }
+
+        return Row.BrowserId == browser ? this : SetBrowser(browser).Record(EvidenceKind.MovedDevice, Now, size: 0);
+    }
+
+    /// <summary>Adds time to a running attempt.</summary>
+    public InvitationResult<Invitation> Extend(int minutes)
+    {
+        if (Status != InvitationStatus.Started)
+        {
+            return RefuseForStatus();
+        }
+
+        if (minutes is < 0 or > Candidates.MaxExtraMinutes)
+        {
+            return InvitationOutcome.InvalidMinutes;
+        }
+
+        var extended = this with { Session = Session! with { Deadline = Session.Deadline?.AddMinutes(minutes) } };
+        return minutes == 0 ? this : extended
+            .Record(EvidenceKind.Extended, Now, minutes)
+            .Audit(TeamAct.ExtendedAttempt, new() { Detail = $"{minutes}" });
+    }
+
+    /// <summary>Offers more time on a finished attempt, from when the candidate continues. Zero cancels that.</summary>
+    public InvitationResult<Invitation> Reopen(int minutes)
+    {
+        if (Status != InvitationStatus.Finished)
+        {
+            return RefuseForStatus();
+        }
+
+        if (Row.Decision != Decision.Open)
+        {
+            return InvitationOutcome.AlreadyDecided;
+        }
+
+        if (minutes is < 0 or > Candidates.MaxExtraMinutes)
+        {
+            return InvitationOutcome.InvalidMinutes;
+        }
+
+        var row = Row with { ReopenedMinutes = minutes == 0 ? null : minutes };
+        return row == Row ? this : With(row).Audit(TeamAct.ReopenedAttempt, new() { Detail = $"{minutes}" });
+    }
+
+    /// <summary>Gives back the time that was lost to an outage that has just ended.</summary>
+    public Invitation CompensateForOutage(DateTimeOffset outageStart)
+    {
+        if (Status == InvitationStatus.Expired && Row.Deadline > outageStart && Now < Terms.ClosesAt)
+        {
+            return SetDeadline(Row.Deadline + (Now - outageStart), TeamAct.CompensatedForOutage);
+        }
+
+        var isClosed = Status == InvitationStatus.Withdrawn || Row.IsFinished;
+        if (isClosed || Session?.CompensateForOutage(outageStart, Now) is not { } session)
+        {
+            return this;
+        }
+
+        var seconds = session.PausedSeconds - Session.PausedSeconds;
+        return (this with { Session = session })
+            .Record(EvidenceKind.Outage, Now.AddSeconds(-seconds), seconds)
+            .Audit(TeamAct.CompensatedForOutage, new() { Detail = $"{seconds}" });
+    }
+
+    /// <summary>Marks the end of the attempt as published, and its result as due.</summary>
+    public Invitation PublishEnd() => Row.IsFinished || Session?.EndedAt(Now) is null
+        ? this
+        : With(Row with { IsFinished = true, ResultDueAt = Now });
+
+    /// <summary>Has the attempt scored and published again, because an answer was committed after its end.</summary>
+    public Invitation RetractEnd() => With(Row with { IsFinished = false, ResultDueAt = null });
+
+    /// <summary>Ends a browser's access to the attempt and its result. The link still works.</summary>
+    public Invitation ReleaseBrowser() => SetBrowser(null);
+
+    /// <summary>An open tab knows only the learner's ID, so a new ID keeps it from answering.</summary>
+    private Invitation SetBrowser(Guid? browser) => With(Row with
+    {
+        BrowserId = browser,
+        LearnerId = Session is { FinishedAt: null } ? Guid.CreateVersion7(Now) : Row.LearnerId,
+    });
+
+    private Invitation Resume(int minutes)
+    {
+        var pause = Now - Session!.EndedAt(Now)!.Value;
+        var session = Session with
+        {
+            FinishedAt = null,
+            Deadline = Now.AddMinutes(minutes),
+            PausedSeconds = Session.PausedSeconds + (int)pause.TotalSeconds,
+        };
+        return (this with { Row = Row with { ReopenedMinutes = null }, Session = session })
+            .RetractEnd()
+            .Record(EvidenceKind.Reopened, Now, minutes)
+            .Audit(TeamAct.ResumedAttempt);
+    }
+
+    private Invitation Record(EvidenceKind kind, DateTimeOffset at, int size) =>
+        this with { Evidence = new Evidence(at, kind, size) };
+
+    private SessionRow CreateSession(int minutes) => new()
+    {
+        Id = Guid.CreateVersion7(Now),
+        UserId = Guid.CreateVersion7(Now),
+        Quiz = GradedAttempts.GetQuizSlug(Row.AssessmentId),
+        Title = Terms.Title,
+        Mode = QuizMode.Exam,
+        AsksCertainty = false,
+        StartedAt = Now,
+        Deadline = Now.AddMinutes(minutes),
+    };
+}

@@ -1,0 +1,176 @@
+using System.Collections.Immutable;
+using Interview.Data.Emails;
+using Interview.Data.Model;
+using Interview.Data.Teams.Reports;
+
+namespace Interview.Data.Teams.Assessing;
+
+/// <summary>An invitation at one point in time, and the rules for changing it.</summary>
+/// <remarks>Each command returns the next state or a refusal. <see cref="InvitationStore"/> commits it.</remarks>
+internal sealed partial record Invitation(
+    CandidateRow Row, SessionRow? Session, AssessmentTerms Terms, DateTimeOffset Now)
+{
+    /// <summary>The audit entries to commit with this state.</summary>
+    public ImmutableList<(TeamAct Act, AuditDetails Details)> AuditEntries { get; private init; } = [];
+
+    /// <summary>The event to add to the candidate's report, if any.</summary>
+    public Evidence? Evidence { get; private init; }
+
+    /// <summary>The status. <see cref="InvitationRecord.Query"/> computes the same in SQL, for lists.</summary>
+    public InvitationStatus Status => Row switch
+    {
+        { KeyHash: null } or { Name: null } => InvitationStatus.Withdrawn,
+        _ when Session?.EndedAt(Now) is not null => InvitationStatus.Finished,
+        { SessionId: not null } => InvitationStatus.Started,
+        _ when Terms.ClampDeadline(Row.Deadline) <= Now => InvitationStatus.Expired,
+        { EmailState: EmailState.Refused or EmailState.GivenUp or EmailState.NoServer or EmailState.OverLimit } =>
+            InvitationStatus.Undelivered,
+        _ => InvitationStatus.Invited,
+    };
+
+    /// <summary>Creates the row of a new invitation.</summary>
+    public static CandidateRow CreateRow(
+        AssessmentRow assessment, int number, NewCandidate person, string key, DateTimeOffset now) =>
+        new()
+        {
+            Id = Guid.CreateVersion7(now),
+            AssessmentId = assessment.Id,
+            Number = number,
+            Name = person.Name.Trim(),
+            Email = person.Email.Trim(),
+            ExtraMinutes = person.ExtraMinutes,
+            Deadline = person.Deadline > assessment.Terms.OpensAt
+                ? person.Deadline.Value.ToUniversalTime()
+                : assessment.Terms.ComputeDeadline(now),
+            PublishedStatus = InvitationStatus.Invited,
+            ExternalId = person.ExternalId,
+            KeyHash = LinkKey.Hash(key),
+        };
+
+    /// <summary>Replaces the link of a candidate who signs up again. Their deadline stays.</summary>
+    public InvitationResult<Invitation> EnrollAgain(string key, Guid browser)
+    {
+        if (Status == InvitationStatus.Withdrawn)
+        {
+            return RefuseForStatus();
+        }
+
+        return Row.BrowserId == browser ? ReplaceLink(LinkKey.Hash(key)) : InvitationOutcome.NotFound;
+    }
+
+    /// <summary>Replaces the link and restarts the deadline. It's how a team reverses a withdrawal.</summary>
+    public InvitationResult<Invitation> Renew(string key)
+    {
+        if (Row.Name is null)
+        {
+            return InvitationOutcome.DataDeleted;
+        }
+
+        return With(Row with { Deadline = Terms.RenewDeadline(Row.Deadline, Now) })
+            .ReplaceLink(LinkKey.Hash(key))
+            .Audit(TeamAct.RenewedInvitation);
+    }
+
+    public InvitationResult<Invitation> Withdraw()
+    {
+        if (Row.SessionId is not null)
+        {
+            return InvitationOutcome.AlreadyStarted;
+        }
+
+        return Row.KeyHash is null ? this : ReplaceLink(hash: null).Audit(TeamAct.WithdrewCandidate);
+    }
+
+    /// <summary>Changes the extra time and the deadline before the start. Null keeps a value.</summary>
+    public InvitationResult<Invitation> Update(int? extraMinutes, DateTimeOffset? deadline)
+    {
+        if (Row.SessionId is not null)
+        {
+            return InvitationOutcome.AlreadyStarted;
+        }
+
+        if (extraMinutes is < 0 or > Candidates.MaxExtraMinutes)
+        {
+            return InvitationOutcome.InvalidMinutes;
+        }
+
+        if (deadline is not null && !Terms.AllowsDeadline(deadline.Value, Now))
+        {
+            return InvitationOutcome.InvalidDeadline;
+        }
+
+        return SetExtraTime(extraMinutes ?? Row.ExtraMinutes).SetDeadline(deadline?.ToUniversalTime() ?? Row.Deadline);
+    }
+
+    /// <summary>After a postponement, counts the days to start from the new opening.</summary>
+    public Invitation Reschedule()
+    {
+        var earliest = Terms.ComputeDeadline(Terms.OpensAt);
+        var isTooEarly = Row.SessionId is null && Row.Deadline <= (earliest ?? Terms.OpensAt);
+        return isTooEarly ? SetDeadline(earliest) : this;
+    }
+
+    public Invitation RecordEmail(EmailState state, byte[]? encryptedKey = null) =>
+        With(Row with { EmailState = state, LockedKey = encryptedKey ?? Row.LockedKey });
+
+    /// <summary>Records the team's decision, which also cancels an unused offer to continue.</summary>
+    public Invitation Decide(Decision decision, string reason) =>
+        With(Row with { Decision = decision, ReopenedMinutes = null }).Audit(
+            TeamAct.DecidedCandidate,
+            new() { Detail = $"{decision}", Before = $"{Row.Decision}", After = $"{decision}", Reason = reason });
+
+    /// <summary>Publishes a status that no command caused, such as an expiry.</summary>
+    public Invitation PublishStatus() => With(Row with { PublishedStatus = Status });
+
+    public Invitation RequestDeletion() =>
+        Row.DeletionAskedAt is null ? With(Row with { DeletionAskedAt = Now }).Audit(TeamAct.AskedForDeletion) : this;
+
+    /// <summary>Removes the person from the team's records, but keeps their answers.</summary>
+    public Invitation Anonymize()
+    {
+        var anonymous = With(Row with
+        {
+            Name = null,
+            Email = null,
+            ExternalId = null,
+            DecisionMessage = null,
+            LockedKey = null,
+            ReopenedMinutes = null,
+        }).ReleaseBrowser();
+        return Row.IsColleague ? anonymous : anonymous.Audit(TeamAct.WithdrewApplication);
+    }
+
+    /// <summary>Repeats an action that a restored backup lacks. The caller restores its audit entry.</summary>
+    public Invitation Replay(AuditEntryRow entry, string? linkHash) =>
+        entry.Act == TeamAct.AskedForDeletion ? With(Row with { DeletionAskedAt = entry.At }) : ReplaceLink(linkHash);
+
+    private InvitationOutcome RefuseForStatus() => Status switch
+    {
+        InvitationStatus.Withdrawn when Row.Name is null => InvitationOutcome.DataDeleted,
+        InvitationStatus.Withdrawn => InvitationOutcome.Withdrawn,
+        InvitationStatus.Started => InvitationOutcome.StillRunning,
+        InvitationStatus.Finished => InvitationOutcome.AlreadyFinished,
+        _ => InvitationOutcome.NotStarted,
+    };
+
+    private Invitation ReplaceLink(string? hash) =>
+        With(Row with { KeyHash = hash, LockedKey = null, EmailState = null });
+
+    private Invitation SetExtraTime(int minutes) => minutes == Row.ExtraMinutes
+        ? this
+        : With(Row with { ExtraMinutes = minutes }).Audit(
+            TeamAct.SetExtraTime,
+            new() { Detail = $"{minutes}", Before = $"{Row.ExtraMinutes} minutes", After = $"{minutes} minutes" });
+
+    private Invitation SetDeadline(DateTimeOffset? deadline, TeamAct act = TeamAct.SetDeadline) =>
+        deadline == Row.Deadline ? this : With(Row with { Deadline = deadline }).Audit(act, new()
+        {
+            Before = TermsDiff.FormatTime(Terms.ClampDeadline(Row.Deadline)),
+            After = TermsDiff.FormatTime(Terms.ClampDeadline(deadline)),
+        });
+
+    private Invitation With(CandidateRow row) => this with { Row = row };
+
+    private Invitation Audit(TeamAct act, AuditDetails? details = null) =>
+        this with { AuditEntries = AuditEntries.Add((act, details ?? new())) };
+}

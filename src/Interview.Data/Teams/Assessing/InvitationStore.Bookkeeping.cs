@@ -1,0 +1,54 @@
+using Interview.Data.Emails;
+using Interview.Data.Model;
+using Interview.Data.Teams.Messages;
+using Interview.Data.Teams.Trackers;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Assessing;
+
+/// <content>Writes that no rule of <see cref="Invitation"/> restricts. Each returns the number of rows.</content>
+internal static partial class InvitationStore
+{
+    public static Task<int> Delete(IQueryable<CandidateRow> rows) => rows.ExecuteDeleteAsync();
+
+    /// <summary>Follows a visitor who signed in to an account, or whose ID has expired.</summary>
+    public static Task<int> ReplaceVisitor(InterviewDb db, Guid visitor, Guid? account) => db.Candidates
+        .Where(row => row.BrowserId == visitor)
+        .ExecuteUpdateAsync(set => set.SetProperty(row => row.BrowserId, account));
+
+    public static Task<int> ClearReminder(IQueryable<CandidateRow> rows) =>
+        rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.AwaitsReminder, false));
+
+    public static Task<int> SetSurveyAnswered(IQueryable<CandidateRow> rows) =>
+        rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.HasAnsweredGroups, true));
+
+    public static Task<int> SetOpeners(IQueryable<CandidateRow> rows, string? json) =>
+        rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.Openers, json));
+
+    public static Task<int> SetResultDue(IQueryable<CandidateRow> rows, DateTimeOffset? dueAt) =>
+        rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.ResultDueAt, dueAt));
+
+    public static Task<int> SetPublishedResult(IQueryable<CandidateRow> rows, string result) =>
+        rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.ToldResult, result));
+
+    public static Task<int> SetDecisionEmailState(IQueryable<CandidateRow> rows, EmailState state) =>
+        rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.DecisionEmailState, state));
+
+    public static Task<int> SetSentDecision(
+        IQueryable<CandidateRow> rows, DecisionLetter letter, EmailState state, DateTimeOffset now) =>
+        rows.ExecuteUpdateAsync(set => set
+            .SetProperty(row => row.SentDecision, letter.Decision)
+            .SetProperty(row => row.DecisionMessage, letter.Message)
+            .SetProperty(row => row.DecisionSentAt, now)
+            .SetProperty(row => row.DecisionEmailState, state));
+
+    public static Task<int> SetTracker(IQueryable<CandidateRow> rows, Application application) =>
+        rows.ExecuteUpdateAsync(set => set
+            .SetProperty(row => row.ExternalId, application.Id)
+            .SetProperty(row => row.Tracker, application.Tracker)
+            .SetProperty(row => row.TrackerAddress, application.Address));
+
+    public static Task<int> ClearTracker(IQueryable<CandidateRow> rows) => rows.ExecuteUpdateAsync(set => set
+        .SetProperty(row => row.Tracker, (Tracker?)null)
+        .SetProperty(row => row.TrackerAddress, (string?)null));
+}

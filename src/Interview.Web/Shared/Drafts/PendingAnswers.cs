@@ -1,0 +1,74 @@
+using System.Collections.Concurrent;
+using Interview.Data;
+using Interview.Data.Drafts;
+
+namespace Interview.Web.Shared.Drafts;
+
+/// <summary>Keeps typed answers that the database couldn't take, and saves them with their time of arrival.</summary>
+/// <remarks>The browser retries too, but its tab may be closed, or its retry may come after the deadline.</remarks>
+internal sealed partial class PendingAnswers(TimeProvider time, ILogger<PendingAnswers> log)
+    : PeriodicService(TimeSpan.FromSeconds(2), time)
+{
+    /// <summary>Bounds the memory. Beyond it, only the browser retries.</summary>
+    private const int MaxCount = 2000;
+
+    private readonly ConcurrentDictionary<(Guid User, Guid Session, int Place), Entry> _entries = new();
+
+    /// <summary>Saves an answer. In an outage, it throws, and keeps the answer for later.</summary>
+    /// <param name="item">Whose answer it is, and to what.</param>
+    /// <param name="text">The answer's text.</param>
+    /// <param name="write">Writes it, given when it first arrived. It may run after the request has ended.</param>
+    public async Task<Draft?> Save(
+        (Guid User, Guid Session, int Place) item, string text, Func<DateTimeOffset, Task<Draft?>> write)
+    {
+        var earlier = _entries.GetValueOrDefault(item);
+        var entry = new Entry(text, earlier?.Text == text ? earlier.ReceivedAt : Time.GetUtcNow(), write);
+        try
+        {
+            // The earlier text may have been in time, while this one is late.
+            if (earlier is not null)
+            {
+                await Flush(new(item, earlier));
+            }
+
+            return await write(entry.ReceivedAt);
+        }
+        catch (Exception error) when (DatabaseUnavailableException.IsOutage(error))
+        {
+            if (earlier is not null || _entries.Count < MaxCount)
+            {
+                _entries.AddOrUpdate(item, entry, (_, other) => other.ReceivedAt > entry.ReceivedAt ? other : entry);
+            }
+
+            throw;
+        }
+    }
+
+    /// <inheritdoc/>
+    protected override async Task RunOnce(CancellationToken cancel)
+    {
+        foreach (var pending in _entries)
+        {
+            await Flush(pending);
+        }
+    }
+
+    [LoggerMessage(LogLevel.Warning, "A typed answer couldn't be saved after an outage. Its browser will retry.")]
+    protected override partial void LogFailure(Exception reason);
+
+    private async Task Flush(KeyValuePair<(Guid User, Guid Session, int Place), Entry> pending)
+    {
+        try
+        {
+            await pending.Value.Write(pending.Value.ReceivedAt);
+        }
+        catch (Exception error) when (!DatabaseUnavailableException.IsOutage(error))
+        {
+            LogFailure(error);
+        }
+
+        _entries.TryRemove(pending);
+    }
+
+    private sealed record Entry(string Text, DateTimeOffset ReceivedAt, Func<DateTimeOffset, Task<Draft?>> Write);
+}

@@ -1,0 +1,47 @@
+namespace Interview.Web.Study.Quizzes;
+
+/// <content>Runs events one at a time, because they can arrive while an earlier one waits for the database.</content>
+public sealed partial class QuizRun
+{
+    private Task _last = Task.CompletedTask;
+
+    /// <summary>When the running event reached this node.</summary>
+    private DateTimeOffset _receivedAt;
+
+    private Task EnqueueAnswer(int index, Func<Task> work)
+    {
+        if (!IsExam || !_retries.IsSlow || index != Index)
+        {
+            return Enqueue(index, work);
+        }
+
+        // The question is still on screen, so its answer counts even if a click on Next is waiting ahead of it.
+        return Enqueue(() =>
+        {
+            if (index != Index)
+            {
+                Show(index);
+            }
+
+            return work();
+        });
+    }
+
+    /// <summary>Drops work meant for an item that's no longer shown.</summary>
+    private Task Enqueue(int index, Func<Task> work) =>
+        Enqueue(() => index == Index && !IsFinished ? work() : Task.CompletedTask);
+
+    private Task Enqueue(Func<Task> work)
+    {
+        _last = RunAfter(_last, work, time.GetUtcNow());
+        return _last;
+    }
+
+    private async Task RunAfter(Task before, Func<Task> work, DateTimeOffset receivedAt)
+    {
+        await before.ConfigureAwait(
+            ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        _receivedAt = receivedAt;
+        await work();
+    }
+}
