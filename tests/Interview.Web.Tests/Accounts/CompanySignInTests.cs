@@ -72,7 +72,7 @@ public sealed class CompanySignInTests : IAsyncDisposable
         using var response = await Get(StartSite().CreateClient(), "/account/with/Company");
 
         Assert.Equal("/account/sign-in?refused=provider", response.Target());
-        Assert.Contains("Sign-in with Company couldn't start", _log.Text, StringComparison.Ordinal);
+        Assert.Contains("Sign-in with Company failed. It couldn't start", _log.Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -14,9 +14,10 @@ namespace Interview.Web.Tests.Accounts;
 public sealed class IdentityProvider : IAsyncDisposable
 {
     public const string Client = "interview";
+    public const string Code = "the-code";
 
     private readonly WebApplication _site;
-    private readonly RsaSecurityKey _key = new(RSA.Create(2048)) { KeyId = "one" };
+    private RsaSecurityKey _key = new(RSA.Create(2048)) { KeyId = "one" };
     private string? _nonce;
 
     public IdentityProvider()
@@ -31,6 +32,8 @@ public sealed class IdentityProvider : IAsyncDisposable
             authorization_endpoint = $"{Address}/authorize",
             token_endpoint = $"{Address}/token",
             jwks_uri = $"{Address}/keys",
+            userinfo_endpoint = UserInfo is null ? "" : $"{Address}/userinfo",
+            token_endpoint_auth_methods_supported = AuthMethods,
             pushed_authorization_request_endpoint = PushedAuthorization is null ? "" : $"{Address}/par",
         });
         _site.MapPost("/par", context => PushedAuthorization!(context));
@@ -38,9 +41,15 @@ public sealed class IdentityProvider : IAsyncDisposable
         _site.MapGet("/authorize", (string redirect_uri, string state, string? nonce) =>
         {
             _nonce = nonce;
-            return Results.Redirect($"{redirect_uri}?code=1&state={Uri.EscapeDataString(state)}");
+            return Results.Redirect($"{redirect_uri}?code={Code}&state={Uri.EscapeDataString(state)}");
         });
-        _site.MapPost("/token", () => new { access_token = "token", token_type = "Bearer", id_token = IdToken() });
+        _site.MapPost("/token", async (HttpRequest request) =>
+        {
+            await request.ReadFormAsync(request.HttpContext.RequestAborted);
+            return RejectTokenRequest?.Invoke(request)
+                ?? Results.Json(new { access_token = "token", token_type = "Bearer", id_token = IdToken() });
+        });
+        _site.MapGet("/userinfo", () => UserInfo!);
         _site.MapGet("/user", (HttpRequest request) =>
             request.Headers.Authorization == "Bearer token"
                 ? Results.Json(new { id = Person })
@@ -66,7 +75,21 @@ public sealed class IdentityProvider : IAsyncDisposable
     /// <summary>Handles pushed authorization requests; null if the provider doesn't offer them.</summary>
     public RequestDelegate? PushedAuthorization { get; set; }
 
+    /// <summary>The client authentication methods in the discovery document.</summary>
+    public IReadOnlyList<string> AuthMethods { get; set; } = [];
+
+    /// <summary>Returns the error for a token request, or null to accept it.</summary>
+    public Func<HttpRequest, IResult?>? RejectTokenRequest { get; set; }
+
+    /// <summary>The response of the UserInfo endpoint; null if the provider has none.</summary>
+    public IResult? UserInfo { get; set; }
+
+    /// <summary>If set, signs tokens instead of the published key.</summary>
+    public SecurityKey? UnpublishedKey { get; set; }
+
     public string Address => _site.Urls.Single();
+
+    public void ReplaceKey(string id) => _key = new(RSA.Create(2048)) { KeyId = id };
 
     public ValueTask DisposeAsync() => _site.DisposeAsync();
 
@@ -97,6 +120,6 @@ public sealed class IdentityProvider : IAsyncDisposable
         Audience = Client,
         Subject = new ClaimsIdentity(
             [new Claim("sub", $"{Person}"), new Claim("nonce", _nonce ?? ""), .. EmailClaims(), .. GroupClaims()]),
-        SigningCredentials = new SigningCredentials(_key, SecurityAlgorithms.RsaSha256),
+        SigningCredentials = new SigningCredentials(UnpublishedKey ?? _key, SecurityAlgorithms.RsaSha256),
     });
 }

@@ -18,26 +18,30 @@ internal static class ProviderEndpoints
 
     /// <summary>Uses a link because our forms can't lead to another site. It changes no state.</summary>
     private static async Task<IResult> Challenge(
-        string provider, string? returnUrl, AccountSignIn signIn, HttpContext context, ILogger<ProviderSettings> log)
+        string provider,
+        string? returnUrl,
+        AccountSignIn signIn,
+        HttpContext context,
+        [FromServices] IEnumerable<ProviderSettings> providers,
+        ProviderFailureLog failures)
     {
-        var known = await signIn.GetExternalAuthenticationSchemesAsync();
-        if (known.FirstOrDefault(scheme => scheme.Name == provider) is not { } scheme)
+        if (providers.FirstOrDefault(known => known.Name == provider) is not { } settings)
         {
             return TypedResults.NotFound();
         }
 
         var back = $"/account/provider?returnUrl={Uri.EscapeDataString(LocalUrl.GetOrDefault(returnUrl, "/account"))}";
-        var properties = signIn.ConfigureExternalAuthenticationProperties(scheme.Name, back);
+        var properties = signIn.ConfigureExternalAuthenticationProperties(provider, back);
+        PendingSignInCookies.DeleteOldest(context);
         try
         {
-            await context.ChallengeAsync(scheme.Name, properties);
+            await context.ChallengeAsync(provider, properties);
             return TypedResults.Empty;
         }
         catch (Exception reason) when (!context.RequestAborted.IsCancellationRequested)
         {
             // Discovery and pushed authorization call the provider, and each kind of failure has its own exception.
-            log.LogWarning(
-                "Sign-in with {Provider} couldn't start: {Reason}", scheme.Name, reason.GetBaseException().Message);
+            failures.Record(provider, $"It couldn't start. {ProviderErrors.Describe(reason, settings)}");
             return TypedResults.LocalRedirect(ProviderSchemes.RefusedUrl);
         }
     }

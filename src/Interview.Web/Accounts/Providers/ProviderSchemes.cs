@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.OAuth;
 using Microsoft.AspNetCore.Authentication.OpenIdConnect;
 using Microsoft.AspNetCore.Identity;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 
 namespace Interview.Web.Accounts.Providers;
@@ -17,10 +18,14 @@ internal static class ProviderSchemes
     /// <summary>The page that says the provider rejected the sign-in.</summary>
     public const string RefusedUrl = "/account/sign-in?refused=provider";
 
+    private const string DeniedUrl = "/account/sign-in?refused=denied";
+
     public static void AddProviders(this AuthenticationBuilder authentication, IConfiguration configuration)
     {
+        authentication.Services.AddSingleton<ProviderFailureLog>();
         foreach (var provider in ProviderSettings.ReadAll(configuration))
         {
+            authentication.Services.AddSingleton(provider);
             var title = provider.Title ?? provider.Name;
             if (provider.Authority is null)
             {
@@ -32,6 +37,9 @@ internal static class ProviderSchemes
                     provider.Name, title, openId => ConfigureOpenIdConnect(openId, provider));
             }
         }
+
+        authentication.Services.RemoveAll<OpenIdConnectHandler>();
+        authentication.Services.AddTransient<OpenIdConnectHandler, OptionalUserInfoHandler>();
     }
 
     private static void ConfigureOAuth(OAuthOptions oauth, ProviderSettings provider)
@@ -42,6 +50,7 @@ internal static class ProviderSchemes
         oauth.AuthorizationEndpoint = provider.AuthorizationEndpoint!;
         oauth.TokenEndpoint = provider.TokenEndpoint!;
         oauth.UserInformationEndpoint = provider.UserEndpoint!;
+        oauth.BackchannelHttpHandler = new ClientAuthenticationHandler(provider, openId: null);
         oauth.UsePkce = true;
         oauth.ClaimActions.MapJsonKey(ClaimTypes.NameIdentifier, provider.UserKey);
         oauth.Events.OnCreatingTicket = FetchUserInfo;
@@ -54,6 +63,8 @@ internal static class ProviderSchemes
         openId.RequireHttpsMetadata = !provider.Authority.IsLoopback;
         openId.ClientId = provider.ClientId;
         openId.ClientSecret = provider.ClientSecret;
+        openId.BackchannelHttpHandler = new ClientAuthenticationHandler(provider, openId);
+        openId.TokenHandler = new KeyRefreshingTokenHandler(openId) { MapInboundClaims = openId.MapInboundClaims };
         openId.ResponseType = OpenIdConnectResponseType.Code;
         openId.ResponseMode = OpenIdConnectResponseMode.Query;
         openId.Scope.Clear();
@@ -73,8 +84,7 @@ internal static class ProviderSchemes
             context.Properties.Items.Remove(OpenIdConnectSessionProperties.CheckSessionIFrame);
             return Task.CompletedTask;
         };
-        openId.NonceCookie.SameSite = SameSiteMode.Lax;
-        openId.NonceCookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
+        PendingSignInCookies.Configure(openId.NonceCookie);
     }
 
     /// <summary>Where a provider doesn't say whether an address is verified, the operator can.</summary>
@@ -108,17 +118,34 @@ internal static class ProviderSchemes
     {
         options.SignInScheme = IdentityConstants.ExternalScheme;
         options.CallbackPath = provider.Callback;
-        options.AccessDeniedPath = "/account/sign-in";
-        options.Events.OnRemoteFailure = context =>
-        {
-            context.HandleResponse();
-            context.Response.Redirect(RefusedUrl);
-            return Task.CompletedTask;
-        };
+        options.Events.OnRemoteFailure = context => HandleFailure(context, provider);
+        PendingSignInCookies.Configure(options.CorrelationCookie);
+    }
 
-        // People come back by following a redirect, so no cookie has to go with another site's form.
-        options.CorrelationCookie.SameSite = SameSiteMode.Lax;
-        options.CorrelationCookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
+    private static Task HandleFailure(RemoteFailureContext context, ProviderSettings provider)
+    {
+        var failure = context.Failure!;
+        var failures = context.HttpContext.RequestServices.GetRequiredService<ProviderFailureLog>();
+        var hasInvalidState = context.Properties is null && failure is AuthenticationFailureException;
+        if (hasInvalidState)
+        {
+            failures.ProviderCallbackIgnored(provider.Name);
+        }
+        else
+        {
+            failures.Record(provider.Name, ProviderErrors.Describe(failure, provider, context.Request.Query["code"]));
+        }
+
+        // Keep the return URL, so that the next attempt still leads to the page that the user wanted.
+        var url = ProviderErrors.IsAccessDenied(failure) ? DeniedUrl : RefusedUrl;
+        if (context.Properties?.RedirectUri?.Split('?') is [_, var query])
+        {
+            url += $"&{query}";
+        }
+
+        context.Response.Redirect(url);
+        context.HandleResponse();
+        return Task.CompletedTask;
     }
 
     private static async Task FetchUserInfo(OAuthCreatingTicketContext context)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Web.Shared.Configuration;
+using static Interview.Web.Accounts.Providers.ClientAuthenticationHandler;
 
 namespace Interview.Web.Accounts.Providers;
 
@@ -18,6 +19,9 @@ internal sealed record ProviderSettings
     public string? ClientId { get; init; }
 
     public string? ClientSecret { get; init; }
+
+    /// <summary>How to send the secret; null to follow the provider's discovery document.</summary>
+    public string? TokenEndpointAuthMethod { get; init; }
 
     /// <summary>The address of an OpenID Connect provider.</summary>
     public Uri? Authority { get; init; }
@@ -74,6 +78,8 @@ internal sealed record ProviderSettings
     {
         { ClientSecret: null or "" } => throw new SettingException(
             $"Providers:{provider.Name}:ClientSecret is empty; the provider shows it beside the client id."),
+        { TokenEndpointAuthMethod: not (null or "" or Basic or Post) and var method } => throw new SettingException(
+            $"Providers:{provider.Name}:TokenEndpointAuthMethod is \"{method}\"; it can be {Basic} or {Post}."),
         { Authority: not null } => provider,
         { AuthorizationEndpoint: not null, TokenEndpoint: not null, UserEndpoint: not null } => provider,
         _ => throw new SettingException(

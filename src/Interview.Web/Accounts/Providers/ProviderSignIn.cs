@@ -20,6 +20,7 @@ internal sealed class ProviderSignIn(
     Registration registration,
     SignUpRule signUp,
     AccountMerge merge,
+    ProviderFailureLog failures,
     IHttpContextAccessor context)
 {
     public const string Page = "/account/provider";
@@ -41,13 +42,23 @@ internal sealed class ProviderSignIn(
                 : ProviderStep.BelongsToAnother;
         }
 
-        return user.GetSignInId() is null ? await GetStepForUnknownLogin(info) : ProviderStep.Connect;
+        var step = user.GetSignInId() is null ? await GetStepForUnknownLogin(info) : ProviderStep.Connect;
+        if (step == ProviderStep.Refused)
+        {
+            failures.Record(info.LoginProvider, DescribeRefusal(info));
+        }
+
+        return step;
     }
 
     /// <summary>Signs in to the account that is connected, up to a second factor.</summary>
     public async Task<SignInResult> SignIn(ExternalLoginInfo info)
     {
         var result = await signIn.ExternalLoginSignInAsync(info.LoginProvider, info.ProviderKey, isPersistent: true);
+        if (signIn.RefusalReason is { } reason)
+        {
+            failures.Record(info.LoginProvider, reason == "blocked" ? "The user is blocked." : DescribeRefusal(info));
+        }
 
         // Before a second factor, the answer is still needed: it tells which teams the account joins.
         if (!result.RequiresTwoFactor)
@@ -85,6 +96,18 @@ internal sealed class ProviderSignIn(
     }
 
     private static string? FindEmail(ExternalLoginInfo info) => EmailAddress.Parse(info.Principal.FindVerifiedEmail());
+
+    private string DescribeRefusal(ExternalLoginInfo info)
+    {
+        if (!signUp.Providers.Contains(info.LoginProvider, StringComparer.Ordinal))
+        {
+            return "Site:SignUp doesn't allow this provider.";
+        }
+
+        return FindEmail(info) is null
+            ? "Site:SignUp requires a verified email address, and the provider sent none."
+            : "Site:SignUp doesn't allow the domain of the user's email address.";
+    }
 
     private async Task<ProviderStep> GetStepForUnknownLogin(ExternalLoginInfo info)
     {

@@ -9,6 +9,7 @@ internal static class SignInErrors
         "passkey" => "This passkey doesn't belong to any account here. Sign in another way.",
         "password" => "This site now requires a second factor. Sign in again to continue.",
         "provider" => "The other site didn't confirm who you are. Try again, or sign in another way.",
+        "denied" => "The other site denied the sign-in. If you didn't cancel it, ask your administrator for access.",
         "company" => "This site requires you to sign in with your company account.",
         "blocked" => "This account is blocked. Ask the people who run this site.",
         _ => null,

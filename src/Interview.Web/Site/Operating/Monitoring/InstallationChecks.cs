@@ -1,8 +1,9 @@
 using Interview.Web.Shared.Configuration;
+using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Site.Operating.Monitoring;
 
-/// <summary>Finds mistakes in how the proxy, the nodes, the AI model, and the database are set up.</summary>
+/// <summary>Finds mistakes in how the proxy, the nodes, sign-in, the AI model, and the database are set up.</summary>
 internal static class InstallationChecks
 {
     /// <summary>Checks the operator's own request, which came through the same proxy as everyone's.</summary>
@@ -44,6 +45,19 @@ internal static class InstallationChecks
             yield return CreateWarning(
                 "PostgreSQL can run out of connections",
                 $"The nodes can open {connections}, but it accepts only {connectionLimit}.");
+        }
+    }
+
+    /// <summary>Reports the latest failed sign-in on any node, for a day.</summary>
+    public static IEnumerable<SiteProblem> CheckSignIns(IReadOnlyList<SiteNodeStatus> nodes, DateTimeOffset now)
+    {
+        var latest = nodes.MaxBy(node => node.Figures.SignInFailure?.At);
+        if (latest?.Figures.SignInFailure is { } failure && now - failure.At < TimeSpan.FromDays(1))
+        {
+            yield return new(
+                $"A sign-in with {failure.Provider} failed {TimeText.FormatAgo(now - failure.At)}",
+                $"On {latest.Name}. {failure.Reason}",
+                "Company sign-in fails");
         }
     }
 

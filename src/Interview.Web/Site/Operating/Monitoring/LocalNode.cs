@@ -1,5 +1,6 @@
 using System.Reflection;
 using Interview.Web.Accounts.Emails;
+using Interview.Web.Accounts.Providers;
 using Interview.Web.Interviews.Ai;
 using Interview.Web.Shared.Configuration;
 using Interview.Web.Shared.Content;
@@ -16,6 +17,7 @@ internal sealed class LocalNode(
     EmailOutbox outbox,
     TempFolderCheck temp,
     AiClient model,
+    ProviderFailureLog signInFailures,
     LiveContent content)
 {
     private const int CommitLength = 7;
@@ -58,6 +60,7 @@ internal sealed class LocalNode(
             EmailFailedAgo = outbox.LostAgo,
             Errors = errors.CountRecentByPage(),
             RefusedContent = content.Refused is [var first, ..] ? first.ToString() : null,
+            SignInFailure = signInFailures.Latest,
             MaxConnections = _maxConnections,
             UnwritableTempFolder = temp.UnwritableFolder,
             AiProblem = model.Status.Problem,

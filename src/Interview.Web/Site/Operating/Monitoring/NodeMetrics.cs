@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Interview.Web.Accounts.Providers;
 
 namespace Interview.Web.Site.Operating.Monitoring;
 
@@ -37,6 +38,9 @@ internal sealed record NodeMetrics
 
     /// <summary>The first fault for which the latest change of the content was refused; or null.</summary>
     public string? RefusedContent { get; init; }
+
+    /// <summary>Its latest failed sign-in with an identity provider, if any.</summary>
+    public ProviderFailure? SignInFailure { get; init; }
 
     /// <summary>How many connections to PostgreSQL it can hold.</summary>
     public int MaxConnections { get; init; }

@@ -1,0 +1,59 @@
+using System.Text.RegularExpressions;
+using Microsoft.IdentityModel.Protocols.OpenIdConnect;
+
+namespace Interview.Web.Accounts.Providers;
+
+/// <summary>Turns the exception of a failed sign-in into one short line without secrets.</summary>
+internal static partial class ProviderErrors
+{
+    private const int MaxLength = 400;
+    private const string Redacted = "[redacted]";
+
+    /// <summary>Whether the user canceled, or the provider doesn't let them use this app.</summary>
+    public static bool IsAccessDenied(Exception failure) => failure.Data["error"] is "access_denied";
+
+    /// <summary>Describes a failure. Providers can echo what they received, so credentials are removed.</summary>
+    public static string Describe(Exception failure, ProviderSettings provider, string? authorizationCode = null)
+    {
+        string?[] secrets =
+        [
+            ClientAuthenticationHandler.EncodeCredentials(provider),
+            Uri.EscapeDataString(provider.ClientSecret!),
+            provider.ClientSecret,
+            authorizationCode,
+        ];
+        var text = GetMessage(failure);
+        foreach (var secret in secrets.Where(secret => !string.IsNullOrEmpty(secret)))
+        {
+            text = text.Replace(secret!, Redacted, StringComparison.Ordinal);
+        }
+
+        // Names in error messages can be as long as tokens, but have no digits.
+        text = LongWord().Replace(text, word => word.Value.Any(char.IsAsciiDigit) ? Redacted : word.Value);
+        text = InvisibleCharacters().Replace(text, " ");
+        return text.Length > MaxLength ? $"{text[..MaxLength]}…" : text;
+    }
+
+    private static string GetMessage(Exception failure)
+    {
+        if (failure.Data["error"] is string error)
+        {
+            // ASP.NET Core puts a placeholder where the provider sent no description.
+            return failure.Data["error_description"] is string description and not ("" or "error_description is null")
+                ? $"The response was \"{error}: {description}\""
+                : $"The response was \"{error}\"";
+        }
+
+        // A protocol exception has the HTTP status, which says more than the parser's error inside it.
+        var cause = failure is OpenIdConnectProtocolException ? failure : failure.GetBaseException();
+
+        // The OAuth handler appends the entire response.
+        return cause.Message.Split(";Headers:")[0];
+    }
+
+    [GeneratedRegex(@"[\w+=%~-]{24,}", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex LongWord();
+
+    [GeneratedRegex(@"[\s\p{C}]+", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex InvisibleCharacters();
+}
