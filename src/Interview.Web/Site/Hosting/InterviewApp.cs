@@ -167,6 +167,12 @@ internal static class InterviewApp
             PrewarmedServer.Decorate(builder.Services);
         }
 
+        if (BackupSettings.Read(builder.Configuration) is { } backups)
+        {
+            builder.Services.AddHostedService(services => ActivatorUtilities.CreateInstance<DailyBackupService>(
+                services, backups, builder.Configuration.GetDatabaseOptions()));
+        }
+
         var idle = builder.Configuration.GetVisitorRetention();
         builder.Services.AddHostedService(services => new VisitorRetentionService(
             idle,

@@ -12,6 +12,7 @@ internal static class SettingNameChecker
     public static readonly FrozenDictionary<string, string[]> Known = new Dictionary<string, string[]>(
         StringComparer.OrdinalIgnoreCase)
     {
+        ["Backups"] = ["Folder", "Keep"],
         ["ConnectionStrings"] = ["Interview"],
         ["Content"] = ["Extra", "Path"],
         ["Database"] = ["BackupFolder", "Provider"],
@@ -26,7 +27,7 @@ internal static class SettingNameChecker
         [Providers] =
         [
             "Authority", "AuthorizationEndpoint", "ClientId", "ClientSecret", "Title", "TokenEndpoint", "UserEndpoint",
-            "UserKey", "VerifiesEmails",
+            "TokenEndpointAuthMethod", "UserKey", "VerifiesEmails",
         ],
         ["Retention"] = ["VisitorDays"],
         ["Site"] =
