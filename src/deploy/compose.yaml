@@ -1,18 +1,22 @@
 # PostgreSQL, two nodes, and nginx, at http://localhost:8080:
 #   POSTGRES_PASSWORD=... docker compose --file src/deploy/compose.yaml up --build --detach
-# The database keeps the password of its first start.
+# The database keeps the password of its first start. Settings belong in .env, next to this file; Git ignores it.
+# For one node with HTTPS and backups, use single-node/compose.yaml instead.
 
 name: interview
 
 x-node: &node
   image: interview
   pull_policy: never
+  env_file:
+    - path: .env
+      required: false
   environment:
     Database__Provider: PostgreSQL
     ConnectionStrings__Interview: Host=database;Database=interview;Username=interview
     PGPASSWORD: ${POSTGRES_PASSWORD:?choose one}
     Database__BackupFolder: /data
-    Metrics__Token: ${METRICS_TOKEN:-}
+    Metrics__Token: ${METRICS_TOKEN:-${Metrics__Token:-}}
     # Only nginx reaches the nodes, so they may trust what it says about the client.
     ASPNETCORE_FORWARDEDHEADERS_ENABLED: "true"
   volumes:
@@ -54,10 +58,14 @@ services:
 
   nginx:
     image: nginx:stable
+    environment:
+      # The IP address or CIDR range of a load balancer. The default matches no client, as nginx has no Unix socket.
+      TRUSTED_PROXY: "${TRUSTED_PROXY:-unix:}"
     ports:
       - "8080:80"
     volumes:
       - ./nginx.conf:/etc/nginx/conf.d/default.conf:ro
+      - ./trusted-proxy.conf.template:/etc/nginx/templates/trusted-proxy.conf.template:ro
     # nginx doesn't start if it can't look up a node, and a stopped container has no name or address of its own.
     extra_hosts:
       - node-1:10.80.80.11

@@ -31,15 +31,24 @@ internal sealed class ServerProcess
         return new Uri($"http://{listener.LocalEndpoint}/");
     }
 
+    /// <summary>Creates a client that trusts only the given certificate, and doesn't follow redirects.</summary>
+    public static HttpClient CreateClient(string? thumbprint)
+    {
+        var handler = new SocketsHttpHandler { AllowAutoRedirect = false };
+        handler.SslOptions.RemoteCertificateValidationCallback =
+            (_, certificate, _, _) => certificate?.GetCertHashString() == thumbprint;
+        return new HttpClient(handler);
+    }
+
     /// <summary>Starts a program, and waits until it answers that it is healthy.</summary>
-    public static async Task<ServerProcess> Start(ProcessStartInfo program, Uri address)
+    public static async Task<ServerProcess> Start(ProcessStartInfo program, Uri address, string? thumbprint = null)
     {
         program.UseShellExecute = false;
         program.RedirectStandardOutput = true;
         program.RedirectStandardError = true;
         var server = new ServerProcess(
             Process.Start(program) ?? throw new InvalidOperationException($"{program.FileName} did not start."));
-        await server.UntilHealthy(address);
+        await server.UntilHealthy(address, thumbprint);
         return server;
     }
 
@@ -72,9 +81,10 @@ internal sealed class ServerProcess
         _process.Dispose();
     }
 
-    private async Task UntilHealthy(Uri address)
+    private async Task UntilHealthy(Uri address, string? thumbprint)
     {
-        using var client = new HttpClient { BaseAddress = address };
+        using var client = CreateClient(thumbprint);
+        client.BaseAddress = address;
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
         var started = Stopwatch.StartNew();
         while (!await IsHealthy(client))

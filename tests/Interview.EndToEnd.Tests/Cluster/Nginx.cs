@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using Interview.EndToEnd.Tests.App;
 
 namespace Interview.EndToEnd.Tests.Cluster;
@@ -8,12 +6,6 @@ namespace Interview.EndToEnd.Tests.Cluster;
 /// <summary>nginx with the configuration in <c>src/deploy</c>: only the addresses in it are replaced.</summary>
 internal sealed class Nginx : IAsyncDisposable
 {
-    private static readonly string? Program = (Environment.GetEnvironmentVariable("PATH") ?? "")
-        .Split(Path.PathSeparator)
-        .Append("/usr/sbin")
-        .Select(folder => Path.Combine(folder, "nginx"))
-        .FirstOrDefault(File.Exists);
-
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("interview-nginx-");
     private ServerProcess? _process;
 
@@ -26,14 +18,22 @@ internal sealed class Nginx : IAsyncDisposable
     /// <summary>The thumbprint of that certificate.</summary>
     public string Thumbprint { get; private set; } = "";
 
+    /// <summary>The value of <c>TRUSTED_PROXY</c>; null to leave out that file.</summary>
+    public string? TrustedProxy { get; init; }
+
     /// <summary>Skips the test where nginx is not installed.</summary>
-    public static void SkipWhereMissing() => Assert.SkipWhen(Program is null, "nginx is not installed.");
+    public static void SkipWhereMissing() => InstalledProgram.Require("nginx");
 
     /// <summary>Starts it before two nodes.</summary>
     public async Task Start(Uri node1, Uri node2)
     {
         var site = await File.ReadAllTextAsync(Path.Combine(Repository.Deploy, "nginx.conf"));
-        await WriteCertificate();
+        Thumbprint = await SelfSignedCertificate.Write(_folder.FullName);
+        if (TrustedProxy is not null)
+        {
+            var template = await File.ReadAllTextAsync(Path.Combine(Repository.Deploy, "trusted-proxy.conf.template"));
+            site = template.Replace("${TRUSTED_PROXY}", TrustedProxy, StringComparison.Ordinal) + site;
+        }
 
         // One server has both variants. The one that redirects to HTTPS is left out.
         var redirect = site.IndexOf("#https server {", StringComparison.Ordinal);
@@ -45,7 +45,8 @@ internal sealed class Nginx : IAsyncDisposable
             .Replace("node-1:8080", node1.Authority, StringComparison.Ordinal)
             .Replace("node-2:8080", node2.Authority, StringComparison.Ordinal));
         await File.WriteAllTextAsync(InFolder("nginx.conf"), Main());
-        _process = await ServerProcess.Start(new ProcessStartInfo(Program!, ["-c", InFolder("nginx.conf")]), Address);
+        var program = new ProcessStartInfo(InstalledProgram.Require("nginx"), ["-c", InFolder("nginx.conf")]);
+        _process = await ServerProcess.Start(program, Address);
     }
 
     /// <summary>The address of the node that answered the latest request with these words in it.</summary>
@@ -82,17 +83,6 @@ internal sealed class Nginx : IAsyncDisposable
             include {{InFolder("site.conf")}};
         }
         """;
-
-    private async Task WriteCertificate()
-    {
-        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var now = DateTimeOffset.UtcNow;
-        using var certificate = new CertificateRequest("CN=localhost", key, HashAlgorithmName.SHA256)
-            .CreateSelfSigned(now.AddDays(-1), now.AddDays(1));
-        Thumbprint = certificate.Thumbprint;
-        await File.WriteAllTextAsync(InFolder("fullchain.pem"), certificate.ExportCertificatePem());
-        await File.WriteAllTextAsync(InFolder("privkey.pem"), key.ExportPkcs8PrivateKeyPem());
-    }
 
     private string InFolder(string name) => Path.Combine(_folder.FullName, name);
 }

@@ -1,0 +1,84 @@
+using System.Net;
+using Interview.EndToEnd.Tests.App;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging;
+
+namespace Interview.EndToEnd.Tests.Cluster;
+
+/// <summary>Runs each proxy as its Compose file configures it, in front of a server that echoes headers.</summary>
+public sealed class ProxyTests : IAsyncLifetime
+{
+    private readonly WebApplication _echo;
+
+    public ProxyTests()
+    {
+        var builder = WebApplication.CreateSlimBuilder();
+        builder.WebHost.UseUrls("http://127.0.0.1:0");
+        builder.Logging.ClearProviders();
+        _echo = builder.Build();
+        _echo.MapFallback((HttpRequest request) =>
+            $"{request.Headers["X-Forwarded-For"]} {request.Headers["X-Forwarded-Proto"]}");
+    }
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private Uri EchoAddress => new(_echo.Urls.Single());
+
+    public async ValueTask InitializeAsync() => await _echo.StartAsync(Cancel);
+
+    public ValueTask DisposeAsync() => _echo.DisposeAsync();
+
+    [Theory]
+    [InlineData(null, "198.51.100.9", "https", "127.0.0.1 http")]
+    [InlineData("TRUSTED_PROXY=127.0.0.2", "198.51.100.9", "https", "127.0.0.1 http")]
+    [InlineData("TRUSTED_PROXY=127.0.0.1", "198.51.100.9", "http", "198.51.100.9 http")]
+    [InlineData("TRUSTED_PROXY=127.0.0.1", "127.0.0.1", "https", "127.0.0.1 https")]
+    [InlineData("TRUSTED_PROXY=127.0.0.0/24", "203.0.113.7, 198.51.100.9", "https", "198.51.100.9 https")]
+    public async Task Nginx_accepts_forwarded_headers_only_from_the_trusted_proxy(
+        string? settings, string forwardedFor, string forwardedProto, string expected)
+    {
+        var services = await ComposeFile.ReadEnvironments("compose.yaml", settings);
+        await using var nginx = new Nginx { TrustedProxy = services["nginx"].GetValueOrDefault("TRUSTED_PROXY") };
+        await nginx.Start(EchoAddress, EchoAddress);
+        using var client = CreateClient(nginx.Thumbprint, forwardedFor, forwardedProto);
+
+        Assert.Equal(expected, await client.GetStringAsync(nginx.Address, Cancel));
+    }
+
+    [Theory]
+    [InlineData("Site__SignUp=value", "Site__SignUp")]
+    [InlineData("Metrics__Token=value", "Metrics__Token")]
+    [InlineData("METRICS_TOKEN=value", "Metrics__Token")]
+    public async Task Both_nodes_get_the_settings_file(string settings, string key)
+    {
+        var services = await ComposeFile.ReadEnvironments("compose.yaml", settings);
+
+        Assert.Equal("value", services["node-1"][key]);
+        Assert.Equal("value", services["node-2"][key]);
+    }
+
+    [Fact]
+    public async Task Caddy_replaces_forwarded_headers_and_serves_nothing_over_plain_HTTP()
+    {
+        await using var caddy = new Caddy();
+        await caddy.Start(EchoAddress, (await SingleNodeTests.ReadEnvironments())["proxy"]);
+        using var client = CreateClient(caddy.Thumbprint, "198.51.100.9", "http");
+
+        using var page = await client.GetAsync(new Uri(caddy.HttpAddress, "/guides?q=1"), Cancel);
+        using var api = await client.GetAsync(new Uri(caddy.HttpAddress, "/api/v1/assessments"), Cancel);
+
+        Assert.Equal(new Uri("https://127.0.0.1/guides?q=1"), page.Headers.Location);
+        Assert.Equal(HttpStatusCode.Forbidden, api.StatusCode);
+        Assert.Equal("127.0.0.1 https", await client.GetStringAsync(caddy.HttpsAddress, Cancel));
+    }
+
+    private static HttpClient CreateClient(string thumbprint, string forwardedFor, string forwardedProto)
+    {
+        var client = ServerProcess.CreateClient(thumbprint);
+        client.DefaultRequestHeaders.Add("X-Forwarded-For", forwardedFor);
+        client.DefaultRequestHeaders.Add("X-Forwarded-Proto", forwardedProto);
+        return client;
+    }
+}
