@@ -59,7 +59,7 @@ public static class DatabaseBackup
     {
         var copies = BackupProvider.Of(database);
         var replay = await RevocationReplay.Read(copies);
-        return await replay.Apply(await Replace(copies, file, cancel));
+        return await replay.Apply(await Replace(copies, file, cancel), TimeProvider.System);
     }
 
     /// <summary>Moves a SQLite database to another file. The old one is deleted once the new one is whole.</summary>

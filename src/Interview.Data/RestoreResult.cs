@@ -6,6 +6,9 @@ namespace Interview.Data;
 /// <param name="Warnings">What the operator has to check or repeat, one line each.</param>
 public sealed record RestoreResult(StoredData Data, IReadOnlyList<string> Reapplied, IReadOnlyList<string> Warnings)
 {
+    /// <summary>What teams and their candidates did after the backup, one line each.</summary>
+    public IReadOnlyList<string> Losses { get; init; } = [];
+
     /// <inheritdoc/>
     public override string ToString()
     {
@@ -13,6 +16,7 @@ public sealed record RestoreResult(StoredData Data, IReadOnlyList<string> Reappl
         [
             Data.ToString(),
             .. Reapplied.Select(change => $"Reapplied: {change}."),
+            .. Losses.Select(loss => $"Lost: {loss}."),
             .. Warnings.Select(warning => $"Warning: {warning}"),
         ];
         return string.Join(Environment.NewLine, lines);

@@ -47,7 +47,9 @@ public sealed class AccountMerges
             await MoveRowsAndDelete(db, both[from], both[to]);
             await CopyMissingData(db, both[from], both[to]);
             await UserActs.SignOut(db, to);
-            await UserActs.WriteAuditEntry(db, UserAct.Merge, to, to, _time.GetNow());
+            var now = _time.GetNow();
+            await UserActs.WriteAuditEntry(db, UserAct.Merge, to, to, now);
+            await MergeLog.AddFormerId(db, to, from, now);
             return true;
         }, cancel);
 

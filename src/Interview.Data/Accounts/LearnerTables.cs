@@ -162,7 +162,7 @@ internal static class LearnerTables
     /// Moves all that a visitor did into an account, and ends the visitor. Somebody with an account of their own is
     /// left alone.
     /// </summary>
-    public static async Task Merge(InterviewDb db, Guid visitor, Guid account)
+    public static async Task Merge(InterviewDb db, Guid visitor, Guid account, DateTimeOffset now)
     {
         await db.LockUser(visitor);
         if (await db.Accounts.AnyAsync(other => other.Id == visitor))
@@ -172,6 +172,7 @@ internal static class LearnerTables
 
         await MoveRows(db, visitor, account);
         await db.Users.Where(user => user.Id == visitor).ExecuteDeleteAsync();
+        await MergeLog.AddFormerId(db, account, visitor, now);
     }
 
     /// <summary>Makes all that a learner did an account's.</summary>

@@ -35,12 +35,12 @@ public sealed class SignIns
         Guid account, Guid? visitor, Guid? replaced, string browser, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
+            var now = _time.GetNow();
             if (visitor is { } before && before != account)
             {
-                await LearnerTables.Merge(db, before, account);
+                await LearnerTables.Merge(db, before, account, now);
             }
 
-            var now = _time.GetNow();
             var stamp = await db.Accounts
                 .Where(row => row.Id == account).Select(row => row.SecurityStamp!).SingleAsync();
             await db.SignIns

@@ -57,7 +57,7 @@ public sealed class UserDirectory
     public async Task<IReadOnlyList<UserActEntry>> Acts(Guid account, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        return await db.UserActs
+        return await db.UserActs.WithoutFormerIds()
             .Where(row => row.Subject == account)
             .OrderByDescending(row => row.Id)
             .Select(row => new UserActEntry(

@@ -21,6 +21,9 @@ public sealed record SiteState
     /// <summary>When the last backup was made and verified; null where none is known.</summary>
     public required DateTimeOffset? LastBackup { get; init; }
 
+    /// <summary>When a backup was last restored, or null.</summary>
+    public DateTimeOffset? LastRestore { get; init; }
+
     /// <summary>How many connections PostgreSQL accepts from ordinary roles; null for SQLite.</summary>
     public int? ConnectionLimit { get; init; }
 }

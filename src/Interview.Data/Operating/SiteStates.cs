@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Accounts;
+using Interview.Data.Backups;
 using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Writing;
@@ -48,6 +49,7 @@ public sealed class SiteStates
             DelayedEmails = await EmailQueue.QueryDelayed(db, after).CountAsync(cancel),
             LateWebhooks = await db.Deliveries.CountAsync(row => row.DueAt != null && row.CreatedAt <= late, cancel),
             LastBackup = await db.GetLastBackupTime(cancel),
+            LastRestore = await RestoreLog.GetLastTime(db, cancel),
             ConnectionLimit = db is PostgreSqlDb ? await ReadConnectionLimit(db, cancel) : null,
         };
     }

@@ -40,7 +40,8 @@ public abstract class AccountMergeTests(Database database)
         Assert.True(await Merge(kept, other));
 
         var after = await PersonColumns.Count(db, kept);
-        Assert.DoesNotContain(await PersonColumns.Count(db, other), column => column.Value > 0);
+        var formerId = Assert.Single(await PersonColumns.Count(db, other), column => column.Value > 0);
+        Assert.Equal(KeyValuePair.Create("user_acts.by", 1), formerId);
         Assert.Equal(["sign_ins.account_id"], before.Keys.Where(column => after[column] < before[column]));
     }
 

@@ -1,5 +1,7 @@
 using System.Text.Json;
 using Interview.Data.Accounts;
+using Interview.Data.Backups;
+using Interview.Data.Operating;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
@@ -19,7 +21,7 @@ using Npgsql;
 namespace Interview.Data.Tests.Startup;
 
 /// <summary>A restore ends all sessions, and keeps what was blocked, deleted, or revoked after the backup.</summary>
-public abstract class RestoreTests(Database database) : IAsyncLifetime
+public abstract partial class RestoreTests(Database database) : IAsyncLifetime
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("interview-");
 
@@ -51,7 +53,7 @@ public abstract class RestoreTests(Database database) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task All_sessions_end()
+    public async Task All_sessions_end_and_operators_see_the_restore()
     {
         var user = await Team.Account(database);
         var signIn = await database.SignIn(user);
@@ -59,6 +61,7 @@ public abstract class RestoreTests(Database database) : IAsyncLifetime
         await Restore(await BackUp());
 
         Assert.False(await database.SignIns.Holds(user, signIn, Cancel));
+        Assert.NotNull((await database.Services.GetRequiredService<SiteStates>().Read(Cancel)).LastRestore);
     }
 
     [Fact]
@@ -235,12 +238,18 @@ public abstract class RestoreTests(Database database) : IAsyncLifetime
         await database.Options(), Path.Combine(_folder.FullName, Path.GetRandomFileName()), Cancel);
 
     /// <summary>Stops the app, restores the backup, and starts the app again.</summary>
-    private async Task<RestoreResult> Restore(string backup)
+    private async Task<RestoreResult> Restore(string backup, string? sqlBeforeStart = null)
     {
         var options = await database.Options();
         await database.Services.DisposeAsync();
         await CloseConnections(options);
         var result = await DatabaseBackup.Restore(options, backup, Cancel);
+        if (sqlBeforeStart is not null)
+        {
+            await using var db = BackupProvider.Of(options).Open();
+            await db.Database.ExecuteSqlRawAsync(sqlBeforeStart, Cancel);
+        }
+
         await database.InitializeAsync();
         return result;
     }

@@ -10,13 +10,16 @@ internal static class AccountRevocations
     public static async Task<List<Revocation>> Read(InterviewDb old)
     {
         var teams = await old.Organizations.Select(team => team.Id).ToHashSetAsync();
-        var entries = await old.UserActs
-            .Where(entry => entry.Act != UserAct.Merge).OrderBy(entry => entry.Id).ToListAsync();
-        return entries.ConvertAll(entry =>
-            new Revocation($"the {entry.Act} action for user {entry.Subject}", db => Apply(db, entry, teams)));
+        var entries = await old.UserActs.OrderBy(entry => entry.Id).ToListAsync();
+        return
+        [
+            .. entries.Where(entry => entry.Act != UserAct.Merge).Select(entry =>
+                new Revocation($"the {entry.Act} action for user {entry.Subject}", db => Apply(db, entry, teams))),
+            .. await MergeRevocations.Read(old, entries, teams),
+        ];
     }
 
-    private static async Task<bool> Apply(InterviewDb db, UserActRow entry, HashSet<Guid> survivingTeams)
+    public static async Task<bool> Apply(InterviewDb db, UserActRow entry, HashSet<Guid> survivingTeams)
     {
         if (await db.UserActs.AnyAsync(row => row.Id == entry.Id))
         {

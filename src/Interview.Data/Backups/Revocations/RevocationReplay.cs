@@ -1,4 +1,5 @@
 using System.Data;
+using Interview.Data.Backups.Losses;
 using Interview.Data.Model;
 using Interview.Data.Startup;
 using Microsoft.EntityFrameworkCore;
@@ -16,6 +17,7 @@ internal sealed class RevocationReplay
     private readonly List<Revocation> _revocations = [new("ending all sessions", EndSessions)];
     private readonly List<string> _reapplied = [];
     private readonly List<string> _warnings = [];
+    private Dictionary<Guid, TeamSnapshot> _oldTeams = [];
 
     private RevocationReplay(BackupProvider database)
     {
@@ -28,33 +30,48 @@ internal sealed class RevocationReplay
         // Teams come first, because deleting an account also deletes a team that has no other member.
         var replay = new RevocationReplay(database);
         await replay.Read("teams' members, keys, links, and deleted candidates", TeamRevocations.Read);
+        await replay.Read("candidates who deleted their data", ApplicationRevocations.Read);
         await replay.Read("passwords and other sign-in methods", CredentialRevocations.Read);
         await replay.Read("links to calendars and mock interviews", LinkRevocations.Read);
         await replay.Read("blocked and deleted users, and operators", AccountRevocations.Read);
+        await replay.ReadOrWarn("candidates' attempts", async db => replay._oldTeams = await TeamSnapshot.ReadAll(db));
         return replay;
     }
 
-    /// <summary>Applies the revocations. It can't be canceled, because the old database is gone by now.</summary>
-    public async Task<RestoreResult> Apply(StoredData restored)
+    /// <summary>Applies the revocations, and logs the losses. It can't be canceled: the old database is gone.</summary>
+    public async Task<RestoreResult> Apply(StoredData restored, TimeProvider time)
     {
         await using var db = _database.Open();
         foreach (var revocation in _revocations)
         {
-            await Apply(db, revocation);
+            var wasNecessary = false;
+            var isCommitted = await CommitOrWarn(
+                db, $"reapply {revocation.Description}", async () => wasNecessary = await revocation.Apply(db));
+            if (isCommitted && wasNecessary)
+            {
+                _reapplied.Add(revocation.Description);
+            }
         }
 
+        var recorder = new LossRecorder(_oldTeams, time);
+        await CommitOrWarn(db, "withdraw the invitations of lost attempts, or tell teams", () => recorder.Record(db));
+        await CommitOrWarn(db, "record the time of the restore", () => RestoreLog.Add(db, time.GetNow()));
+
         var data = _reapplied.Count == 0 ? restored : await StoredData.Count(db, CancellationToken.None);
-        return new RestoreResult(data, _reapplied, _warnings);
+        return new RestoreResult(data, _reapplied, [.. _warnings, .. recorder.Warnings]) { Losses = recorder.Losses };
     }
 
     private static async Task<bool> EndSessions(InterviewDb db) => await db.SignIns.ExecuteDeleteAsync() > 0;
 
-    private async Task Read(string subject, Func<InterviewDb, Task<List<Revocation>>> read)
+    private Task Read(string subject, Func<InterviewDb, Task<List<Revocation>>> read) =>
+        ReadOrWarn(subject, async db => _revocations.AddRange(await read(db)));
+
+    private async Task ReadOrWarn(string subject, Func<InterviewDb, Task> read)
     {
         try
         {
             await using var db = _database.Open();
-            _revocations.AddRange(await read(db));
+            await read(db);
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
@@ -63,7 +80,7 @@ internal sealed class RevocationReplay
         }
     }
 
-    private async Task Apply(InterviewDb db, Revocation revocation)
+    private async Task<bool> CommitOrWarn(InterviewDb db, string action, Func<Task> write)
     {
         try
         {
@@ -73,19 +90,17 @@ internal sealed class RevocationReplay
             }
 
             await using var transaction = await db.Database.BeginTransactionAsync();
-            var wasNecessary = await revocation.Apply(db);
+            await write();
             await db.SaveChangesAsync();
             await transaction.CommitAsync();
-            if (wasNecessary)
-            {
-                _reapplied.Add(revocation.Description);
-            }
+            return true;
         }
         catch (Exception error)
             when (error is InvalidOperationException || DatabaseInitializer.FindStorageError(error) is not null)
         {
             var reason = error.GetBaseException().Message.ReplaceLineEndings(" ");
-            _warnings.Add($"Couldn't reapply {revocation.Description}. {reason}");
+            _warnings.Add($"Couldn't {action}. {reason}");
+            return false;
         }
         finally
         {

@@ -1,0 +1,24 @@
+using Interview.Data.Teams;
+
+namespace Interview.Data.Backups.Losses;
+
+/// <summary>How far a candidate has come in one copy of the database.</summary>
+internal sealed record CandidateProgress(Guid Id, Guid TeamId, Guid AssessmentId, int Number)
+{
+    public required bool HasLink { get; init; }
+
+    public required bool HasStarted { get; init; }
+
+    public required int AnswerCount { get; init; }
+
+    public required DateTimeOffset? LastAnswerAt { get; init; }
+
+    /// <summary>What's lost if another copy replaces this one, or null if nothing is.</summary>
+    public TeamAct? FindLoss(CandidateProgress? replacement) => replacement switch
+    {
+        null => TeamAct.LostInvitation,
+        { HasStarted: false } when HasStarted => TeamAct.LostAttempt,
+        _ when replacement.AnswerCount < AnswerCount || replacement.LastAnswerAt < LastAnswerAt => TeamAct.LostAnswers,
+        _ => null,
+    };
+}

@@ -1,0 +1,85 @@
+using Interview.Data.Model;
+using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Backups.Losses;
+
+/// <summary>Logs a restore and its losses for each team, and withdraws the invitations of lost attempts.</summary>
+/// <param name="oldTeams">The teams in the replaced database. Empty if it couldn't be read.</param>
+/// <param name="time">Dates the entries.</param>
+internal sealed class LossRecorder(Dictionary<Guid, TeamSnapshot> oldTeams, TimeProvider time)
+{
+    /// <summary>One line for each loss, even if it couldn't be logged.</summary>
+    public List<string> Losses { get; } = [];
+
+    public List<string> Warnings { get; } = [];
+
+    /// <summary>Call it after the revocations, which can bring back links and aren't losses.</summary>
+    public async Task Record(InterviewDb db)
+    {
+        var now = time.GetNow();
+        var teams = await TeamSnapshot.ReadAll(db);
+        var (entries, withdrawals) = Compare(teams, now);
+
+        // The restore may be a rollback, and an earlier release fails on actions that it doesn't know.
+        var isEarlierRelease = (await db.Database.GetPendingMigrationsAsync()).Any();
+        foreach (var loss in withdrawals)
+        {
+            var work = new TeamContext(db, Guid.Empty, loss.OrganizationId, TeamRole.Owner, now);
+            await InvitationStore.Apply(work, loss.Subject, invitation => invitation.Replay(loss, linkHash: null));
+            if (isEarlierRelease)
+            {
+                var details = new AuditDetails { Reason = "Their attempt was lost when a backup was restored." };
+                await work.WriteAuditEntry(TeamAct.WithdrewCandidate, loss.Subject, details);
+            }
+        }
+
+        if (!isEarlierRelease)
+        {
+            db.AuditEntries.AddRange(entries);
+            db.AuditEntries.AddRange(teams.Keys.Select(CreateRestoreEntry));
+        }
+        else if (teams.Count > 0)
+        {
+            Warnings.Add("The backup is from an earlier release, so audit logs show only the withdrawn invitations. "
+                + "Tell each team about the restore and its other losses.");
+        }
+    }
+
+    private (List<AuditEntryRow> Entries, List<AuditEntryRow> Withdrawals) Compare(
+        Dictionary<Guid, TeamSnapshot> teams, DateTimeOffset now)
+    {
+        Warnings.AddRange(teams.Keys.Except(oldTeams.Keys).Select(id =>
+            $"Couldn't find team {id} in the old database, so its losses are unknown. It may have been deleted, "
+                + "and candidates who started after the backup can start again."));
+        Losses.AddRange(oldTeams.Keys.Except(teams.Keys).Select(id => $"team {id}"));
+
+        var allEntries = new List<AuditEntryRow>();
+        var withdrawals = new List<AuditEntryRow>();
+        foreach (var (id, old) in oldTeams)
+        {
+            var losses = new TeamLosses(old, teams.GetValueOrDefault(id, TeamSnapshot.Empty), now);
+            var entries = losses.ListEntries();
+            Losses.AddRange(entries.Where(entry => entry.Act != TeamAct.RestoredBackup).Select(TeamLosses.Describe));
+            if (teams.ContainsKey(id))
+            {
+                allEntries.AddRange(entries);
+                withdrawals.AddRange(entries.Where(losses.NeedsWithdrawal));
+            }
+        }
+
+        return (allEntries, withdrawals);
+    }
+
+    private AuditEntryRow CreateRestoreEntry(Guid teamId) => new()
+    {
+        OrganizationId = teamId,
+        Id = Guid.CreateVersion7(time.GetNow()),
+        At = time.GetNow(),
+        By = Guid.Empty,
+        Act = TeamAct.RestoredBackup,
+        Subject = teamId,
+        Detail = oldTeams.ContainsKey(teamId) ? "" : "unknown",
+    };
+}

@@ -1,0 +1,106 @@
+using Interview.Data.Model;
+using Interview.Data.Teams;
+
+namespace Interview.Data.Backups.Losses;
+
+/// <summary>Compares a team before and after a restore, and describes each loss as an audit entry.</summary>
+internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTimeOffset now)
+{
+    private const string Started = "started";
+
+    /// <summary>A restore can't undo these, or their effects are handled for each candidate.</summary>
+    private static readonly HashSet<TeamAct> IgnoredActions =
+    [
+        TeamAct.Downloaded, TeamAct.DownloadedFile, TeamAct.EmailedInvitations, TeamAct.EmailedSample,
+        TeamAct.EmailedDecisions, TeamAct.InvitedCandidates, TeamAct.WithdrewApplication, TeamAct.DeletedOnDate,
+    ];
+
+    /// <summary>Describes a loss for the operator, with IDs instead of names.</summary>
+    public static string Describe(AuditEntryRow loss)
+    {
+        var subject = loss.CandidateNumber is { } number ? $"candidate {number} ({loss.Subject})" : $"{loss.Subject}";
+        var what = loss.Act switch
+        {
+            TeamAct.LostInvitation when loss.Detail == Started => "the invitation and attempt of",
+            TeamAct.LostInvitation => "the invitation of",
+            TeamAct.LostAttempt => "the attempt of",
+            TeamAct.LostAnswers => "the latest answers of",
+            _ => $"{loss.Detail.Split(':')[0]} for",
+        };
+        return $"{what} {subject} in team {loss.OrganizationId}";
+    }
+
+    /// <summary>The entries to add to the restored log, including those of earlier restores that still apply.</summary>
+    public List<AuditEntryRow> ListEntries() =>
+    [
+        .. ListCandidateLosses(),
+        .. old.Log.ExceptBy(restored.Log.Select(entry => entry.Id), entry => entry.Id)
+            .Select(ConvertMissingEntry)
+            .OfType<AuditEntryRow>(),
+    ];
+
+    /// <summary>Whether a link would allow a second attempt that the team hasn't granted.</summary>
+    public bool NeedsWithdrawal(AuditEntryRow loss) =>
+        loss.Act == TeamAct.LostAttempt
+        && HasNoAttempt(loss.Subject)
+        && old.Candidates.GetValueOrDefault(loss.Subject) is not { HasStarted: false, HasLink: true };
+
+    /// <summary>Keeps the ID, so a later restore finds the original. Drops the reason, which may hold a name.</summary>
+    private static AuditEntryRow Copy(AuditEntryRow entry, TeamAct act, string detail) => new()
+    {
+        OrganizationId = entry.OrganizationId,
+        Id = entry.Id,
+        At = entry.At,
+        By = entry.By,
+        Act = act,
+        Subject = entry.Subject,
+        Detail = detail,
+        AssessmentId = entry.AssessmentId,
+        CandidateNumber = entry.CandidateNumber,
+        Before = entry.Before,
+        After = entry.After,
+    };
+
+    private IEnumerable<AuditEntryRow> ListCandidateLosses()
+    {
+        // The backup may be the newer copy, and lack a candidate on purpose.
+        var deleted = restored.Log.ExceptBy(old.Log.Select(entry => entry.Id), entry => entry.Id)
+            .Where(entry => entry.Act is TeamAct.DeletedCandidate or TeamAct.DeletedOnDate)
+            .Select(entry => entry.Subject)
+            .ToHashSet();
+        return
+            from candidate in old.Candidates.Values
+            let loss = candidate.FindLoss(restored.Candidates.GetValueOrDefault(candidate.Id))
+            where loss is not null && !deleted.Overlaps([candidate.Id, candidate.AssessmentId])
+            select new AuditEntryRow
+            {
+                OrganizationId = candidate.TeamId,
+                Id = Guid.CreateVersion7(now),
+                At = now,
+                By = Guid.Empty,
+                Act = loss.Value,
+                Subject = candidate.Id,
+                Detail = loss == TeamAct.LostInvitation && candidate.HasStarted ? Started : "",
+                AssessmentId = candidate.AssessmentId,
+                CandidateNumber = candidate.Number,
+            };
+    }
+
+    private AuditEntryRow? ConvertMissingEntry(AuditEntryRow entry) => entry.Act switch
+    {
+        TeamAct.RestoredBackup or TeamAct.LostChange => entry,
+        TeamAct.LostInvitation when entry.Detail == Started && HasNoAttempt(entry.Subject) =>
+            Copy(entry, TeamAct.LostAttempt, detail: ""),
+        TeamAct.LostInvitation or TeamAct.LostAttempt or TeamAct.LostAnswers => IsRecovered(entry) ? null : entry,
+        _ when IgnoredActions.Contains(entry.Act) => null,
+        _ => Copy(entry, TeamAct.LostChange, $"{entry.Act}:{entry.Detail}"),
+    };
+
+    private bool HasNoAttempt(Guid candidateId) =>
+        restored.Candidates.GetValueOrDefault(candidateId) is { HasStarted: false };
+
+    /// <summary>Whether this backup has more of a candidate than an earlier restore left.</summary>
+    private bool IsRecovered(AuditEntryRow loss) =>
+        restored.Candidates.TryGetValue(loss.Subject, out var candidate)
+        && candidate.FindLoss(old.Candidates.GetValueOrDefault(loss.Subject)) is not null;
+}

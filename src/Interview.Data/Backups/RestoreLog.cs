@@ -1,0 +1,18 @@
+using Interview.Data.Accounts;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Backups;
+
+/// <summary>Records when a backup was restored.</summary>
+/// <remarks>It's logged as a sign-out of all users, which an earlier release can read after a rollback.</remarks>
+internal static class RestoreLog
+{
+    private static readonly Guid AllUsers = Guid.Empty;
+
+    public static Task Add(InterviewDb db, DateTimeOffset now) =>
+        UserActs.WriteAuditEntry(db, UserAct.SignOut, AllUsers, by: null, now);
+
+    public static Task<DateTimeOffset?> GetLastTime(InterviewDb db, CancellationToken cancel) =>
+        db.UserActs.Where(entry => entry.Subject == AllUsers).MaxAsync(entry => (DateTimeOffset?)entry.At, cancel);
+}

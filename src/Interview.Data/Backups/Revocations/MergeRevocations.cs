@@ -1,0 +1,119 @@
+using Interview.Data.Accounts;
+using Interview.Data.Model;
+using Interview.Data.Teams;
+using Interview.Data.Teams.Members;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Backups.Revocations;
+
+/// <summary>Applies an account's revocations to the users who were merged into it after the backup.</summary>
+/// <remarks>
+/// The merge itself isn't repeated, because the backup may lack the account that was kept. Each user gets their own
+/// log entries instead, which the next restore replays like any others.
+/// </remarks>
+internal static class MergeRevocations
+{
+    private static readonly List<TeamAct> MembershipActions =
+        [TeamAct.RemovedMember, TeamAct.ChangedRole, TeamAct.GaveAssessments];
+
+    public static async Task<List<Revocation>> Read(InterviewDb old, List<UserActRow> log, HashSet<Guid> teams)
+    {
+        var revocations = new List<Revocation>();
+        var logs = log.ToLookup(entry => entry.Subject);
+        var accounts = await old.Accounts.ToDictionaryAsync(account => account.Id);
+        var members = await old.Members.ToDictionaryAsync(member => (member.OrganizationId, member.UserId));
+        var teamLogs = (await old.AuditEntries.Where(entry => MembershipActions.Contains(entry.Act)).ToListAsync())
+            .OrderByDescending(entry => entry.At)
+            .ToLookup(entry => entry.Subject);
+        foreach (var merge in log.Where(MergeLog.IsFormerId))
+        {
+            var formerId = merge.By!.Value;
+            var kept = accounts.GetValueOrDefault(merge.Subject);
+            revocations.AddRange(teamLogs[merge.Subject].DistinctBy(entry => entry.OrganizationId).Select(entry =>
+                LimitMembership(formerId, entry, members.GetValueOrDefault((entry.OrganizationId, merge.Subject)))));
+            revocations.AddRange(logs[merge.Subject].Reverse().DistinctBy(entry => entry.Act)
+                .Where(entry => IsInEffect(entry.Act, kept))
+                .Select(entry => RepeatAction(formerId, entry, teams)));
+            revocations.Add(WarnIfSeparate(formerId, merge.Subject));
+        }
+
+        // Earlier releases logged a merge without the former ID.
+        revocations.AddRange(log.Where(entry => entry.Act == UserAct.Merge)
+            .Where(merge => !logs[merge.Subject].Any(entry => MergeLog.IsFormerId(entry) && entry.At == merge.At))
+            .Select(WarnIfUndone));
+        return revocations;
+    }
+
+    private static bool IsInEffect(UserAct act, Account? kept) => act switch
+    {
+        UserAct.Delete => true,
+        UserAct.Block => kept is { BlockedAt: not null },
+        UserAct.RemoveOperator => kept is { IsOperator: false },
+        _ => false,
+    };
+
+    private static Revocation RepeatAction(Guid formerId, UserActRow entry, HashSet<Guid> teams) =>
+        new($"the {entry.Act} action for user {formerId}, who was merged into {entry.Subject}", async db =>
+        {
+            // A visitor can be deleted, but has no account to block.
+            var ids = entry.Act == UserAct.Delete ? db.Users.Select(row => row.Id) : db.Accounts.Select(row => row.Id);
+            if (!await ids.ContainsAsync(formerId))
+            {
+                return false;
+            }
+
+            var receipt = new UserActRow
+            {
+                Id = Guid.CreateVersion7(entry.At),
+                At = entry.At,
+                By = entry.By,
+                Subject = formerId,
+                Act = entry.Act,
+            };
+            return await AccountRevocations.Apply(db, receipt, teams);
+        });
+
+    /// <summary>Leaves the user no more access to a team than the merged account had last.</summary>
+    private static Revocation LimitMembership(Guid formerId, AuditEntryRow entry, MemberRow? latest) =>
+        new($"{entry.Act} for {formerId} in team {entry.OrganizationId}", async db =>
+        {
+            var team = entry.OrganizationId;
+            var member = db.Members.Where(row => row.OrganizationId == team && row.UserId == formerId);
+            if (await member.SingleOrDefaultAsync() is not { } restored || restored.Role < latest?.Role)
+            {
+                return false;
+            }
+
+            if (latest is null)
+            {
+                await TeamOffboarding.Leave(db, team, formerId);
+            }
+            else
+            {
+                await TeamOffboarding.ChangeRole(db, team, formerId, latest.Role);
+                await member.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Assessments, latest.Assessments));
+            }
+
+            if (!await db.Members.AnyAsync(row => row.OrganizationId == team && row.Role == TeamRole.Owner))
+            {
+                throw new InvalidOperationException("In the backup, they're the team's only owner.");
+            }
+
+            await new TeamContext(db, entry.By, team, TeamRole.Owner, entry.At)
+                .WriteAuditEntry(entry.Act, formerId, entry.Detail);
+            return true;
+        });
+
+    private static Revocation WarnIfSeparate(Guid formerId, Guid keptId) =>
+        new($"the merge of user {formerId} into {keptId}", async db =>
+            await db.Accounts.AnyAsync(account => account.Id == formerId)
+                ? throw new InvalidOperationException("The account is back, with its old ways to sign in.")
+                : false);
+
+    private static Revocation WarnIfUndone(UserActRow merge) =>
+        new($"a merge into user {merge.Subject}", async db =>
+            await db.UserActs.AnyAsync(entry => entry.Id == merge.Id)
+                ? false
+                : throw new InvalidOperationException(
+                    "The log doesn't name the other account. If it's back, repeat any deletion or block for it."));
+}

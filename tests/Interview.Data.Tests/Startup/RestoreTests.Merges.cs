@@ -1,0 +1,78 @@
+using Interview.Data.Accounts;
+using Interview.Data.Teams;
+using Interview.Data.Tests.Accounts;
+using Interview.Data.Tests.Teams;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Data.Tests.Startup;
+
+public abstract partial class RestoreTests
+{
+    [Fact]
+    public async Task A_deletion_covers_a_chain_of_merged_accounts_and_visitors()
+    {
+        var visitor = await database.Visitors.Create(Cancel);
+        var first = await Team.Account(database);
+        var second = await Team.Account(database);
+        var backup = await BackUp();
+        var newest = await Team.Account(database);
+        await database.SignIns.Begin(first, visitor, replaced: null, "Firefox", Cancel);
+        await Merge(first, into: second);
+        await Merge(second, into: newest);
+        await database.Data.Delete(newest, Cancel);
+
+        RestoreResult[] results = [await Restore(backup), await Restore(backup)];
+
+        Assert.All(results, result => Assert.Equal(0, result.Data.Learners));
+        Assert.All(results, result => Assert.Empty(result.Warnings));
+    }
+
+    [Fact]
+    public async Task Blocks_and_lost_roles_cover_merged_accounts()
+    {
+        var team = await Team.Create(database);
+        var blocked = await Team.Account(database);
+        var demoted = await Team.Account(database);
+        await Acts.Do(UserAct.MakeOperator, team.Curator, by: null, Cancel);
+        var backup = await BackUp();
+        await Merge(team.Reviewer, into: team.Viewer);
+        await Merge(team.Viewer, into: blocked);
+        await Merge(team.Curator, into: demoted);
+        await Acts.Do(UserAct.Block, blocked, by: null, Cancel);
+        await Acts.Do(UserAct.RemoveOperator, demoted, by: null, Cancel);
+        await database.Organizations.Remove(team.Owner, team.Id, blocked, Cancel);
+        await database.Organizations.ChangeRole(team.Owner, team.Id, demoted, TeamRole.Viewer, Cancel);
+
+        var result = await Restore(backup);
+        await Restore(backup);
+
+        Assert.NotNull((await Users.User(team.Reviewer, Cancel))!.Account.BlockedAt);
+        Assert.Null(await database.Organizations.Find(team.Reviewer, team.Id, Cancel));
+        Assert.True(await Users.User(team.Curator, Cancel) is { Account: { BlockedAt: null, IsOperator: false } });
+        Assert.True(await database.Organizations.Find(team.Curator, team.Id, Cancel)
+            is { Role: TeamRole.Viewer, SeesAll: false });
+        Assert.Contains($"merge of user {team.Curator} into {demoted}", result.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_merge_that_an_earlier_release_logged_gets_a_warning()
+    {
+        var kept = await Team.Account(database);
+        var other = await Team.Account(database);
+        var backup = await BackUp();
+        await Merge(other, into: kept);
+        await using (var db = database.Context())
+        {
+            await db.UserActs.Where(row => row.By == other).ExecuteDeleteAsync(Cancel);
+        }
+
+        var result = await Restore(backup);
+
+        Assert.Contains($"merge into user {kept}", Assert.Single(result.Warnings), StringComparison.Ordinal);
+    }
+
+    private async Task Merge(Guid account, Guid into) =>
+        Assert.True(await database.Services.GetRequiredService<AccountMerges>().Merge(
+            (into, await database.SignIn(into)), (account, await database.SignIn(account)), Cancel));
+}
