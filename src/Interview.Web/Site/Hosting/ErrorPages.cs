@@ -1,3 +1,4 @@
+using Interview.Web.Accounts.SigningIn;
 using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Diagnostics;
 
@@ -18,6 +19,8 @@ internal static class ErrorPages
         app.UseWhen(IsPageRequest, pages => pages
             .UseStatusCodePagesWithReExecute("/not-found", createScopeForStatusCodePages: true)
             .Use(ReExecuteAsGet));
+        app.UseMiddleware<DeletedUserMiddleware>();
+        app.UseMiddleware<MissingFormMiddleware>();
     }
 
     private static bool IsPageRequest(HttpContext context) =>
