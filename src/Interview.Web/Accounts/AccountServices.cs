@@ -47,6 +47,7 @@ internal static class AccountServices
             .AddScoped<ProviderSignIn>()
             .AddScoped<ProviderEmailSync>()
             .AddScoped<AccountMerge>()
+            .AddScoped<CircuitTeamAccess>()
             .AddScoped<CircuitHandler, SignInCircuitHandler>()
             .AddSingleton<CookieValidator>()
             .AddSingleton<KnownBrowser>()

@@ -1,5 +1,6 @@
 using Bunit;
 using Interview.Questions;
+using Interview.Web.Accounts.Access;
 using Interview.Web.Hiring.TeamQuestions;
 using Interview.Web.Hiring.TeamQuestions.Editing;
 using Interview.Web.Shared.Scheduling;
@@ -18,6 +19,7 @@ public sealed class ItemEditorTests : BunitContext, IClassFixture<SmallApp>
         Services.AddSingleton(app.Services.GetRequiredService<ItemValidator>())
             .AddSingleton(app.Services.GetRequiredService<QuestionBank>())
             .AddSingleton(app.Services.GetRequiredService<ComputationScheduler>())
+            .AddScoped<CircuitTeamAccess>()
             .AddMudServices();
         JSInterop.Mode = JSRuntimeMode.Loose;
         SetRendererInfo(new RendererInfo("Server", isInteractive: true));

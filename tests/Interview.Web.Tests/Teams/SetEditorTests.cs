@@ -6,6 +6,7 @@ using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Questions;
+using Interview.Web.Accounts.Access;
 using Interview.Web.Hiring.Sets;
 using Interview.Web.Library.Search;
 using Interview.Web.Shared.Mud;
@@ -35,6 +36,7 @@ public sealed class SetEditorTests : BunitContext, IClassFixture<SmallApp>
             .AddSingleton(app.Services.GetRequiredService<OutdatedKeys>())
             .AddSingleton(app.Services.GetRequiredService<Assessments>())
             .AddSingleton(TimeProvider.System)
+            .AddScoped<CircuitTeamAccess>()
             .AddMudServices();
         JSInterop.Mode = JSRuntimeMode.Loose;
         SetRendererInfo(new RendererInfo("Server", isInteractive: true));

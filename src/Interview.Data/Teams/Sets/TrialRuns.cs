@@ -16,6 +16,10 @@ public static class TrialRuns
     /// <summary>Whether a session with this quiz name tries a set.</summary>
     public static bool IsTrial(string quiz) => quiz.StartsWith($"{Slug}-", StringComparison.Ordinal);
 
+    /// <summary>The organization whose set a session with this quiz name tries, or null.</summary>
+    public static Guid? FindOrganization(string quiz) =>
+        quiz.Split('-') is [Slug, var organization, _] && Guid.TryParse(organization, out var id) ? id : null;
+
     /// <summary>Deletes a person's runs of an organization's sets, which can show its own questions.</summary>
     internal static async Task Delete(InterviewDb db, Guid organization, Guid user)
     {

@@ -1,5 +1,7 @@
 using System.Security.Claims;
 using Interview.Data;
+using Interview.Data.Teams.Members;
+using Interview.Web.Accounts.Access;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components.Authorization;
 using Microsoft.AspNetCore.Components.Server.Circuits;
@@ -8,11 +10,15 @@ using Microsoft.JSInterop;
 namespace Interview.Web.Accounts.SigningIn;
 
 /// <summary>
-/// Drops a live page's messages and reloads it once its sign-in has ended. A visitor's page also reloads after they
-/// sign in, and continues in their account.
+/// Drops a live page's messages and reloads it once its sign-in has ended, or has lost a team right that the page
+/// requires. A visitor's page also reloads after they sign in, and continues in their account.
 /// </summary>
 internal sealed class SignInCircuitHandler(
-    AuthenticationStateProvider authentication, CookieValidator check, IJSRuntime scripts)
+    AuthenticationStateProvider authentication,
+    CookieValidator check,
+    CircuitTeamAccess teamAccess,
+    Organizations teams,
+    IJSRuntime scripts)
     : CircuitHandler
 {
     private Task _lastTurn = Task.CompletedTask;
@@ -30,7 +36,7 @@ internal sealed class SignInCircuitHandler(
         try
         {
             await Interlocked.Exchange(ref _lastTurn, turn.Task);
-            work = await IsSignInValid() ? next(activity) : Reload();
+            work = await IsAuthorized() ? next(activity) : Reload();
         }
         finally
         {
@@ -40,7 +46,7 @@ internal sealed class SignInCircuitHandler(
         await work;
     };
 
-    private async ValueTask<bool> IsSignInValid()
+    private async ValueTask<bool> IsAuthorized()
     {
         // A reconnect brings the user of its own request, but the page still acts for the one who opened it.
         var user = (await authentication.GetAuthenticationStateAsync()).User;
@@ -55,7 +61,7 @@ internal sealed class SignInCircuitHandler(
     {
         try
         {
-            _holds = await check.IsValid(user);
+            _holds = await check.IsValid(user) && await teamAccess.IsGranted(user.GetVisitorId(), teams);
         }
         catch (Exception reason) when (DatabaseUnavailableException.IsOutage(reason))
         {

@@ -6,6 +6,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Questions;
 using Interview.Web.Hiring.Sets.Picking;
 using Interview.Web.Shared.Visitors;
+using Interview.Web.Study.Quizzes;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Authorization;
 using MudBlazor;
@@ -19,6 +20,7 @@ public sealed partial class SetEditor
 
     private readonly RowFocusState _followed = new();
     private Guid _user;
+    private DatabaseRetryPolicy _retries = null!;
     private SetEditSession _editing = null!;
     private SetDefinition? _removedFrom;
     private SetCheck? _check;
@@ -93,17 +95,18 @@ public sealed partial class SetEditor
     protected override async Task OnInitializedAsync()
     {
         _user = await Authentication.GetVisitorId() ?? default;
-        var items = await Items.Of(_user, TeamId) ?? [];
+        _retries = new DatabaseRetryPolicy(Time) { Slowed = StateHasChanged };
+        var items = await Retry(() => Items.Of(_user, TeamId)) ?? [];
         _words = new SetPartLabels(Bank, items);
         _own = [.. items.Where(item => item.State == ItemState.Published).Select(item => item.Question)];
-        if (await Sets.Find(_user, TeamId, Set) is { } set)
+        if (await Retry(() => Sets.Find(_user, TeamId, Set)) is { } set)
         {
             _editing = new SetEditSession(
                 new SetDraft(set.Title, set.Draft.Sections.IsEmpty ? WithSection(set.Draft) : set.Draft),
-                (basis, changed) => Sets.Merge(_user, TeamId, Set, basis, changed));
+                (basis, changed) => Retry(() => Sets.Merge(_user, TeamId, Set, basis, changed)));
             _latest = set.Versions.LastOrDefault()?.Number;
             await LoadPublishedVersion();
-            _check = await Sets.Check(_user, TeamId, Set);
+            _check = await Retry(() => Sets.Check(_user, TeamId, Set));
         }
     }
 
@@ -116,6 +119,9 @@ public sealed partial class SetEditor
 
     private static int CountElements(SetDefinition set) =>
         set.Sections.Sum(section => 1 + section.Parts.Length) + set.Apart.Sum(group => 1 + group.Length);
+
+    /// <summary>An open editor waits out an outage. A request for the page gets the outage page instead.</summary>
+    private Task<T> Retry<T>(Func<Task<T>> call) => RendererInfo.IsInteractive ? _retries.Run(call) : call();
 
     private bool IsInSet(string question) =>
         Draft.Sections.Any(section => section.Parts.Contains(new FixedPart(question)));
@@ -198,15 +204,16 @@ public sealed partial class SetEditor
         var own = Draft;
         await saving;
         _removedFrom = SetMerge.AreEqual(own, Draft) ? _removedFrom : null; // an undo would take back theirs, too
-        _check = await Sets.Check(_user, TeamId, Set) ?? _check;
+        _check = await Retry(() => Sets.Check(_user, TeamId, Set)) ?? _check;
         await LoadPublishedVersion();
     }
 
     /// <summary>If the latest version matches the draft, more candidates join its open assessment.</summary>
     private async Task LoadPublishedVersion()
     {
-        _isPublished = _latest is { } latest && await Sets.Compare(_user, TeamId, Set, latest, to: null) is [];
-        var assessments = _isPublished ? await Assessments.Of(_user, TeamId) : null;
+        _isPublished = _latest is { } latest
+            && await Retry(() => Sets.Compare(_user, TeamId, Set, latest, to: null)) is [];
+        var assessments = _isPublished ? await Retry(() => Assessments.Of(_user, TeamId)) : null;
         var open = assessments?.FirstOrDefault(assessment =>
             assessment.Set == Set && assessment.Version == _latest && assessment.Terms.ClosesAt > Time.GetUtcNow());
         _inviteUrl = open is null
@@ -226,7 +233,7 @@ public sealed partial class SetEditor
     private async Task Publish()
     {
         await _editing.Saving;
-        var check = await Sets.Publish(_user, TeamId, Set);
+        var check = await Retry(() => Sets.Publish(_user, TeamId, Set));
         _check = check ?? _check;
         _latest = check?.Version ?? _latest;
         _isInReview = check is { Version: null, Faults.IsEmpty: true };
@@ -235,7 +242,8 @@ public sealed partial class SetEditor
 
     private async Task StartTrial()
     {
-        if (await Trial.Start(_user, TeamId, Set) is { } address)
+        await _editing.Saving;
+        if (await Retry(() => Trial.Start(_user, TeamId, Set)) is { } address)
         {
             Navigation.NavigateTo(address, forceLoad: true);
         }

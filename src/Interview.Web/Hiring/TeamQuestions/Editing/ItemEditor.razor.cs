@@ -28,6 +28,10 @@ public sealed partial class ItemEditor
     /// <summary>The selected example. Null after the first edit, so an example never replaces typed text.</summary>
     private string? _example;
 
+    /// <summary>The team that owns the question.</summary>
+    [Parameter, EditorRequired]
+    public required Guid TeamId { get; set; }
+
     /// <summary>The question's id, which it has from the start.</summary>
     [Parameter, EditorRequired]
     public required string QuestionId { get; set; }

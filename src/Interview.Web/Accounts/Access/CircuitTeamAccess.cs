@@ -1,0 +1,29 @@
+using System.Collections.Immutable;
+using Interview.Data.Teams;
+using Interview.Data.Teams.Members;
+
+namespace Interview.Web.Accounts.Access;
+
+/// <summary>The team rights that a circuit's components require. See <see cref="RequireTeamRight"/>.</summary>
+internal sealed class CircuitTeamAccess
+{
+    // Components change it on the renderer's thread, while the hub reads it.
+    private volatile ImmutableList<RequireTeamRight> _requirements = [];
+
+    public void Add(RequireTeamRight requirement) => _requirements = _requirements.Add(requirement);
+
+    public void Remove(RequireTeamRight requirement) => _requirements = _requirements.Remove(requirement);
+
+    /// <summary>Isn't cached, so that a removal on any node takes effect immediately.</summary>
+    public async ValueTask<bool> IsGranted(Guid? userId, Organizations teams)
+    {
+        if (_requirements.IsEmpty)
+        {
+            return true;
+        }
+
+        var memberships = await teams.Of(userId ?? Guid.Empty);
+        return _requirements.TrueForAll(
+            required => memberships.Any(team => team.Id == required.TeamId && team.Role.Allows(required.Right)));
+    }
+}
