@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Interview.Data.Model;
+using Interview.Data.Writing;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 
@@ -20,6 +21,34 @@ internal sealed class QuestionSnapshots(IQuestionSource bank)
         ON CONFLICT DO NOTHING
         """);
 
+    /// <summary>Stores the texts that aren't stored yet, with at most two statements.</summary>
+    public static async Task SaveAll(InterviewDb db, IReadOnlyCollection<Question> questions)
+    {
+        if (questions.Count == 0)
+        {
+            return;
+        }
+
+        var hashes = questions.Select(question => question.ContentHash).ToList();
+        var stored = await db.Contents.Select(content => content.Hash)
+            .Where(hash => EF.Parameter(hashes).Contains(hash))
+            .ToListAsync();
+        var missing = questions.ExceptBy(stored, question => question.ContentHash, StringComparer.Ordinal).ToList();
+        if (missing.Count == 0)
+        {
+            return;
+        }
+
+        // A fixed order keeps concurrent inserts from deadlocking.
+        await db.InsertMany(
+            missing.Select(question => new { question.ContentHash, question.Id, question.Source }),
+            """
+            INSERT INTO contents (hash, question_id, source, reader_version)
+            SELECT value ->> 'ContentHash', value ->> 'Id', value ->> 'Source', 1 FROM new_rows ORDER BY 1
+            ON CONFLICT DO NOTHING
+            """);
+    }
+
     /// <summary>Finds the current version of a question, or returns null.</summary>
     public Question? FindCurrent(string id) => bank.Find(id);
 
@@ -36,8 +65,13 @@ internal sealed class QuestionSnapshots(IQuestionSource bank)
     }
 
     /// <summary>Loads the question snapshots for a session's items, by content hash.</summary>
+    public Task<IReadOnlyDictionary<string, Question>> LoadAll(
+        InterviewDb db, IReadOnlyCollection<SessionItemRow> items, CancellationToken cancel) =>
+        LoadAll(db, items.Select(item => (item.QuestionId, item.ContentHash)), cancel);
+
+    /// <summary>Loads question snapshots by content hash, with at most one query.</summary>
     public async Task<IReadOnlyDictionary<string, Question>> LoadAll(
-        InterviewDb db, IReadOnlyCollection<SessionItemRow> items, CancellationToken cancel)
+        InterviewDb db, IEnumerable<(string QuestionId, string ContentHash)> items, CancellationToken cancel)
     {
         var found = new Dictionary<string, Question>(StringComparer.Ordinal);
         var unknown = new List<string>();

@@ -93,25 +93,34 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
     /// <summary>Writes a session with what it asks, in order.</summary>
     public static async Task<Guid> Write(InterviewDb db, SessionRow session, List<PlannedQuestion> asked)
     {
-        foreach (var question in asked.Select(item => item.ToKeep).OfType<Question>())
-        {
-            await QuestionSnapshots.Save(db, question);
-        }
-
+        await QuestionSnapshots.SaveAll(db, [.. asked.Select(item => item.ToKeep).OfType<Question>()]);
         db.Sessions.Add(session);
-        db.SessionItems.AddRange(asked.Select((item, place) => new SessionItemRow
+        await db.SaveChangesAsync();
+
+        var items = asked.Select((item, place) => new
         {
-            SessionId = session.Id,
             Place = place,
-            Section = item.Section,
-            SectionTitle = item.SectionTitle,
-            QuestionId = item.QuestionId,
-            ContentHash = item.ContentHash,
+            item.Section,
+            item.SectionTitle,
+            item.QuestionId,
+            item.ContentHash,
             Seed = item.Seed is { } seed
                 ? unchecked((long)seed)
                 : BinaryPrimitives.ReadInt64LittleEndian(RandomNumberGenerator.GetBytes(sizeof(long))),
-        }));
-        await db.SaveChangesAsync();
+        });
+        await db.InsertMany(
+            items,
+            """
+            INSERT INTO session_items (
+                session_id, place, section, section_title,
+                question_id, content_hash, seed,
+                is_flagged, is_shown, hints, draft_number)
+            SELECT {1}, CAST(value ->> 'Place' AS integer), value ->> 'Section', value ->> 'SectionTitle',
+                value ->> 'QuestionId', value ->> 'ContentHash', CAST(value ->> 'Seed' AS bigint),
+                false, false, 0, 0
+            FROM new_rows
+            """,
+            session.Id);
         return session.Id;
     }
 

@@ -224,10 +224,7 @@ public sealed class QuestionSets
             return frozen?.Check(version: null);
         }
 
-        foreach (var question in frozen.Questions)
-        {
-            await QuestionSnapshots.Save(work.Db, question);
-        }
+        await QuestionSnapshots.SaveAll(work.Db, [.. frozen.Questions]);
 
         var last = await work.Db.SetVersions
             .Where(version => version.SetId == set).MaxAsync(version => (int?)version.Number);
