@@ -2,6 +2,7 @@ using Interview.Playback.Stage;
 using Interview.Web.Shared.Content;
 using Interview.Web.Shared.Scheduling;
 using Interview.Web.Simulations.Catalog;
+using Interview.Web.Simulations.Sandbox;
 using Interview.Web.Simulations.Widgets;
 
 namespace Interview.Web.Simulations;
@@ -13,6 +14,6 @@ internal static class ScenarioServices
         services.AddSingleton(provider => new ComputationScheduler(
                 ComputationScheduler.GetSlowSlots(Environment.ProcessorCount),
                 provider.GetRequiredService<TimeProvider>()))
-            .AddSingleton<SituationRunCache>().AddPerBank<ScenarioThumbnails>()
+            .AddSingleton<SituationRunCache>().AddSingleton<SandboxCheckpoints>().AddPerBank<ScenarioThumbnails>()
             .AddPerBank<ScenarioGallery>().AddPerBank<WidgetFrameCache>();
 }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using Interview.Web.Tests.Hosting;
+using Interview.Web.Tests.Scheduling;
 
 namespace Interview.Web.Tests.Sandbox;
 
@@ -51,6 +52,15 @@ public sealed class SandboxAddressTests(App app) : IClassFixture<App>
         var (status, _, _) = await Get($"/sandbox/stretch?acts={written}");
 
         Assert.Equal(expected, status);
+    }
+
+    [Fact]
+    public async Task A_segment_is_refused_while_the_scheduler_is_full()
+    {
+        var (status, text, _) = await FullQueue.During(app.Services, () => Get("/sandbox/stretch?until=1000"));
+
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, status);
+        Assert.Contains("Many people are waiting", text, StringComparison.Ordinal);
     }
 
     [Fact]

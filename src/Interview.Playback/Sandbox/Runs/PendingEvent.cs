@@ -28,4 +28,6 @@ internal sealed class PendingEvent(int id, int to, int since)
 
     /// <summary>When it arrived, fired, or was dropped or canceled.</summary>
     public int? End { get; set; }
+
+    public PendingEvent Clone() => (PendingEvent)MemberwiseClone();
 }

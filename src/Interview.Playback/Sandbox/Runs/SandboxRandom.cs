@@ -7,6 +7,8 @@ internal sealed class SandboxRandom(ulong seed)
 {
     private ulong _state = seed;
 
+    public SandboxRandom Clone() => new(_state);
+
     /// <summary>A number between the two bounds, inclusive.</summary>
     public int NextInclusive(int least, int most)
     {

@@ -10,7 +10,7 @@ internal sealed partial class SandboxRun
     private List<PendingEvent>? _flights;
     private NodeSnapshot?[] _frames = [];
 
-    /// <summary>Runs from the start, and records what happens between two times.</summary>
+    /// <summary>Continues the run, and records what happens between two times.</summary>
     public RunSegment Play(int fromMs, int untilMs)
     {
         RunUntil(fromMs);

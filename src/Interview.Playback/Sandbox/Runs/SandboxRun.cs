@@ -17,6 +17,7 @@ internal sealed partial class SandboxRun
     private readonly bool[,] _cut;
     private int _sent;
     private int _queued;
+    private bool _isStarted;
 
     public SandboxRun(SandboxPlan plan)
     {
@@ -34,6 +35,7 @@ internal sealed partial class SandboxRun
 
     public int Now { get; private set; }
 
+    /// <summary>How many events this instance has processed. A fork starts at zero.</summary>
     public int Steps { get; private set; }
 
     public SandboxViolation? Broken { get; private set; }
@@ -71,16 +73,53 @@ internal sealed partial class SandboxRun
     public void ReportViolation(string promise, string happens, string why) =>
         Broken ??= new(Now, promise, happens, why);
 
-    /// <summary>Runs from the start without recording.</summary>
+    /// <summary>Runs up to a time without recording.</summary>
     public SandboxRun RunUntil(int untilMs)
     {
-        Start();
+        if (!_isStarted)
+        {
+            Start();
+        }
+
         Advance(untilMs);
         return this;
     }
 
+    /// <summary>Copies a run that hasn't recorded yet. The plan may differ only in acts that are still ahead.</summary>
+    public SandboxRun Fork(SandboxPlan plan)
+    {
+        var fork = new SandboxRun(plan)
+        {
+            Now = Now,
+            Broken = Broken,
+            _isStarted = _isStarted,
+            _sent = _sent,
+            _queued = _queued,
+            _done = _done,
+            _reign = _reign,
+            _news = _news,
+        };
+        fork._system.CopyFrom(_system);
+        fork._reigns.AddRange(_reigns);
+        _down.CopyTo(fork._down, 0);
+        Array.Copy(_cut, fork._cut, _cut.Length);
+
+        // A delayed message is on the agenda twice, and a timer is also in its node's list. Each needs just one copy.
+        var events = _agenda.UnorderedItems.Select(item => item.Element).Distinct()
+            .ToDictionary(pending => pending, pending => pending.Clone());
+        fork._agenda.EnqueueRange(_agenda.UnorderedItems.Select(item => (events[item.Element], item.Priority)));
+        for (var node = 0; node < _down.Length; node++)
+        {
+            fork._timers[node] = _timers[node].ConvertAll(timer => events[timer]);
+            fork._dice[node] = _dice[node].Clone();
+        }
+
+        return fork;
+    }
+
     private void Start()
     {
+        _isStarted = true;
         for (var node = 0; node < _down.Length; node++)
         {
             _system.Start(node);

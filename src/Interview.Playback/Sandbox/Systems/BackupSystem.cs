@@ -31,6 +31,13 @@ internal sealed class BackupSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
 
     private Monitor MonitorState => (Monitor)_states[Servers];
 
+    public override void CopyFrom(SandboxSystem source)
+    {
+        var other = (BackupSystem)source;
+        other._states.CopyTo(_states, 0);
+        _saved.UnionWith(other._saved);
+    }
+
     public override void Start(int self)
     {
         _states[self] = _node.Start(self, Effects);

@@ -30,6 +30,14 @@ internal sealed class CommitSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
 
     public override bool HasLink(int first, int other) => first == 0 || other == 0;
 
+    public override void CopyFrom(SandboxSystem source)
+    {
+        var other = (CommitSystem)source;
+        _transactions.AddRange(other._transactions.Select(processes => processes.ToArray()));
+        other._locked.CopyTo(_locked, 0);
+        _committed.UnionWith(other._committed);
+    }
+
     public override void Start(int self)
     {
         if (self == 0)

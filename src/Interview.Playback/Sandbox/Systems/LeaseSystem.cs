@@ -25,6 +25,13 @@ internal sealed class LeaseSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
 
     public override bool HasLink(int first, int other) => (first < Servers) != (other < Servers);
 
+    public override void CopyFrom(SandboxSystem source)
+    {
+        var other = (LeaseSystem)source;
+        other._states.CopyTo(_states, 0);
+        _leases = other._leases;
+    }
+
     public override void Start(int self)
     {
         _states[self] = _node.Start(self, Effects);

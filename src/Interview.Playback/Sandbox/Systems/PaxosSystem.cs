@@ -14,16 +14,24 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
     private readonly SynodNode _node =
         new(new SynodOptions(plan.Servers, 0, 0, Adopts: !plan.HasRule("own"), Duel: false, BackOff: false));
 
-    private readonly List<SynodProcess>[] _slots =
+    private List<SynodProcess>[] _slots =
         [.. Enumerable.Range(0, plan.Servers + 2).Select(_ => new List<SynodProcess>())];
-    private readonly Dictionary<(int Slot, int Round), ulong> _accepted = [];
-    private readonly Dictionary<int, char> _chosen = [];
+    private Dictionary<(int Slot, int Round), ulong> _accepted = [];
+    private Dictionary<int, char> _chosen = [];
 
     public override IReadOnlyList<string> Names { get; } = CreateNames("S", plan.Servers, "P1", "P2");
 
     public override string Score => $"{FormatCount(_chosen.Count, "value")} chosen";
 
     public override bool HasLink(int first, int other) => Math.Max(first, other) >= Servers;
+
+    public override void CopyFrom(SandboxSystem source)
+    {
+        var other = (PaxosSystem)source;
+        _slots = Array.ConvertAll(other._slots, slots => slots.ToList());
+        _accepted = new(other._accepted);
+        _chosen = new(other._chosen);
+    }
 
     public override void Start(int self)
     {

@@ -16,16 +16,26 @@ internal sealed class QuorumSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
 
     private readonly AbdNode _node = new(plan.Servers);
     private readonly AbdServer[] _servers = new AbdServer[plan.Servers];
-    private readonly SandboxClient[] _clients = [new(), new() { Target = plan.Servers / 2 }];
+    private SandboxClient[] _clients = [new(), new() { Target = plan.Servers / 2 }];
 
     /// <summary>The place of each value in the order of versions. A write that timed out can land late.</summary>
-    private readonly Dictionary<int, long> _versions = new() { [0] = 0 };
+    private Dictionary<int, long> _versions = new() { [0] = 0 };
     private int _latest;
     private int _saved;
 
     public override IReadOnlyList<string> Names { get; } = CreateNames("S", plan.Servers, "the writer", "the reader");
 
     public override string Score => $"{FormatCount(_saved, "write")} saved";
+
+    public override void CopyFrom(SandboxSystem source)
+    {
+        var other = (QuorumSystem)source;
+        other._servers.CopyTo(_servers, 0);
+        _clients = Array.ConvertAll(other._clients, client => client.Clone());
+        _versions = new(other._versions);
+        _latest = other._latest;
+        _saved = other._saved;
+    }
 
     public override void Start(int self)
     {

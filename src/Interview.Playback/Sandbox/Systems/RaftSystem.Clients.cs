@@ -9,7 +9,7 @@ internal sealed partial class RaftSystem
     private const int ThinkTimer = 0;
     private const int TimeoutTimer = 1;
 
-    private readonly SandboxClient[] _clients = [new(), new()];
+    private SandboxClient[] _clients = [new(), new()];
     private long _saved;
 
     private NodeAppearance GetClientAppearance(int self) => (self == Servers, _clients[self - Servers]) switch

@@ -18,7 +18,7 @@ internal sealed partial class RaftSystem(SandboxPlan plan, SandboxRun run) : San
         Reads = plan.HasRule("local") ? ReadMode.Local : ReadMode.ReadIndex,
     });
 
-    private readonly Dictionary<int, int> _leaders = [];
+    private Dictionary<int, int> _leaders = [];
     private int _latestTerm;
     private long _committed;
     private int _commitIndex;
@@ -26,6 +26,18 @@ internal sealed partial class RaftSystem(SandboxPlan plan, SandboxRun run) : San
     public override IReadOnlyList<string> Names { get; } = CreateNames("S", plan.Servers, "the writer", "the reader");
 
     public override string Score => $"{FormatCount(_saved, "write")} saved";
+
+    public override void CopyFrom(SandboxSystem source)
+    {
+        var other = (RaftSystem)source;
+        other._servers.CopyTo(_servers, 0);
+        _clients = Array.ConvertAll(other._clients, client => client.Clone());
+        _leaders = new(other._leaders);
+        _latestTerm = other._latestTerm;
+        _committed = other._committed;
+        _commitIndex = other._commitIndex;
+        _saved = other._saved;
+    }
 
     public override void Start(int self)
     {

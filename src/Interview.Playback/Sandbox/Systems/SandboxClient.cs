@@ -13,4 +13,6 @@ internal sealed class SandboxClient
     public long Floor { get; set; }
 
     public long Result { get; set; }
+
+    public SandboxClient Clone() => (SandboxClient)MemberwiseClone();
 }

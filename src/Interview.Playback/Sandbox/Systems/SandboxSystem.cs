@@ -33,6 +33,9 @@ internal abstract class SandboxSystem(SandboxPlan plan, SandboxRun run)
 
     public abstract void Start(int self);
 
+    /// <summary>Takes on the state of a system with the same settings, sharing nothing that's mutable.</summary>
+    public abstract void CopyFrom(SandboxSystem source);
+
     public abstract void Deliver(PendingEvent flight);
 
     public abstract void FireTimer(int self, int timer);

@@ -22,6 +22,14 @@ internal sealed class SwimSystem(SandboxPlan plan, SandboxRun run) : SandboxSyst
 
     public override string Score => $"{Format(_dead.Count)} declared dead";
 
+    public override void CopyFrom(SandboxSystem source)
+    {
+        var other = (SwimSystem)source;
+        other._members.CopyTo(_members, 0);
+        _restarted.UnionWith(other._restarted);
+        _dead.UnionWith(other._dead);
+    }
+
     public override void Start(int self)
     {
         _members[self] = _node.Start(self, Effects);

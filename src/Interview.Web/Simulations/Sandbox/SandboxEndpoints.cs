@@ -16,7 +16,8 @@ internal static class SandboxEndpoints
     public static (SandboxPlan? Plan, string? Refusal) ReadPlan(this HttpRequest request) =>
         SandboxPlan.Parse(name => request.Query[name]);
 
-    private static IResult Play(HttpRequest request)
+    private static async Task<IResult> Play(
+        HttpRequest request, ComputationScheduler scheduler, SandboxCheckpoints checkpoints)
     {
         var (plan, refusal) = request.ReadPlan();
         if (plan is null)
@@ -32,9 +33,18 @@ internal static class SandboxEndpoints
                 "A time range needs two whole numbers of milliseconds: from, and an until that isn't earlier.");
         }
 
-        return until > SandboxPlan.MaxRunMs ? Reject("A run lasts at most 10 minutes.")
-            : until - from > SandboxPlan.MaxSegmentMs ? Reject("A time range can span at most 20 seconds.")
-            : TypedResults.Json(new SandboxRun(plan).Play(from, until));
+        if (until > SandboxPlan.MaxRunMs)
+        {
+            return Reject("A run lasts at most 10 minutes.");
+        }
+
+        if (until - from > SandboxPlan.MaxSegmentMs)
+        {
+            return Reject("A time range can span at most 20 seconds.");
+        }
+
+        var segment = new Computation<RunSegment>(cancel => checkpoints.Resume(plan, from, cancel).Play(from, until));
+        return await Compute(request.HttpContext, scheduler, segment);
     }
 
     private static async Task<IResult> Search(HttpContext context, ComputationScheduler scheduler)
@@ -50,7 +60,14 @@ internal static class SandboxEndpoints
             CacheKey = (plan.System, plan.Servers, plan.Rule),
             EstimateBytes = found => sizeof(char) * found.Acts.Length,
         };
-        var (result, problem) = await scheduler.TryRun(Requester.From(context), search, context.RequestAborted);
+        return await Compute(context, scheduler, search);
+    }
+
+    private static async Task<IResult> Compute<T>(
+        HttpContext context, ComputationScheduler scheduler, Computation<T> computation)
+        where T : class
+    {
+        var (result, problem) = await scheduler.TryRun(Requester.From(context), computation, context.RequestAborted);
         return result is null ? Reject(problem, StatusCodes.Status503ServiceUnavailable) : TypedResults.Json(result);
     }
 
