@@ -36,6 +36,20 @@ public sealed class ExerciseProofs : IDisposable
             : [.. _proved.Set(exercise.ContentHash, faults, new MemoryCacheEntryOptions { Size = 1 })];
     }
 
+    /// <summary>One line for each error in the questions, or for each exercise that found the judge busy.</summary>
+    public async Task<ImmutableArray<string>> DescribeFaults(
+        Guid author, IEnumerable<Question> questions, CancellationToken cancel = default)
+    {
+        var problems = ImmutableArray.CreateBuilder<string>();
+        foreach (var question in questions)
+        {
+            var faults = await Faults(author, question, cancel);
+            problems.AddRange(faults.Select(fault => $"“{question.Title}”: {fault.Problem} {fault.Advice}"));
+        }
+
+        return problems.ToImmutable();
+    }
+
     /// <inheritdoc/>
     public void Dispose() => _proved.Dispose();
 

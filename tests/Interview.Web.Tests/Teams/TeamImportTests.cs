@@ -1,10 +1,13 @@
 using System.Net;
+using System.Text;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
 using Interview.Questions.Kinds.Open;
+using Interview.Questions.Tests;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Questions;
+using Interview.Web.Tests.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Teams;
@@ -40,6 +43,22 @@ public sealed class TeamImportTests(SmallApp app) : IClassFixture<SmallApp>
         var items = (await app.Services.GetRequiredService<TeamItems>().Of(member.Id, team, Cancel))!;
         Assert.Equal(["Lease", "A majority"], items.Select(item => item.Question.RightAnswer.Plain));
         Assert.Single(Assert.IsType<OpenQuestion>(items[1].Question).Rubric);
+    }
+
+    [Fact]
+    public async Task A_busy_judge_is_reported_as_busy_and_the_import_can_be_retried()
+    {
+        var member = await Member.Register(app);
+        using var upload = await member.Browser.Upload(
+            "counter.md", Encoding.UTF8.GetBytes(CodeSamples.Exercise), $"{await member.CreatesTeam()}/import");
+
+        using var busy = await FullQueue.During(app.Services, Save);
+        using var saved = await Save();
+
+        Assert.Contains("The judge is busy. Try again in a moment.", await busy.Text(), StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.Redirect, saved.StatusCode);
+
+        Task<HttpResponseMessage> Save() => member.Browser.Submit(upload.Target()!, "#save-import");
     }
 
     [Fact]

@@ -70,7 +70,7 @@ internal sealed class SetFolders(
             return new FolderImportResult(null, problems);
         }
 
-        if (await VerifyQuestions(user, read, cancel) is { IsEmpty: false } faults)
+        if (await proofs.DescribeFaults(user, read.Questions, cancel) is { IsEmpty: false } faults)
         {
             return new FolderImportResult(null, faults);
         }
@@ -80,18 +80,6 @@ internal sealed class SetFolders(
             : FolderImportResult.Fail(
                 $"Not saved. A set needs a title of up to {QuestionSets.TitleMost} characters, and a team can have up "
                 + $"to {OwnQuestions.Most} questions.");
-    }
-
-    private async Task<ImmutableArray<string>> VerifyQuestions(Guid user, ImportedSet set, CancellationToken cancel)
-    {
-        var problems = ImmutableArray.CreateBuilder<string>();
-        foreach (var question in set.Questions)
-        {
-            var faults = await proofs.Faults(user, question, cancel);
-            problems.AddRange(faults.Select(fault => $"“{question.Title}”: {fault.Problem} {fault.Advice}"));
-        }
-
-        return problems.ToImmutable();
     }
 
     private async Task<(ImportedSet? Set, ImmutableArray<string> Problems)> ParseQueued(

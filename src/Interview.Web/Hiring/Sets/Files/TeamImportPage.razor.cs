@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Data.Code;
 using Interview.Data.Questions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
@@ -31,6 +32,8 @@ public sealed partial class TeamImportPage
     [Inject] private OwnQuestionImporter Importer { get; set; } = null!;
 
     [Inject] private ItemImports ItemImports { get; set; } = null!;
+
+    [Inject] private ExerciseProofs Proofs { get; set; } = null!;
 
     [Inject] private SetImports SetImports { get; set; } = null!;
 
@@ -84,10 +87,14 @@ public sealed partial class TeamImportPage
 
     private async Task<string?> Save()
     {
-        if (await ItemImports.Save(User, Id, _preview!.Questions, Context.RequestAborted) is not { } ids)
+        if (await Proofs.DescribeFaults(User, _preview!.Questions, Context.RequestAborted) is [var problem, ..])
         {
-            return $"Nothing was imported. A team can have up to {OwnQuestions.Most:N0} questions, and each coding "
-                + "exercise must pass its own checks.";
+            return $"Nothing was imported. {problem}";
+        }
+
+        if (await ItemImports.Save(User, Id, _preview.Questions, Context.RequestAborted) is not { } ids)
+        {
+            return $"Nothing was imported. A team can have up to {OwnQuestions.Most:N0} questions.";
         }
 
         Importer.CachePreview(User, PreviewId!.Value, _preview with { SavedIds = ids });
