@@ -1,5 +1,6 @@
 using Interview.Web.Library.Search;
 using Interview.Web.Site.Hosting.Draining;
+using Microsoft.AspNetCore.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Interview.Web.Site.Hosting;
@@ -24,27 +25,43 @@ internal static class HealthEndpoints
         // They skip authentication, because checking a cookie needs the database.
         routes.MapHealthChecks("/healthz", new() { Predicate = check => check.Name == Store }).ShortCircuit();
         routes.MapHealthChecks("/healthz/live", new() { Predicate = _ => false }).ShortCircuit();
-        routes.MapHealthChecks("/healthz/ready").ShortCircuit();
+        routes.MapHealthChecks("/healthz/ready", CreateReadinessOptions(_ => true)).ShortCircuit();
 
         // Pages ask this before they reload. A candidate's clock is running again, so they can't wait for search.
-        routes.MapHealthChecks("/healthz/pages", new() { Predicate = check => check.Name != "search" }).ShortCircuit();
+        routes.MapHealthChecks("/healthz/pages", CreateReadinessOptions(check => check.Name != "search"))
+            .ShortCircuit();
     }
 
-    /// <summary>Unhealthy until search is ready, shortly after startup.</summary>
+    /// <summary>A node that's starting or stopping reports Degraded, because Unhealthy is logged as an error.</summary>
+    private static HealthCheckOptions CreateReadinessOptions(Func<HealthCheckRegistration, bool> predicate) => new()
+    {
+        Predicate = predicate,
+        ResultStatusCodes = { [HealthStatus.Degraded] = StatusCodes.Status503ServiceUnavailable },
+        ResponseWriter = WriteReadiness,
+    };
+
+    private static Task WriteReadiness(HttpContext context, HealthReport report)
+    {
+        context.Response.ContentType = "text/plain";
+        return context.Response.WriteAsync(
+            report.Status == HealthStatus.Healthy ? "Healthy" : "Unhealthy", context.RequestAborted);
+    }
+
+    /// <summary>Degraded until search is ready, shortly after startup.</summary>
     private sealed class SearchHealthCheck(BankSearch search) : IHealthCheck
     {
         public Task<HealthCheckResult> CheckHealthAsync(
             HealthCheckContext context, CancellationToken cancellationToken = default) =>
-            Task.FromResult(search.IsReady ? HealthCheckResult.Healthy() : HealthCheckResult.Unhealthy("Warming up."));
+            Task.FromResult(search.IsReady ? HealthCheckResult.Healthy() : HealthCheckResult.Degraded("Warming up."));
     }
 
-    /// <summary>Unhealthy once shutdown has been requested.</summary>
+    /// <summary>Degraded once shutdown has been requested.</summary>
     private sealed class DrainHealthCheck(ShutdownDrain drain) : IHealthCheck
     {
         public Task<HealthCheckResult> CheckHealthAsync(
             HealthCheckContext context, CancellationToken cancellationToken = default) =>
             Task.FromResult(drain.HasBegun
-                ? HealthCheckResult.Unhealthy("The server is about to stop.")
+                ? HealthCheckResult.Degraded("The server is about to stop.")
                 : HealthCheckResult.Healthy());
     }
 }
