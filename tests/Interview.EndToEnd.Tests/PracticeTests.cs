@@ -29,7 +29,11 @@ public sealed partial class PracticeTests(Chromium chromium, AppProcess app) : B
         for (var number = 1; number <= QuizPage.Questions; number++)
         {
             var prompt = await Page.Locator("form.question .prompt").InnerTextAsync();
-            if (!await quiz.Check((number * 7) % 4))
+            var isRight = number % 5 != 0;
+            await quiz.FillIn(Repository.MainQuiz.Questions[number - 1], isRight);
+            await quiz.Primary.ClickAsync();
+            await quiz.Settle();
+            if (!isRight)
             {
                 wrong.Add(prompt);
                 await Expect(Page.Locator(".feedback .misconception")).ToHaveCountAsync(1);
@@ -40,14 +44,13 @@ public sealed partial class PracticeTests(Chromium chromium, AppProcess app) : B
             await (number < QuizPage.Questions ? quiz.GoOnTo(number + 1) : quiz.Primary.ClickAsync());
         }
 
-        var right = QuizPage.Questions - wrong.Count;
-        await Expect(Page.Locator(".score")).ToHaveTextAsync($"{Text(right)} of 30");
-        await SectionsAddUp(right);
+        await Expect(Page.Locator(".score")).ToHaveTextAsync("24 of 30");
+        await SectionsAddUp(24);
         await DoTheWrongOnesAgain(quiz, wrong);
         await Page.GotoAsync("/history");
         await Expect(Page.Locator(".runs tbody tr")).ToHaveCountAsync(2);
         await Expect(Page.Locator(".runs tbody tr").Nth(0)).ToContainTextAsync($"of {Text(wrong.Count)}");
-        await Expect(Page.Locator(".runs tbody tr").Nth(1)).ToContainTextAsync($"{Text(right)} of 30");
+        await Expect(Page.Locator(".runs tbody tr").Nth(1)).ToContainTextAsync("24 of 30");
     }
 
     [Fact]

@@ -62,6 +62,28 @@ public sealed class QuestionCardTests(Chromium chromium, AppProcess app) : Brows
         await quiz.IsAt(2);
     }
 
+    [Fact]
+    public async Task One_tap_on_check_grades_an_answer_whose_draft_is_still_being_saved()
+    {
+        var tapped = new TaskCompletionSource();
+        await Page.Clock.SetFixedTimeAsync(new DateTime(2030, 1, 1, 0, 0, 0, DateTimeKind.Utc));
+        await Page.RouteAsync("**/drafts/**", async route =>
+        {
+            await tapped.Task;
+            await route.ContinueAsync();
+        });
+        await Page.GotoAsync("/questions/replication/miss-chance-one-copy");
+        await Page.UntilReady();
+        var card = new QuizPage(Page);
+
+        await card.Answer.Locator("input[type=text]").FillAsync("66.7%");
+        await card.Primary.TapAsync();
+        await Expect(card.Primary).ToHaveAttributeAsync("aria-busy", "true");
+        tapped.SetResult();
+
+        await Expect(card.Verdict).ToHaveTextAsync("Correct");
+    }
+
     /// <summary>Sends a single click, which is how a phone reports each half of a slow double tap.</summary>
     private static Task Tap(QuizPage quiz) => quiz.Primary.ClickAsync();
 }

@@ -263,6 +263,10 @@ document.addEventListener("keydown", (event) => {
 }, true);
 let tappedAt = 0; // touch screens don't count a slow double tap in event.detail
 document.addEventListener("click", (event) => {
+  if (!event.isTrusted) {
+    return; // not a second tap: drafts.js repeats the first one once the draft is saved
+  }
+
   const isOnce = event.target.closest?.("[data-once]");
   if (isOnce && (event.detail > 1 || Math.abs(Date.now() - tappedAt) < 700)) {
     event.preventDefault();
@@ -271,6 +275,10 @@ document.addEventListener("click", (event) => {
     tappedAt = isOnce && event.detail && matchMedia("(pointer: coarse)").matches ? Date.now() : 0;
   }
 }, true);
+
+if (navigator.maxTouchPoints > 0) {
+  import(document.documentElement.dataset.touchSlidersSrc);
+}
 
 // Keys 1 to 9 pick within the group that has the focus, else within the first that knows the key; Enter does what its main
 // button says. In a player, space plays and pauses, arrows, Home and End move through the run.

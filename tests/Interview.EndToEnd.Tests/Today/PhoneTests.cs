@@ -2,6 +2,7 @@ using System.Globalization;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
+using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Order;
 using Microsoft.Playwright;
 
@@ -13,6 +14,33 @@ public sealed class PhoneTests(Chromium chromium, AppProcess app) : BrowserTest(
     protected override bool HasServiceWorker => true;
 
     protected override bool IsPhone => true;
+
+    [Fact]
+    public async Task The_whole_quiz_is_answered_and_scored_by_touch()
+    {
+        await Page.GotoAsync($"/quiz/{QuizPage.Slug}");
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Start practice" }).TapAsync();
+        var quiz = new QuizPage(Page);
+        foreach (var (index, question) in Repository.MainQuiz.Questions.Cast<ChoiceQuestion>().Index())
+        {
+            var isRight = index % 10 != 0;
+            var choice = question.Options.First(option => option.IsRight == isRight);
+            await quiz.IsAt(index + 1);
+            await quiz.Options.Filter(new() { HasText = choice.Text.Plain }).TapAsync();
+            await quiz.Primary.TapAsync();
+            if (!isRight)
+            {
+                await Expect(quiz.Status).ToContainTextAsync("Each new try");
+                await Button("More").TapAsync();
+                await Button("Show answer").TapAsync();
+            }
+
+            await quiz.Verdict.TapAsync(); // otherwise, Check and Next are close enough to be a double tap
+            await quiz.Primary.TapAsync();
+        }
+
+        await Expect(Page.Locator(".score")).ToHaveTextAsync("27 of 30");
+    }
 
     [Fact]
     public async Task An_open_question_has_the_screen_to_itself_with_all_options_in_view_and_a_menu()

@@ -1,5 +1,6 @@
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
+using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Widgets;
 
@@ -63,6 +64,47 @@ public sealed class WidgetTouchTests(Chromium chromium, AppProcess app) : Widget
         await GetTool("Remove").TapAsync();
         await GetTarget("Event b").TapAsync();
         await Expect(GetTarget("Event e")).ToHaveAccessibleNameAsync("Event e on P2, timestamp 2");
+    }
+
+    [Theory]
+    [InlineData("/scenarios/lease-and-fence", "[data-name=ttl] [type=range]")]
+    [InlineData("/embed/scenarios/lease-and-fence", "[data-name=ttl] [type=range]")]
+    [InlineData("/sandbox", ".sb-past input")]
+    [InlineData("/settings", ".slider input")]
+    public async Task A_swipe_over_a_slider_only_scrolls_and_taps_drags_and_keys_move_it(string url, string selector)
+    {
+        await Page.SetViewportSizeAsync(390, 300);
+        await Page.GotoAsync(url, new() { WaitUntil = WaitUntilState.NetworkIdle });
+        var slider = Page.Locator(selector);
+        await Expect(slider).ToBeEnabledAsync();
+        var scrollY = await slider.EvaluateAsync<double>("""
+            slider => {
+              window.events = [];
+              slider.oninput = slider.onchange = ({ type }) => events.push(type);
+              slider.scrollIntoView({ block: "center", behavior: "instant" });
+              return scrollY;
+            }
+            """);
+
+        await ExpectChange(async () => await Drag(await Locate(slider, 0.1f), await Locate(slider, 0.95f)));
+        await ExpectChange(() => slider.TapAsync());
+        var value = await slider.InputValueAsync();
+        var start = await Locate(slider, 0.85f);
+        await Drag(start, (start.X + 4, start.Y + 80));
+
+        await Page.WaitForFunctionAsync("before => scrollY < before", scrollY);
+        Assert.Equal(value, await slider.InputValueAsync());
+        Assert.Empty(await Page.EvaluateAsync<string[]>("events"));
+        await ExpectChange(() => slider.PressAsync("Home"));
+
+        async Task ExpectChange(Func<Task> gesture)
+        {
+            var before = await slider.InputValueAsync();
+            await gesture();
+            await Expect(slider).Not.ToHaveValueAsync(before);
+            await Page.WaitForFunctionAsync("() => events[0] === 'input' && events.at(-1) === 'change'");
+            Assert.Single(await Page.EvaluateAsync<string[]>("events.splice(0)"), "change");
+        }
     }
 
     private async Task Drag((float X, float Y) from, (float X, float Y) to)

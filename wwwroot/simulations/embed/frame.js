@@ -1,4 +1,6 @@
 // A run in someone's page. It does what app.js does for the stage, and leaves the page around it alone.
+import "../../shared/touch-sliders.js";
+
 const stage = document.querySelector("scenario-stage, sandbox-stage");
 const widget = document.querySelector("scenario-widget");
 const note = document.querySelector(".framed-note");
