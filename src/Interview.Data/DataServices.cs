@@ -259,10 +259,14 @@ public static class DataServices
         else
         {
             var server = PostgreSqlServer.Of(options.ConnectionString);
+            services.AddSingleton(new PoolSwitchInterceptor(server));
             services.AddPooledDbContextFactory<PostgreSqlDb>((provider, database) =>
             {
                 ContextOptions.Use(database, server);
-                database.AddInterceptors(new FailFastInterceptor(provider.GetRequiredService<DatabaseStatus>()));
+                database.AddInterceptors(
+                    new FailFastInterceptor(provider.GetRequiredService<DatabaseStatus>()),
+                    provider.GetRequiredService<PoolSwitchInterceptor>(),
+                    new ReadOnlyErrorInterceptor());
             });
             services.AddHostedService(all => ActivatorUtilities.CreateInstance<PostgreSqlMonitor>(all, server));
             services.AddSingleton<IDbContextFactory<InterviewDb>, ContextFactory<PostgreSqlDb>>();

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Interview.Data.Startup;
 using Microsoft.Data.Sqlite;
+using Npgsql;
 using static SQLitePCL.raw;
 
 namespace Interview.Data;
@@ -18,11 +19,12 @@ public sealed class DatabaseUnavailableException(string message, Exception inner
     public static bool IsCauseOf(Exception reason) =>
         reason is DatabaseUnavailableException || DatabaseInitializer.FindStorageError(reason) is DbException;
 
-    /// <summary>Whether the database is unreachable, busy, or full, so that a later attempt may succeed.</summary>
+    /// <summary>Whether the database is unreachable, read-only, busy, or full, so that a retry may succeed.</summary>
     public static bool IsOutage(Exception? reason) => reason switch
     {
         null => false,
         DbException { IsTransient: true } => true,
+        PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } => true,
         SqliteException { SqliteErrorCode: SQLITE_BUSY or SQLITE_IOERR or SQLITE_FULL or SQLITE_CANTOPEN } => true,
         _ => IsOutage(reason.InnerException),
     };

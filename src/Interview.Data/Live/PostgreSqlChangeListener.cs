@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using Interview.Data.Startup;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -13,7 +14,12 @@ internal sealed class PostgreSqlChangeListener(
     /// <summary>The channel; a notice holds the id of what has changed.</summary>
     public const string Channel = "interview_changes";
 
+    private const int KeepAliveSeconds = 3;
+
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
+
+    private bool _isLossLogged;
 
     /// <inheritdoc/>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -24,19 +30,24 @@ internal sealed class PostgreSqlChangeListener(
             {
                 await Listen(stoppingToken);
             }
-            catch (Exception reason) when (reason is NpgsqlException or IOException)
+            catch (Exception reason)
+                when (reason is NpgsqlException or IOException or SocketException or TimeoutException)
             {
-                log.LogWarning("Lost the connection for updates from other nodes: {Reason}", reason.Message);
+                if (!_isLossLogged)
+                {
+                    log.LogWarning("Lost the connection for updates from other nodes: {Reason}", reason.Message);
+                    _isLossLogged = true;
+                }
             }
 
-            await Task.Delay(WaitTimeout, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(RetryDelay, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
     private async Task Listen(CancellationToken cancel)
     {
-        // A dead line is noticed: a pool would also hand this connection on.
-        var address = new NpgsqlConnectionStringBuilder(server.ConnectionString) { Pooling = false, KeepAlive = 30 };
+        var address = server.CreateUnpooledSettings();
+        address.KeepAlive = KeepAliveSeconds;
         await using var connection = new NpgsqlConnection(address.ConnectionString);
         connection.Notification += (_, notice) =>
         {
@@ -51,6 +62,7 @@ internal sealed class PostgreSqlChangeListener(
             await listen.ExecuteNonQueryAsync(cancel);
         }
 
+        _isLossLogged = false;
         changes.PublishToAll();
         if (!await CanReceiveNotifications(connection, address.ConnectionString, cancel))
         {

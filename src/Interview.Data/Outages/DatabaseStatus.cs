@@ -1,18 +1,38 @@
+using Microsoft.Data.Sqlite;
+using Npgsql;
+using static SQLitePCL.raw;
+
 namespace Interview.Data.Outages;
 
-/// <summary>Whether this node can reach its database server. While it can't, every query fails immediately.</summary>
+/// <summary>Whether this node can use its database server. While it can't, every query fails immediately.</summary>
 public sealed class DatabaseStatus(TimeProvider time)
 {
+    /// <summary>Queries that an outage left hanging can time out this long after it has ended.</summary>
+    private static readonly TimeSpan LateTimeoutWindow = TimeSpan.FromMinutes(1);
+
     private volatile Outage? _latest;
 
-    /// <summary>Why the database is unreachable, or null while it's up.</summary>
+    /// <summary>Why the database is unusable, or null while it's up.</summary>
     public string? Failure => _latest is { EndedAt: null } outage ? outage.Reason : null;
 
-    /// <summary>Whether the database is known to be down or hanging.</summary>
+    /// <summary>Whether the database is known to be down, hanging, or read-only.</summary>
     public bool IsDown => Failure is not null;
+
+    /// <summary>Whether an outage could explain a timeout that happens now.</summary>
+    public bool WasRecentlyDown => IsDown || time.GetNow() - _latest?.EndedAt < LateTimeoutWindow;
 
     /// <summary>The current or most recent outage, if any.</summary>
     internal Outage? LatestOutage => _latest;
+
+    /// <summary>Whether an error means that the database is up, but had no capacity for the request.</summary>
+    public bool IsOverload(Exception? error) => error switch
+    {
+        null => false,
+        NpgsqlException { InnerException: TimeoutException }
+            or PostgresException { SqlState: PostgresErrorCodes.TooManyConnections }
+            or SqliteException { SqliteErrorCode: SQLITE_BUSY } => !WasRecentlyDown,
+        _ => IsOverload(error.InnerException),
+    };
 
     internal void MarkDown(string reason) => _latest = _latest is { EndedAt: null } current
         ? current with { Reason = reason }

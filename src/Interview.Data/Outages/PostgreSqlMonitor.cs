@@ -10,67 +10,71 @@ namespace Interview.Data.Outages;
 /// The connection is outside the pool, and the driver's keepalive uses blocking I/O. So neither a full pool nor a busy
 /// thread pool looks like an outage.
 /// </remarks>
-internal sealed class PostgreSqlMonitor(PostgreSqlServer server, DatabaseStatus status) : BackgroundService
+internal sealed class PostgreSqlMonitor(PostgreSqlServer server, DatabaseStatus status, PoolSwitchInterceptor pools)
+    : BackgroundService
 {
     private const int HeartbeatSeconds = 1;
-    private const int HeartbeatTimeoutSeconds = 5;
 
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(500);
 
     /// <inheritdoc/>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var settings = new NpgsqlConnectionStringBuilder(server.ConnectionString)
-        {
-            Pooling = false,
-            KeepAlive = HeartbeatSeconds,
-            CommandTimeout = HeartbeatTimeoutSeconds,
-        };
         using var timer = new PeriodicTimer(CheckInterval);
-        while (true)
+        do
         {
-            await using var connection = new NpgsqlConnection(settings.ConnectionString);
-            if (!await TryOpen(connection, stoppingToken))
+            try
             {
-                await timer.WaitForNextTickAsync(stoppingToken);
-                continue;
+                await WatchConnection(timer, stoppingToken);
             }
-
-            while (connection.State == ConnectionState.Open)
+            catch (PostgresException error) when (error.SqlState == PostgresErrorCodes.TooManyConnections)
             {
-                await timer.WaitForNextTickAsync(stoppingToken);
+                // The server responds, and requests may still get connections.
+                MarkUp();
             }
-
-            status.MarkDown("PostgreSQL stopped responding.");
-            DiscardPooledConnections();
+            catch (Exception error) when (!stoppingToken.IsCancellationRequested)
+            {
+                status.MarkDown(error.GetBaseException().Message);
+            }
         }
+        while (await timer.WaitForNextTickAsync(stoppingToken));
     }
 
-    private async Task<bool> TryOpen(NpgsqlConnection connection, CancellationToken cancel)
+    /// <summary>PostgreSQL 14 and later report these on their own. A query would take longer to time out.</summary>
+    private static bool IsReadOnly(NpgsqlConnection connection) =>
+        connection.PostgresParameters.GetValueOrDefault("in_hot_standby") is "on"
+        || connection.PostgresParameters.GetValueOrDefault("default_transaction_read_only") is "on";
+
+    /// <summary>Ends when the connection is unusable. The next one resolves the server's address again.</summary>
+    private async Task WatchConnection(PeriodicTimer timer, CancellationToken cancel)
     {
-        try
+        var settings = server.CreateUnpooledSettings();
+        settings.KeepAlive = HeartbeatSeconds;
+        await using var connection = new NpgsqlConnection(settings.ConnectionString);
+        await connection.OpenAsync(cancel);
+        while (connection.State == ConnectionState.Open)
         {
-            await connection.OpenAsync(cancel);
-            status.MarkUp();
-            return true;
+            if (IsReadOnly(connection))
+            {
+                status.MarkDown("PostgreSQL is read-only. Its address may lead to a standby.");
+                return;
+            }
+
+            MarkUp();
+            await timer.WaitForNextTickAsync(cancel);
         }
-        catch (PostgresException error) when (error.SqlState == PostgresErrorCodes.TooManyConnections)
-        {
-            // The server responds, and requests may still get connections.
-            status.MarkUp();
-            return false;
-        }
-        catch (Exception error) when (!cancel.IsCancellationRequested)
-        {
-            status.MarkDown(error.GetBaseException().Message);
-            return false;
-        }
+
+        status.MarkDown("PostgreSQL stopped responding.");
     }
 
-    /// <summary>They're probably dead, too, and would fail the first requests after the outage.</summary>
-    private void DiscardPooledConnections()
+    private void MarkUp()
     {
-        using var pooled = new NpgsqlConnection(server.ConnectionString);
-        NpgsqlConnection.ClearPool(pooled);
+        if (status.IsDown)
+        {
+            pools.Switch();
+        }
+
+        pools.ClearSpare();
+        status.MarkUp();
     }
 }

@@ -19,6 +19,8 @@ internal sealed record PostgreSqlServer(string Address, string Database, string 
     /// <summary>One for the heartbeat, and one for updates from other nodes.</summary>
     private const int UnpooledConnections = 2;
 
+    private const int UnpooledTimeoutSeconds = 5;
+
     /// <summary>How many connections one node can hold.</summary>
     public int MaxConnections => new NpgsqlConnectionStringBuilder(ConnectionString).MaxPoolSize + UnpooledConnections;
 
@@ -46,6 +48,14 @@ internal sealed record PostgreSqlServer(string Address, string Database, string 
                 reason);
         }
     }
+
+    /// <summary>Settings for a long-lived connection that must give up on a dead server quickly.</summary>
+    public NpgsqlConnectionStringBuilder CreateUnpooledSettings() => new(ConnectionString)
+    {
+        Pooling = false,
+        Timeout = UnpooledTimeoutSeconds,
+        CommandTimeout = UnpooledTimeoutSeconds,
+    };
 
     /// <inheritdoc/>
     public override string ToString() => $"{Database} at {Address}";

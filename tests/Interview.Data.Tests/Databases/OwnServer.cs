@@ -87,6 +87,26 @@ public sealed class OwnServer : IAsyncDisposable
         _programs + "/pg_ctl", "-D", _folder + "/data", "-l", _folder + "/log", "-s", "-w",
         "-o", $"-h 127.0.0.1 -p {Port} -c unix_socket_directories= {Settings}", "start");
 
+    /// <summary>Starts this server as a streaming replica of another.</summary>
+    public async Task StartAsStandbyOf(OwnServer primary)
+    {
+        await CreateFolder();
+        await Run(
+            _programs + "/pg_basebackup", "-D", _folder + "/data", "--write-recovery-conf", "--checkpoint=fast", "-N",
+            "-d", $"host=127.0.0.1 port={primary.Port} user={User} password='{Password}'");
+        await Resume();
+    }
+
+    /// <summary>Turns this standby into a primary.</summary>
+    public Task Promote() => Run(_programs + "/pg_ctl", "-D", _folder + "/data", "-s", "-w", "promote");
+
+    /// <summary>Starts a crashed primary again as a read-only standby.</summary>
+    public async Task ResumeAsStandby()
+    {
+        await File.WriteAllTextAsync(_folder + "/data/standby.signal", "", TestContext.Current.CancellationToken);
+        await Resume();
+    }
+
     private async Task<string> CreateDatabase(string template)
     {
         await Start();
@@ -99,6 +119,15 @@ public sealed class OwnServer : IAsyncDisposable
 
     private async Task StartNew()
     {
+        await CreateFolder();
+        await Run(
+            _programs + "/initdb", "-D", _folder + "/data", "-U", User, "-N",
+            "-A", "scram-sha-256", "--pwfile", _folder + "/password");
+        await Resume();
+    }
+
+    private async Task CreateFolder()
+    {
         var folder = Directory.CreateTempSubdirectory("interview-postgresql-").FullName;
         var password = Path.Combine(folder, "password");
         await File.WriteAllTextAsync(password, Password, TestContext.Current.CancellationToken);
@@ -110,10 +139,6 @@ public sealed class OwnServer : IAsyncDisposable
 
         _folder = folder;
         Port = FreePort();
-        await Run(
-            _programs + "/initdb", "-D", folder + "/data", "-U", User, "-N",
-            "-A", "scram-sha-256", "--pwfile", password);
-        await Resume();
     }
 
     private Task Run(string program, params string[] arguments) =>
@@ -153,7 +178,11 @@ public sealed class OwnServer : IAsyncDisposable
             .. ListBinFolders("/usr/local/opt", "postgresql*"),
         ];
         var server = OperatingSystem.IsWindows() ? "postgres.exe" : "postgres";
-        return folders.FirstOrDefault(folder => File.Exists(Path.Combine(folder, server)));
+        var found = folders.Select(folder => new FileInfo(Path.Combine(folder, server)))
+            .FirstOrDefault(file => file.Exists);
+
+        // PATH may have links to only some of the programs.
+        return Path.GetDirectoryName((found?.ResolveLinkTarget(returnFinalTarget: true) ?? found)?.FullName);
     }
 
     private static IEnumerable<string> ListBinFolders(string parent, string pattern) => Directory.Exists(parent)

@@ -1,3 +1,4 @@
+using Interview.Data.Outages;
 using Interview.Web.Site.Operating;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
@@ -26,7 +27,7 @@ public sealed class RecentRequestsTests
     [Fact]
     public void Errors_of_the_last_hour_count()
     {
-        using var errors = new RecentErrors(_clock, new HttpContextAccessor());
+        using var errors = new RecentErrors(_clock, new HttpContextAccessor(), new DatabaseStatus(_clock));
         errors.Log(LogLevel.Error, default, "old", exception: null, (text, _) => text);
         _clock.Seconds += 3601;
         errors.Log(LogLevel.Warning, default, "no error", exception: null, (text, _) => text);

@@ -31,7 +31,8 @@ internal sealed partial class OutageMiddleware(
         {
             LogUnlessKnown(error);
             ResetToNewVisitor(context);
-            context.Features.Set(new OutageFeature(CanRetry: HttpMethods.IsGet(context.Request.Method)));
+            context.Features.Set(
+                new OutageFeature(CanRetry: HttpMethods.IsGet(context.Request.Method), database.IsOverload(error)));
             context.Response.StatusCode = StatusCodes.Status503ServiceUnavailable;
             context.Response.Headers.RetryAfter = RetryAfterSeconds;
         }
@@ -92,7 +93,11 @@ internal sealed partial class OutageMiddleware(
     /// <summary>A known outage is logged once, not for every request.</summary>
     private void LogUnlessKnown(Exception error)
     {
-        if (!database.IsDown)
+        if (database.IsOverload(error))
+        {
+            RequestOverloaded(error);
+        }
+        else if (!database.IsDown)
         {
             RequestFailed(error);
         }
@@ -100,4 +105,7 @@ internal sealed partial class OutageMiddleware(
 
     [LoggerMessage(LogLevel.Error, "A request couldn't use the database.")]
     private partial void RequestFailed(Exception error);
+
+    [LoggerMessage(LogLevel.Error, "A request failed because the site is overloaded.")]
+    private partial void RequestOverloaded(Exception error);
 }

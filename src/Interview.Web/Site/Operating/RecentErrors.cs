@@ -1,14 +1,19 @@
 using Interview.Data;
+using Interview.Data.Outages;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Interview.Web.Site.Operating;
 
 /// <summary>Counts what the log calls an error, by the route of its page: an address may hold a key.</summary>
-internal sealed class RecentErrors(TimeProvider time, IHttpContextAccessor requests) : ILoggerProvider, ILogger
+internal sealed class RecentErrors(TimeProvider time, IHttpContextAccessor requests, DatabaseStatus database)
+    : ILoggerProvider, ILogger
 {
     /// <summary>Stands in for the page where the database was down, since that's no page's fault.</summary>
     public const string Outage = "database outages";
+
+    /// <summary>Stands in for the page where the database was up, but too busy.</summary>
+    public const string Overload = "overload";
 
     /// <summary>Beyond this, the count only shows that something is very wrong.</summary>
     private const int MaxErrors = 10_000;
@@ -45,7 +50,7 @@ internal sealed class RecentErrors(TimeProvider time, IHttpContextAccessor reque
     }
 
     /// <inheritdoc/>
-    /// <remarks>To health checks, a node that's starting or stopping is an error.</remarks>
+    /// <remarks>A failed health check isn't a failed page, and repeats with every probe.</remarks>
     public ILogger CreateLogger(string categoryName) =>
         categoryName.Contains(".HealthChecks.", StringComparison.Ordinal) ? NullLogger.Instance : this;
 
@@ -69,7 +74,7 @@ internal sealed class RecentErrors(TimeProvider time, IHttpContextAccessor reque
             return;
         }
 
-        var page = DatabaseUnavailableException.IsOutage(exception) ? Outage : GetCurrentRoute();
+        var page = Classify(exception);
         lock (_lock)
         {
             if (_latest.Count == MaxErrors)
@@ -86,6 +91,16 @@ internal sealed class RecentErrors(TimeProvider time, IHttpContextAccessor reque
     public void Dispose()
     {
         // It holds nothing but numbers.
+    }
+
+    private string Classify(Exception? exception)
+    {
+        if (database.IsOverload(exception))
+        {
+            return Overload;
+        }
+
+        return DatabaseUnavailableException.IsOutage(exception) ? Outage : GetCurrentRoute();
     }
 
     private string GetCurrentRoute()

@@ -31,7 +31,7 @@ internal sealed partial class SiteMonitor(
 
     /// <summary>What the latest look found, and any outage that has begun since.</summary>
     public SiteSnapshot View =>
-        database.Failure is { } failure ? _view with { IsAway = true, Failure = failure } : _view;
+        database.Failure is { } failure ? _view with { IsAway = true, IsOverloaded = false, Failure = failure } : _view;
 
     /// <summary>The announcement that pages show now, or null.</summary>
     public Announcement? Announcement =>
@@ -102,11 +102,12 @@ internal sealed partial class SiteMonitor(
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            return view with { Failure = "No response within ten seconds." };
+            return view with { Failure = "No response within ten seconds.", IsOverloaded = !database.WasRecentlyDown };
         }
         catch (Exception reason) when (DatabaseUnavailableException.IsCauseOf(reason))
         {
-            return view with { Failure = reason.GetBaseException().Message };
+            var failure = reason.GetBaseException().Message;
+            return view with { Failure = failure, IsOverloaded = database.IsOverload(reason) };
         }
     }
 
@@ -115,7 +116,7 @@ internal sealed partial class SiteMonitor(
     {
         if (before.Failure is null && now.Failure is { } failure)
         {
-            DatabaseFails(failure);
+            DatabaseFails(now.IsOverloaded ? $"The site is overloaded. {failure}" : failure);
         }
         else if (before.Failure is not null && now.Failure is null)
         {

@@ -9,6 +9,7 @@ internal static class SiteProblemDetector
 {
     private const double MaxMemoryUsage = 0.9;
     private const int MaxPagesShown = 5;
+    private const string Overloaded = "The site is overloaded";
 
     /// <summary>After this long, a daily backup is overdue.</summary>
     private static readonly TimeSpan MaxBackupAge = TimeSpan.FromDays(2);
@@ -34,6 +35,8 @@ internal static class SiteProblemDetector
     private static SiteProblem[] CheckDatabase(SiteSnapshot view) => view switch
     {
         { Failure: null } => [],
+        { IsOverloaded: true } =>
+            [new(Overloaded, "The database is up, but requests time out waiting for it.", Overloaded, IsUrgent: true)],
         { IsAway: true } => [new("The database is down", view.Failure, "The database is gone", IsUrgent: true)],
         _ => [new("Nothing can be saved", view.Failure, "The disk is full", IsUrgent: true)],
     };
@@ -86,11 +89,21 @@ internal static class SiteProblemDetector
         .GroupBy(errors => errors.Page, StringComparer.Ordinal)
         .OrderByDescending(page => page.Sum(errors => errors.Count))
         .Take(MaxPagesShown)
-        .Select(page => new SiteProblem(
-            $"{FormatCount(page.Sum(errors => errors.Count), "error")} "
-                + (page.Key == RecentErrors.Outage ? "while the database was down" : $"in {page.Key}"),
-            $"In the last hour. See the log of {string.Join(", ", page.Select(errors => errors.Name))}.",
-            page.Key == RecentErrors.Outage ? "The database is gone" : "A page fails"));
+        .Select(page => DescribeErrors(page.Key, page.Sum(errors => errors.Count), page.Select(errors => errors.Name)));
+
+    private static SiteProblem DescribeErrors(string page, int count, IEnumerable<string> nodes)
+    {
+        var (circumstance, help) = page switch
+        {
+            RecentErrors.Outage => ("while the database was down", "The database is gone"),
+            RecentErrors.Overload => ("while the site was overloaded", Overloaded),
+            _ => ($"in {page}", "A page fails"),
+        };
+        return new(
+            $"{FormatCount(count, "error")} {circumstance}",
+            $"In the last hour. See the log of {string.Join(", ", nodes)}.",
+            help);
+    }
 
     private static IEnumerable<SiteProblem> CheckSite(SiteState state, DateTimeOffset now)
     {

@@ -21,6 +21,9 @@ internal sealed record SiteSnapshot
     /// <summary>Whether even reading failed.</summary>
     public bool IsAway { get; init; }
 
+    /// <summary>Whether the failure came from a database that's up, but too busy.</summary>
+    public bool IsOverloaded { get; init; }
+
     /// <summary>How far this node's clock is ahead of the database's.</summary>
     public TimeSpan ClockAhead => State?.ClockAhead ?? TimeSpan.Zero;
 }
