@@ -6,7 +6,7 @@ public sealed class HearCommandTests : IDisposable
 {
     private const string Header = "mock,point,said,makes\n";
 
-    private const string Script = """
+    internal const string Script = """
         questions:
           - id: replicas
             file: How many replicas are there?
@@ -23,7 +23,7 @@ public sealed class HearCommandTests : IDisposable
             numbers: [latency]
         """;
 
-    private const string Table = Header + """
+    internal const string Table = Header + """
         lost-read,Draws the write.,Every write goes to the leader,yes
         lost-read,Draws the write.,It travels from left to right,yes
         lost-read,Draws the write.,I like the logo a lot,no

@@ -26,7 +26,8 @@ internal static class LearnerTables
         new LearnerTable<AttemptRow>("answers", (db, learner) => db.Attempts.Where(row => row.UserId == learner)),
         new LearnerTable<SessionItemRow>("questions", (db, learner) => db.SessionItems.Where(
             item => db.Sessions.Where(row => row.UserId == learner).Select(row => row.Id).Contains(item.SessionId))),
-        new LearnerTable<SessionRow>("runs", (db, learner) => db.Sessions.Where(row => row.UserId == learner)),
+        new LearnerTable<SessionRow>(
+            "runs", (db, learner) => db.Sessions.Where(row => row.UserId == learner), row => ExportedRun.FromRow(row)),
         new LearnerTable<SettingsRow>(
             "settings",
             (db, learner) => db.Settings.Where(row => row.UserId == learner),

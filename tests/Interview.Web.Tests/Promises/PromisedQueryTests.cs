@@ -19,7 +19,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Promises;
 
 /// <summary>A link holds what its reader is to see: what follows the question mark is part of it.</summary>
-public sealed class PromisedQueryTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class PromisedQueryTests(App app)
 {
     private const string Run = "run=1.lost-update.1.1.clients_2~~steps_2~~style_read-then-write~~view_one-schedule.";
 

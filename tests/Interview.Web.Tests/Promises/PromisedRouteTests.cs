@@ -13,7 +13,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Promises;
 
 /// <summary>Bookmarks, links on other sites and calendars lead to these addresses.</summary>
-public sealed partial class PromisedRouteTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed partial class PromisedRouteTests(App app)
 {
     private const string Page = "page";
 
