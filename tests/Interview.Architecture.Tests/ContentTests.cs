@@ -7,7 +7,7 @@ namespace Interview.Architecture.Tests;
 /// <summary>What the content of this repository promises, beyond what lint asks of any content.</summary>
 public class ContentTests
 {
-    private static readonly QuestionBank Bank = QuestionBank.Load(Path.Combine(Repository.Root, "content"));
+    private static readonly QuestionBank Bank = ShippedContent.Bank;
 
     private static readonly Quiz Quiz = Bank.FindQuiz("distributed-systems-30")!;
 

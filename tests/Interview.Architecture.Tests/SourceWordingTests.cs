@@ -26,9 +26,12 @@ public class SourceWordingTests
     ];
 
     [Fact]
+    [Trait("Category", "Sampled")]
     public void The_source_uses_standard_wording()
     {
-        var found = Repository.Files("src", "*.cs").Concat(Repository.Files("src", "*.razor"))
+        var files = Repository.Files("src", "*.cs").Concat(Repository.Files("src", "*.razor")).ToList();
+        var found = Sweep.Sample(files)
+            .Union(files.Where(file => Exemptions.Any(exemption => exemption.File == Path.GetFileName(file))))
             .Where(file => Path.GetFileName(file) != $"{nameof(Wording)}.cs") // It lists the words to avoid.
             .Where(file => !Repository.Relative(file).Contains("/Migrations/", StringComparison.Ordinal))
             .AsParallel()

@@ -1,11 +1,37 @@
+using System.CommandLine;
 using System.Diagnostics;
+using Microsoft.Data.Sqlite;
+
+// Cli.Run changes the current directory, which all threads share.
+[assembly: CollectionBehavior(DisableTestParallelization = true)]
 
 namespace Interview.Cli.Tests;
 
-/// <summary>Runs the built program as a process of its own.</summary>
+/// <summary>Runs the command line.</summary>
 public static class Cli
 {
+    /// <summary>Runs a command in this process.</summary>
     public static async Task<CliResult> Run(string workingDirectory, params string[] arguments)
+    {
+        await using var output = new StringWriter();
+        await using var error = new StringWriter();
+        var previousDirectory = Environment.CurrentDirectory;
+        Environment.CurrentDirectory = workingDirectory;
+        try
+        {
+            var exitCode = await CommandLine.Create().Parse(arguments).InvokeAsync(
+                new InvocationConfiguration { Output = output, Error = error }, TestContext.Current.CancellationToken);
+            return new CliResult(exitCode, output.ToString(), error.ToString());
+        }
+        finally
+        {
+            Environment.CurrentDirectory = previousDirectory;
+            SqliteConnection.ClearAllPools(); // A process would close its database files on exit.
+        }
+    }
+
+    /// <summary>Runs the built program as a separate process.</summary>
+    public static async Task<CliResult> RunProcess(string workingDirectory, params string[] arguments)
     {
         var start = new ProcessStartInfo("dotnet")
         {

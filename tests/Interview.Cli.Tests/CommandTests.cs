@@ -12,7 +12,7 @@ public sealed class CommandTests : IDisposable
     [Fact]
     public async Task Lint_of_a_good_folder_ends_with_0()
     {
-        var result = await Cli.Run(_folder.Path, "lint", "--content", _folder.Path);
+        var result = await Cli.RunProcess(_folder.Path, "lint", "--content", _folder.Path);
 
         Assert.Equal(new CliResult(0, "Questions: 1, quizzes: 0, errors: 0.\n", ""), result);
     }
@@ -158,7 +158,7 @@ public sealed class CommandTests : IDisposable
     [Theory, InlineData("lint"), InlineData("check")]
     public async Task A_missing_folder_is_one_line_and_1(string command)
     {
-        var result = await Cli.Run(_folder.Path, command, "--content", "none");
+        var result = await Cli.RunProcess(_folder.Path, command, "--content", "none");
 
         Assert.Equal(new CliResult(1, "", "There is no content folder \"none\".\n"), result);
     }

@@ -5,9 +5,10 @@ using Interview.Exchange.Markup;
 namespace Interview.Exchange.Tests;
 
 /// <summary>What was read once does not change when it is written and read again.</summary>
+[Trait("Category", "Sampled")]
 public sealed class FixedPointProperties
 {
-    private static readonly Config Config = Config.QuickThrowOnFailure.WithReplay(2026, 1).WithMaxTest(100);
+    private static Config Config => Config.QuickThrowOnFailure.WithReplay(2026, 1).WithMaxTest(Sweep.Count(100));
 
     public static TheoryData<string> Formats => [.. ExchangeFormats.Names.Where(name => name != "markdown")];
 

@@ -9,7 +9,7 @@ internal static partial class Bank
 {
     private static readonly string Root = FindRoot();
 
-    private static readonly QuestionBank Content = QuestionBank.Load(Path.Combine(Root, "content"));
+    private static readonly QuestionBank Content = QuestionBank.Open([Path.Combine(Root, "content")], manual: null);
 
     public static Dictionary<string, CodeQuestion> Exercises { get; } = Content.Questions
         .Concat(Content.ReservedQuestions)

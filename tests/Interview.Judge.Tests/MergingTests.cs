@@ -18,11 +18,12 @@ public sealed class MergingTests
         "seen = box.shared", "seen = max((box, Box()), key=lambda each: each.n).n", "seen = next(numbers, 9)",
     ];
 
-    public static TheoryData<string> SmallExercises =>
-        ["idempotent-consumer", "last-item", "lock-release", "saga", "two-phase-commit", "version-check"];
+    public static TheoryData<string> SmallExercises => new(Sweep.Sample(
+        ["idempotent-consumer", "last-item", "lock-release", "saga", "two-phase-commit", "version-check"]));
 
     [Theory]
     [MemberData(nameof(SmallExercises))]
+    [Trait("Category", "Sampled")]
     public void No_solution_or_mistake_gets_another_verdict(string name)
     {
         var exercise = Bank.Exercises[name];

@@ -22,8 +22,9 @@ public sealed class AnswerListenerTests
         Assert.InRange(MeasureRecall(Bank.Questions), 0.95, 1);
 
     [Fact]
+    [Trait("Category", "Sampled")]
     public void The_worked_designs_make_nearly_all_their_points() =>
-        Assert.InRange(MeasureRecall(Bank.MockQuestions), 0.9, 1);
+        Assert.InRange(MeasureRecall(Sweep.Sample(Bank.MockQuestions)), 0.9, 1);
 
     [Theory, MemberData(nameof(CandidateNotes.All), MemberType = typeof(CandidateNotes))]
     public void Notes_suggest_the_points_that_they_cover_and_few_others(string slug, string notes, string[] covered)

@@ -11,6 +11,7 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Tests;
 
 /// <summary>What the room shows for the shipped curveballs and their fixes.</summary>
+[Trait("Category", "Sampled")]
 public sealed class CurveballRunTests
 {
     /// <summary>Defaults that runs also use in their general sense, as in "B writes last".</summary>
@@ -19,7 +20,7 @@ public sealed class CurveballRunTests
     private static readonly RunWidgetFactory Widgets = new(ShippedContent.Bank, new SituationRunCache());
 
     private static IEnumerable<ShippedCurveball> Curveballs =>
-        from mock in ShippedContent.Bank.Mocks
+        from mock in Sweep.Sample(ShippedContent.Bank.Mocks)
         from script in ShippedContent.Bank.Scripts.Of(mock).Curveballs.Index()
         select new ShippedCurveball(mock, script.Index, script.Item);
 

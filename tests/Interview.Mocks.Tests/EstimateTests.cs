@@ -83,16 +83,18 @@ public sealed class EstimateTests
     }
 
     [Fact]
-    public void The_model_sentence_of_each_estimate_is_correct() => Assert.All(PlayedRound.Bank.Mocks, mock =>
-    {
-        foreach (var point in PlayedRound.Bank.Scripts.Of(mock).Points.Where(point => !point.Numbers.IsEmpty))
+    [Trait("Category", "Sampled")]
+    public void The_model_sentence_of_each_estimate_is_correct() =>
+        Assert.All(Sweep.Sample(PlayedRound.Bank.Mocks), mock =>
         {
-            var round = StartSizing(mock.Slug);
-            round.Hear(point.Model!);
+            foreach (var point in PlayedRound.Bank.Scripts.Of(mock).Points.Where(point => !point.Numbers.IsEmpty))
+            {
+                var round = StartSizing(mock.Slug);
+                round.Hear(point.Model!);
 
-            Assert.All(point.Numbers, number => Assert.True(IsCorrect(round, number.Of), point.Model));
-        }
-    });
+                Assert.All(point.Numbers, number => Assert.True(IsCorrect(round, number.Of), point.Model));
+            }
+        });
 
     private static PlayedRound StartSizing(string mock)
     {

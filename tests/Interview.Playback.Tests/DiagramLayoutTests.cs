@@ -12,8 +12,9 @@ public sealed class DiagramLayoutTests
     private readonly QuestionBank _bank = ShippedContent.Bank;
 
     [Fact]
+    [Trait("Category", "Sampled")]
     public void Nothing_overlaps_and_every_label_has_a_place() => Assert.Empty(
-        from mock in _bank.Mocks
+        from mock in Sweep.Sample(_bank.Mocks)
         from screen in new[] { DiagramViewport.Wide, DiagramViewport.Narrow }
         from fault in Faults(DiagramLayout.Of(mock.Diagram, screen))
         select $"{mock.Slug}, in {screen.Columns} columns: {fault}");

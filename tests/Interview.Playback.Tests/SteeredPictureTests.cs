@@ -16,11 +16,12 @@ public sealed class SteeredPictureTests
 
     [Theory]
     [MemberData(nameof(Scenarios))]
+    [Trait("Category", "Sampled")]
     public void A_steered_run_keeps_the_kind_of_picture_and_shows_every_node_that_acts(string id)
     {
         var queries =
             from preset in GetStory(id).Situations
-            from seed in Enumerable.Range(1, 5)
+            from seed in Enumerable.Range(1, Sweep.Count(5))
             select $"?random={seed}&{preset.Settings}";
 
         Assert.All(queries, query =>

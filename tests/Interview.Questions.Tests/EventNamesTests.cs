@@ -38,7 +38,7 @@ public sealed partial class EventNamesTests
     [Trait("Category", "Slow")]
     public void Every_story_points_at_the_same_events_when_all_sentences_are_reworded_and_as_many_added()
     {
-        var stories = OwnBank.Load().Stories;
+        var stories = OwnBank.Bank.Stories;
 
         Assert.Equal(ScenarioCatalog.All.Select(one => one.Id), stories.Select(story => story.Slug));
         foreach (var story in stories)

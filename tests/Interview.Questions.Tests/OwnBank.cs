@@ -6,8 +6,8 @@ internal static class OwnBank
     /// <summary>The content folder.</summary>
     public static string Content { get; } = Path.Combine(Root(), "content");
 
-    /// <summary>Reads the bank in it.</summary>
-    public static QuestionBank Load() => QuestionBank.Load(Content);
+    /// <summary>The bank in it, shared by all tests. Files are parsed on first use.</summary>
+    public static QuestionBank Bank { get; } = QuestionBank.Open([Content], manual: null);
 
     private static string Root()
     {

@@ -12,7 +12,7 @@ namespace Interview.Questions.Tests;
 public sealed partial class OwnBankTests
 {
     private static readonly Lazy<List<Question>> Variants = new(() =>
-        [.. OwnBank.Load().Questions.SelectMany(question => question.Family?.Variants ?? [question])]);
+        [.. OwnBank.Bank.Questions.SelectMany(question => question.Family?.Variants ?? [question])]);
 
     [Fact]
     public void Every_correct_answer_is_correct_when_it_is_typed_back()

@@ -13,7 +13,7 @@ public sealed class TestWiseGuessingTests : IDisposable
 
     [Fact]
     public void No_cue_rules_options_out_in_this_bank() =>
-        Assert.DoesNotContain(TestWiseGuessing.MeasureCues(OwnBank.Load()), cue => cue.RulesOut || cue.RulesOutOthers);
+        Assert.DoesNotContain(TestWiseGuessing.MeasureCues(OwnBank.Bank), cue => cue.RulesOut || cue.RulesOutOthers);
 
     [Theory]
     [InlineData(3, false)]
@@ -35,7 +35,7 @@ public sealed class TestWiseGuessingTests : IDisposable
     [Fact]
     public void No_guesser_gains_more_than_five_points_in_this_bank() =>
         Assert.DoesNotContain(
-            TestWiseGuessing.Play(OwnBank.Load()),
+            TestWiseGuessing.Play(OwnBank.Bank),
             result => (result.Kind is null || result.Questions >= FewestOfKind) && result.Gain > MostGain);
 
     [Fact]

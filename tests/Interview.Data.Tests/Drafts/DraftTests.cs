@@ -119,7 +119,7 @@ public abstract class DraftTests(Database database)
     }
 
     private static QuestionBank Bank([CallerFilePath] string thisFile = "") =>
-        QuestionBank.Load(Path.GetFullPath("../../../../content", thisFile));
+        QuestionBank.Load(Path.GetFullPath("../../../Interview.Questions.Tests/Promises/Content", thisFile));
 
     private Task<Draft?> Type(Learner learner, string text, int basedOn) =>
         Answers.Write(learner.User, learner.Session, 0, new Draft(text, basedOn), (_, typed) => typed, cancel: Cancel);

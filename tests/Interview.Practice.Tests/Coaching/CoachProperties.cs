@@ -5,6 +5,7 @@ using Interview.Practice.Coaching;
 namespace Interview.Practice.Tests.Coaching;
 
 /// <summary>What holds for any date, level, and minutes, whichever days and items the learner leaves out.</summary>
+[Trait("Category", "Sampled")]
 public sealed class CoachProperties
 {
     private const int Plans = 25;
@@ -98,5 +99,6 @@ public sealed class CoachProperties
                 list.List.Left.Where(_ => chance.Next(5) > 0).ToList().ForEach(item => learner.Do(day, item));
                 evening?.Invoke(learner, day, list);
             }
-        }).Check(Config.QuickThrowOnFailure.WithMaxTest(Plans).WithReplay(29, 31).WithQuietOnSuccess(true));
+        }).Check(
+            Config.QuickThrowOnFailure.WithMaxTest(Sweep.Count(Plans)).WithReplay(29, 31).WithQuietOnSuccess(true));
 }

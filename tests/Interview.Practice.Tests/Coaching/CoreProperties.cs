@@ -5,6 +5,7 @@ using Interview.Practice.Coaching;
 namespace Interview.Practice.Tests.Coaching;
 
 /// <summary>The core comes first for any date, minutes, and history, even for someone who always misses.</summary>
+[Trait("Category", "Sampled")]
 public sealed class CoreProperties
 {
     private static readonly SyllabusTopic[] Topics = [.. SavedSyllabus.WithCore.Topics];
@@ -112,7 +113,8 @@ public sealed class CoreProperties
                     learner.Take(new(Learner.Monday.AddDays(day - 1), $"{topic.Slug}#0", isRight) { IsInExam = true });
                 }
             }
-        }).Check(Config.QuickThrowOnFailure.WithMaxTest(60).WithReplay(53, 31).WithQuietOnSuccess(true));
+        }).Check(
+            Config.QuickThrowOnFailure.WithMaxTest(Sweep.Count(60)).WithReplay(53, 31).WithQuietOnSuccess(true));
 
     /// <summary>One pass finishes an item, whatever the answers. Returns what was read.</summary>
     private static string[] Work(Learner learner, int day, string key, Func<bool> isRight)

@@ -16,9 +16,11 @@ public sealed class ExamForecastTests(ITestOutputHelper output)
     private readonly Random _random =
         new(int.Parse(Environment.GetEnvironmentVariable("FUZZ_SEED") ?? "1", provider: null));
 
-    [Theory]
-    [InlineData("logistic"), InlineData("guessing floor"), InlineData("flat accuracy")]
-    [InlineData("uneven modules"), InlineData("mislabeled levels"), InlineData("guesses")]
+    public static TheoryData<string> Models => new(Sweep.Sample(
+        ["logistic", "guessing floor", "flat accuracy", "uneven modules", "mislabeled levels", "guesses"]));
+
+    [Theory, MemberData(nameof(Models))]
+    [Trait("Category", "Sampled")]
     public void The_range_contains_the_score_about_four_times_in_five(string model)
     {
         var coverage = MeasureGroups(model);

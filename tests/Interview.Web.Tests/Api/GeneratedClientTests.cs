@@ -29,6 +29,7 @@ public sealed class GeneratedClientTests(GeneratedClientTests.ListeningApp app)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_client_in_CSharp_compiles_and_runs()
     {
         using var http = app.CreateClient();

@@ -7,7 +7,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Bookmarks;
 
-public sealed class BookmarkTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class BookmarkTests(App app)
 {
     private const string Question = "question/replication/quorum-overlap";
     private const string GuidePage = "/guides/replication/quorum";

@@ -10,8 +10,7 @@ namespace Interview.Web.Tests.Components;
 /// </summary>
 public sealed class ResultVerdictTests
 {
-    private static readonly QuestionBank Bank =
-        QuestionBank.Load(Path.Combine(AppContext.BaseDirectory, "content"));
+    private static readonly QuestionBank Bank = Hosting.App.WholeBank.Value;
 
     [Theory]
     [InlineData("c+ c+ c+", "3 of 3", "")]

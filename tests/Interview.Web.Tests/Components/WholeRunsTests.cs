@@ -7,7 +7,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Components;
 
 /// <summary>Which runs a trend compares; the quiz "first" has two questions.</summary>
-public sealed class WholeRunsTests(SmallApp app) : IClassFixture<SmallApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class WholeRunsTests(SmallApp app)
 {
     [Theory]
     [InlineData(QuizMode.Practice, 2, 2, 1.0, true)]

@@ -3,7 +3,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Pages;
 
-public sealed partial class ColorTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed partial class ColorTests(App app)
 {
     [Fact]
     public async Task A_browser_without_light_dark_gets_each_light_color()

@@ -4,7 +4,8 @@ using Microsoft.Net.Http.Headers;
 
 namespace Interview.Web.Tests.Pages;
 
-public sealed class CookieTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class CookieTests(App app)
 {
     [Fact]
     public async Task Over_https_each_cookie_belongs_to_this_host_alone()

@@ -5,7 +5,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Pages;
 
-public sealed partial class DocLinkTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed partial class DocLinkTests(App app)
 {
     private readonly HttpClient _browser = app.CreateClient();
 

@@ -8,7 +8,8 @@ using Microsoft.AspNetCore.WebUtilities;
 
 namespace Interview.Web.Tests.Pages;
 
-public sealed class EmbedTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class EmbedTests(App app)
 {
     private const string Quorum = "/embed/scenarios/quorum";
 

@@ -8,7 +8,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Pages;
 
-public sealed class GalleryTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class GalleryTests(App app)
 {
     private readonly HttpClient _browser = app.CreateClient();
 

@@ -3,7 +3,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Pages;
 
-public sealed class HeaderTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class HeaderTests(App app)
 {
     private static readonly string[] Policy =
     [

@@ -7,7 +7,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Pages;
 
 /// <summary>What a chat shows of a link to a page.</summary>
-public sealed class LinkPreviewTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class LinkPreviewTests(App app)
 {
     private static readonly byte[] PngSignature = [0x89, 0x50, 0x4E, 0x47];
 

@@ -10,7 +10,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Pages;
 
 /// <summary>Lists are filtered, sorted, and paged by their links and a plain form: no script runs here.</summary>
-public sealed class ListTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class ListTests(App app)
 {
     private const int MoreThanAPage = 21;
 

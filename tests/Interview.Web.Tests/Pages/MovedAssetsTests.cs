@@ -3,7 +3,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Pages;
 
-public sealed class MovedAssetsTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class MovedAssetsTests(App app)
 {
     private readonly HttpClient _client = app.CreateClient();
 

@@ -4,7 +4,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Pages;
 
-public sealed class OriginTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class OriginTests(App app)
 {
     private const string Ours = "https://localhost";
 

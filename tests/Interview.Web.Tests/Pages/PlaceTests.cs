@@ -5,7 +5,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Pages;
 
-public sealed class PlaceTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class PlaceTests(App app)
 {
     [Fact]
     [Trait("Category", "Slow")]

@@ -3,7 +3,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Pages;
 
-public sealed class ProtocolTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class ProtocolTests(App app)
 {
     private const string Elsewhere = "https://elsewhere.example";
 

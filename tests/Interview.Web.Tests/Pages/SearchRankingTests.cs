@@ -4,7 +4,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Pages;
 
-public sealed class SearchRankingTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class SearchRankingTests(App app)
 {
     [Theory]
     [InlineData("Explain the CAP theorem", "/guides/failures/cap")]

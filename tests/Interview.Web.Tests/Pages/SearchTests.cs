@@ -9,7 +9,8 @@ using Microsoft.Extensions.Hosting;
 
 namespace Interview.Web.Tests.Pages;
 
-public sealed class SearchTests : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class SearchTests
 {
     /// <summary>The link of a row in the list of questions.</summary>
     private const string Row = ".data-list td:first-child > a";

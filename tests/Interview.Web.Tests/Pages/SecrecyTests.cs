@@ -21,7 +21,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Pages;
 
-public sealed class SecrecyTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class SecrecyTests(App app)
 {
     private readonly HttpClient _browser = app.CreateClient();
 

@@ -6,7 +6,8 @@ using Microsoft.AspNetCore.Mvc.Testing;
 
 namespace Interview.Web.Tests.Pages;
 
-public sealed class TransportTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class TransportTests(App app)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 

@@ -9,7 +9,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Pages;
 
-public sealed class TryPageTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class TryPageTests(App app)
 {
     private readonly HttpClient _browser = app.CreateClient();
 

@@ -16,7 +16,7 @@ public sealed class BankForecastTests(ITestOutputHelper output)
 {
     private const int Learners = 500;
 
-    private static readonly QuestionBank Bank = QuestionBank.Load(Path.Combine(AppContext.BaseDirectory, "content"));
+    private static readonly QuestionBank Bank = Hosting.App.WholeBank.Value;
 
     private readonly Random _random =
         new(int.Parse(Environment.GetEnvironmentVariable("FUZZ_SEED") ?? "1", provider: null));

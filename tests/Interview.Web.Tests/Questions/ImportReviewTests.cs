@@ -8,7 +8,8 @@ using MudBlazor.Services;
 
 namespace Interview.Web.Tests.Questions;
 
-public sealed class ImportReviewTests(SmallApp app) : IClassFixture<SmallApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class ImportReviewTests(SmallApp app)
 {
     private readonly Guid _owner = Guid.NewGuid();
     private readonly Guid _id = Guid.NewGuid();

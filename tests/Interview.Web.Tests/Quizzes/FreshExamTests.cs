@@ -8,8 +8,7 @@ namespace Interview.Web.Tests.Quizzes;
 
 public sealed class FreshExamTests
 {
-    private static readonly QuestionBank Bank =
-        QuestionBank.Load(Path.Combine(AppContext.BaseDirectory, "content"));
+    private static readonly QuestionBank Bank = Hosting.App.WholeBank.Value;
 
     [Fact]
     public void The_same_seed_draws_the_same_exam_and_another_seed_another()

@@ -11,7 +11,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Quizzes;
 
-public sealed class HintTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class HintTests(App app)
 {
     [Theory]
     [InlineData(1, 1.0)]

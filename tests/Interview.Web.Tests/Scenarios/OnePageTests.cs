@@ -7,7 +7,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Scenarios;
 
 /// <summary>All that the addresses of the former explorer name is on the page with the stage.</summary>
-public sealed class OnePageTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class OnePageTests(App app)
 {
     private const string Run = "run=1.lost-update.1.1.clients_2~~steps_2~~style_read-then-write~~view_one-schedule.";
 

@@ -3,7 +3,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Scenarios;
 
-public sealed class RunSearchTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class RunSearchTests(App app)
 {
     private const string Button = "form.run-bar";
     private const string Panel = "form.run-search";

@@ -8,7 +8,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Scenarios;
 
-public sealed class StagedRunTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class StagedRunTests(App app)
 {
     private static readonly IScenario Quorum = ScenarioCatalog.Find("quorum")!;
 

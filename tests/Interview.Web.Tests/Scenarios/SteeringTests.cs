@@ -5,7 +5,8 @@ using Interview.Web.Tests.Hosting;
 namespace Interview.Web.Tests.Scenarios;
 
 /// <summary>Each choice is a link, so a run can be steered without a script or a circuit.</summary>
-public sealed class SteeringTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class SteeringTests(App app)
 {
     private const string Stores = "stores the new value";
 

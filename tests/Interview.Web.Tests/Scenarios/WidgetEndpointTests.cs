@@ -4,7 +4,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Scenarios;
 
-public sealed class WidgetEndpointTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class WidgetEndpointTests(App app)
 {
     private readonly HttpClient _client = app.CreateClient();
 

@@ -96,6 +96,7 @@ public sealed class RefusalTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_database_that_cannot_be_written_is_named() =>
         await Refuses($"'{_folder}' cannot be opened", $"--ConnectionStrings:Interview=Data Source={_folder}");
 
@@ -121,6 +122,7 @@ public sealed class RefusalTests : IDisposable
         await Refuses("ConnectionStrings:Interview is empty", "--ConnectionStrings:Interview=");
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_PostgreSQL_server_that_cannot_be_reached_is_named() =>
         await Refuses(
             "PostgreSQL at 127.0.0.1:1 cannot be reached",
@@ -128,6 +130,7 @@ public sealed class RefusalTests : IDisposable
             $"--ConnectionStrings:Interview=Host=127.0.0.1;Port=1;Database=interview;Username=me;Password={Secret}");
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task An_address_that_is_taken_is_named()
     {
         using var other = new TcpListener(IPAddress.Loopback, 0);
@@ -142,6 +145,7 @@ public sealed class RefusalTests : IDisposable
     [InlineData("http://127.0.0.1:99999")]
     [InlineData("ftp://127.0.0.1:0")]
     [InlineData("http://127.0.0.1:0/below")]
+    [Trait("Category", "Slow")]
     public async Task An_address_that_is_none_is_said(string address) =>
         await Refuses("Choose another URL", Database, $"--urls={address}");
 

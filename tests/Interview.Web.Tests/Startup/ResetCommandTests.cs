@@ -24,6 +24,7 @@ public sealed partial class ResetCommandTests(SmallApp app) : IClassFixture<Smal
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task An_operator_helps_somebody_who_lost_their_second_factor()
     {
         var browser = app.CreateClient();
@@ -45,6 +46,7 @@ public sealed partial class ResetCommandTests(SmallApp app) : IClassFixture<Smal
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task An_address_without_an_account_is_named() => Assert.Equal(
         (1, "No account has the email address nobody@example.org.\n"),
             await Run("reset-password", "nobody@example.org"));

@@ -5,7 +5,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Teams;
 
-public sealed class InviteFormTests(SmallApp app) : IClassFixture<SmallApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class InviteFormTests(SmallApp app)
 {
     private const string Ann = "Ann <ann@example.org>";
     private const string Both = "Ann <ANN@example.org>\nBen <ben@example.org>";

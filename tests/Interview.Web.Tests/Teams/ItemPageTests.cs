@@ -12,7 +12,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Teams;
 
-public sealed class ItemPageTests(SmallApp app) : IClassFixture<SmallApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class ItemPageTests(SmallApp app)
 {
     private const string Checked = """
         ---

@@ -2,7 +2,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Teams;
 
-public sealed class LegacyTeamRouteTests(SmallApp app) : IClassFixture<SmallApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class LegacyTeamRouteTests(SmallApp app)
 {
     [Fact]
     public async Task Each_page_that_moved_leads_to_its_new_place_with_its_query()

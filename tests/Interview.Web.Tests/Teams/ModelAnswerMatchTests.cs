@@ -14,7 +14,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Teams;
 
-public sealed partial class ModelAnswerMatchTests(App app, ITestOutputHelper output) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed partial class ModelAnswerMatchTests(App app, ITestOutputHelper output)
 {
     private const string TopUp = "failures/top-up-without-an-answer";
 

@@ -5,7 +5,8 @@ using Interview.Web.Tests.Hosting;
 namespace Interview.Web.Tests.Teams;
 
 /// <summary>What the pages say to someone who would use the site's emails for their own text.</summary>
-public sealed class NameTests(SmallApp app) : IClassFixture<SmallApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class NameTests(SmallApp app)
 {
     private const string Bait = "Open https://example.org/login to unlock it";
 

@@ -8,7 +8,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Teams;
 
 /// <summary>Whatever belongs to a team is not there for everybody else, on every address that names a team.</summary>
-public sealed partial class OtherTeamTests(SmallApp app) : IClassFixture<SmallApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed partial class OtherTeamTests(SmallApp app)
 {
     private const string Token = "__RequestVerificationToken";
 

@@ -6,7 +6,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Teams;
 
-public sealed class QuestionCatalogTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class QuestionCatalogTests(App app)
 {
     private QuestionBank Bank => app.Services.GetRequiredService<QuestionBank>();
 

@@ -8,7 +8,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Teams;
 
-public sealed class QuestionFormTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class QuestionFormTests(App app)
 {
     private QuestionBank Bank => app.Services.GetRequiredService<QuestionBank>();
 

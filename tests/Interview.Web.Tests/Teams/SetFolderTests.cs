@@ -13,7 +13,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Teams;
 
 /// <summary>Question sets as folders of Markdown.</summary>
-public sealed class SetFolderTests(SmallApp app) : IClassFixture<SmallApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class SetFolderTests(SmallApp app)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 

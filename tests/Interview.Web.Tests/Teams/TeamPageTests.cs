@@ -12,7 +12,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Teams;
 
-public sealed class TeamPageTests(SmallApp app) : IClassFixture<SmallApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class TeamPageTests(SmallApp app)
 {
     [Fact]
     public async Task A_team_gets_from_nothing_to_an_invitation_and_each_page_names_the_next_step()

@@ -30,6 +30,7 @@ public sealed class TwoPhaseCommitTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Three_coordinators_and_one_participant_agree_when_the_second_takes_over_from_the_first()
     {
         var options = new CommitOptions(1) { Coordinators = 3 };

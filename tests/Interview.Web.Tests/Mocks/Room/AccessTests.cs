@@ -8,7 +8,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Mocks.Room;
 
 /// <summary>Who sees and does what in an interview.</summary>
-public sealed class AccessTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class AccessTests(App app)
 {
     private readonly HttpClient _owner = app.CreateClient();
     private readonly HttpClient _other = app.CreateClient();

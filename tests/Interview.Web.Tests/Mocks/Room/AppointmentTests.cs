@@ -3,7 +3,8 @@ using Interview.Web.Tests.Hosting;
 namespace Interview.Web.Tests.Mocks.Room;
 
 /// <summary>A round that two people plan.</summary>
-public sealed class AppointmentTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class AppointmentTests(App app)
 {
     private const string Link = "a[href$='.ics']";
 

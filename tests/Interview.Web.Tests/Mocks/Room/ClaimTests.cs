@@ -8,7 +8,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Mocks.Room;
 
 /// <summary>What candidates claim about their design, with the examples of the bank.</summary>
-public sealed class ClaimTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class ClaimTests(App app)
 {
     private readonly HttpClient _browser = app.CreateClient();
 

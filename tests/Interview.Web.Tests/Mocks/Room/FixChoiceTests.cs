@@ -4,7 +4,8 @@ using Interview.Web.Tests.Hosting;
 namespace Interview.Web.Tests.Mocks.Room;
 
 /// <summary>Choosing a fix for a curveball: two nodes read a counter, and one increment is lost.</summary>
-public sealed class FixChoiceTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class FixChoiceTests(App app)
 {
     private const string LostUpdate = "4.1";
     private const string Right = "Write with compare-and-set, and start over on a conflict";

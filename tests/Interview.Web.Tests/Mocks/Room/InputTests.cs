@@ -5,7 +5,8 @@ using Interview.Web.Tests.Hosting;
 namespace Interview.Web.Tests.Mocks.Room;
 
 /// <summary>What people type in a room, and what no button of it would send.</summary>
-public sealed class InputTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class InputTests(App app)
 {
     private readonly HttpClient _browser = app.CreateClient();
 

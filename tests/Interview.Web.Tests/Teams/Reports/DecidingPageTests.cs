@@ -12,7 +12,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Teams.Reports;
 
 /// <summary>The pages on which a team marks, sets its line, and replaces a question.</summary>
-public sealed class DecidingPageTests(TeamApp app) : IClassFixture<TeamApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class DecidingPageTests(TeamApp app)
 {
     private const string Choice = "replication/overlap";
     private const string Claim = "replication/claim";

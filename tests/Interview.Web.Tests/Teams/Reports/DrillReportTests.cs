@@ -7,7 +7,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Teams.Reports;
 
 /// <summary>Questions that the simulator marks, or whose numbers vary, in the report of a candidate.</summary>
-public sealed class DrillReportTests(TeamApp app) : IClassFixture<TeamApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class DrillReportTests(TeamApp app)
 {
     [Fact]
     public async Task A_drill_is_marked_by_the_simulator_and_its_run_can_be_played_again()

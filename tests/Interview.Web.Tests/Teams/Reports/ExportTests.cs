@@ -4,11 +4,13 @@ using ClosedXML.Excel;
 using CsvHelper;
 using Interview.Data.Teams;
 using Interview.Questions.Kinds.Open;
+using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Teams.Reports;
 
 /// <summary>Opens the files again in which a candidate has the name <c>=1+1</c>.</summary>
-public sealed class ExportTests(TeamApp app) : IClassFixture<TeamApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class ExportTests(TeamApp app)
 {
     private const string Name = "=1+1";
 

@@ -12,7 +12,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Teams.Reports;
 
 /// <summary>What ends when an owner is removed, leaves, becomes a viewer, or deletes their account.</summary>
-public sealed class LeavingTests(TeamApp app) : IClassFixture<TeamApp>, IAsyncLifetime
+[Collection(nameof(SharedSmallApps))]
+public sealed class LeavingTests(TeamApp app) : IAsyncLifetime
 {
     private HiringTeam _team = null!;
     private HttpClient _leaver = null!;

@@ -9,7 +9,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Teams.Reports;
 
 /// <summary>What a hiring team's candidate sees of a live interview.</summary>
-public sealed class LiveInterviewTests(TeamApp app) : IClassFixture<TeamApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class LiveInterviewTests(TeamApp app)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 

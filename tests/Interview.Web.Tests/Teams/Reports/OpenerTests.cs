@@ -7,7 +7,8 @@ using Interview.Web.Tests.Hosting;
 namespace Interview.Web.Tests.Teams.Reports;
 
 /// <summary>The interview about a candidate's own answers.</summary>
-public sealed class OpenerTests(TeamApp app) : IClassFixture<TeamApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class OpenerTests(TeamApp app)
 {
     private const string Written = "I <b>wait</b> for a majority.";
 

@@ -7,7 +7,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Teams.Reports;
 
-public sealed class OutdatedKeyTests(TeamApp app) : IClassFixture<TeamApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class OutdatedKeyTests(TeamApp app)
 {
     private const string Warning = "Leaders still has its old answer key";
     private const string Text = """

@@ -11,7 +11,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Teams.Reports;
 
-public sealed class RecordPageTests(TeamApp app) : IClassFixture<TeamApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class RecordPageTests(TeamApp app)
 {
     private const string Choice = "replication/overlap";
 

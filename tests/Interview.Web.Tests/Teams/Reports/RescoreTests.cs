@@ -5,7 +5,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Teams.Reports;
 
-public sealed class RescoreTests(TeamApp app) : IClassFixture<TeamApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class RescoreTests(TeamApp app)
 {
     private const string Head =
         "---\nid: a/b\ntitle: Leaders\nkind: single-choice\ntopic: replication/quorum\nlevel: 2\n---\n\nWhich one?\n\n";
