@@ -145,6 +145,7 @@ public sealed class ExchangeTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_large_file_is_announced()
     {
         _folder.Write("quiz.gift", string.Concat(Enumerable.Repeat("Do two majorities share a node? {T}\n\n", 40_000)));

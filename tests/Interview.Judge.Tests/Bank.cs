@@ -11,7 +11,13 @@ internal static partial class Bank
 
     private static readonly QuestionBank Content = QuestionBank.Open([Path.Combine(Root, "content")], manual: null);
 
-    public static Dictionary<string, CodeQuestion> Exercises { get; } = Content.Questions
+    // Finding them by their text avoids parsing all the other questions.
+    public static Dictionary<string, CodeQuestion> Exercises { get; } = new DirectoryInfo($"{Root}/content/questions")
+        .EnumerateFiles("*.md", SearchOption.AllDirectories)
+        .Where(file => File.ReadLines(file.FullName).Contains("kind: code"))
+        .Select(file => $"{file.Directory!.Name}/{Path.GetFileNameWithoutExtension(file.Name)}")
+        .Order(StringComparer.Ordinal)
+        .Select(id => Content.Find(id) ?? throw new InvalidDataException($"The exercise {id} has an error."))
         .Concat(Content.ReservedQuestions)
         .OfType<CodeQuestion>().ToDictionary(exercise => exercise.Name, StringComparer.Ordinal);
 

@@ -59,6 +59,7 @@ public sealed partial class FuzzTests
     }
 
     [Fact]
+    [Trait("Category", "Sampled")]
     public void Every_function_and_method_takes_any_arguments()
     {
         var random = new Random(Seed);
@@ -73,7 +74,7 @@ public sealed partial class FuzzTests
                 + $"({string.Join(", ", random.GetItems(Values, random.Next(4)))}))",
         };
 
-        Assert.All(Enumerable.Range(0, 250), _ => Judging.Judge(
+        Assert.All(Enumerable.Range(0, Sweep.Count(250)), _ => Judging.Judge(
             Odd + Judging.Checking(
                 string.Join('\n', Enumerable.Range(0, 20).Select(_ => $"try: {Statement()}\nexcept Exception: pass"))),
             limits: Tiny));

@@ -69,6 +69,7 @@ public sealed class RunDetailTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void A_wrong_sweep_names_the_user_and_earlier_calls_are_folded()
     {
         var exercise = Bank.Exercises["sliding-window"];

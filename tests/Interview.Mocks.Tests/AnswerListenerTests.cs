@@ -10,8 +10,9 @@ public sealed class AnswerListenerTests
     private static QuestionBank Bank => ShippedContent.Bank;
 
     [Fact]
+    [Trait("Category", "Sampled")]
     public void Every_model_sentence_makes_its_point() => Repository.AssertNone(
-        from mock in Bank.Mocks
+        from mock in Sweep.Sample(Bank.Mocks)
         from point in Bank.Scripts.Of(mock).Points
         where point is { Model: not null, Curveballs: null }
             && !new AnswerListener(Bank, point.Model).Suggest(mock, point.Stage)[point.Number].IsHeard

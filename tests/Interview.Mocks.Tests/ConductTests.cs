@@ -167,9 +167,10 @@ public sealed class ConductTests
     }
 
     [Fact]
+    [Trait("Category", "Sampled")]
     public void Buzzwords_meet_no_point_in_any_mock()
     {
-        Assert.All(PlayedRound.Bank.Mocks, mock =>
+        Assert.All(Sweep.Sample(PlayedRound.Bank.Mocks), mock =>
         {
             var round = new PlayedRound(mock.Slug, InterviewLevel.Staff);
             foreach (var stage in Enumerable.Range(1, mock.Stages.Length - 1))

@@ -90,6 +90,7 @@ public sealed class CurveballTests
     });
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Every_shipped_outcome_is_proved() => Assert.Empty(CurveballChecks.FindFaults(PlayedRound.Bank));
 
     [Theory]

@@ -15,7 +15,8 @@ internal sealed record ExportedRun(
     DateTimeOffset? FinishedAt,
     int Position,
     string? Wishes,
-    bool MovesSchedule)
+    bool MovesSchedule,
+    int PausedSeconds)
 {
     private static readonly QuizModeConverter ModeConverter = new();
 
@@ -31,5 +32,6 @@ internal sealed record ExportedRun(
         row.FinishedAt,
         row.Position,
         row.Wishes,
-        row.MovesSchedule);
+        row.MovesSchedule,
+        row.PausedSeconds);
 }

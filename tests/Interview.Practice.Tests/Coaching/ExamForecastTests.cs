@@ -30,6 +30,7 @@ public sealed class ExamForecastTests(ITestOutputHelper output)
     }
 
     [Theory, InlineData("always misses"), InlineData("never misses")]
+    [Trait("Category", "Slow")]
     public void A_score_that_never_varies_is_always_in_the_range(string model) =>
         Assert.All(MeasureGroups(model), share => Assert.Equal(1, share));
 

@@ -34,9 +34,10 @@ public sealed class ResponseProperties
         Gen.Elements("holds", "linearizable", "sequential", "0,2", "6"));
 
     [Fact]
+    [Trait("Category", "Sampled")]
     public void Anything_can_be_submitted_and_what_is_read_scores_from_0_to_1() =>
         Prop.ForAll(Submissions.ToArbitrary(), submitted => Questions.All(question => IsSound(question, submitted)))
-            .Check(Config.QuickThrowOnFailure.WithReplay(2026, 1).WithMaxTest(2_000));
+            .Check(Config.QuickThrowOnFailure.WithReplay(2026, 1).WithMaxTest(Sweep.Count(2_000)));
 
     private static bool IsSound(Question question, string submitted)
     {

@@ -16,6 +16,7 @@ public sealed class ScheduleSpaceTests
     [InlineData(Counting.Schedules)]
     [InlineData(Counting.Executions)]
     [InlineData(Counting.Requests)]
+    [Trait("Category", "Sampled")]
     public void Counting_agrees_with_listing(Counting counting)
     {
         var programs =
@@ -25,7 +26,7 @@ public sealed class ScheduleSpaceTests
             select Program(a, b, c);
 
         Check.One(
-            Config.QuickThrowOnFailure.WithMaxTest(40).WithReplay(7, 1),
+            Config.QuickThrowOnFailure.WithMaxTest(Sweep.Count(40)).WithReplay(7, 1),
             Prop.ForAll(programs.ToArbitrary(), program =>
             {
                 var system = new ProgramSystem(program, counting, detectsDeadlocks: false);

@@ -4,6 +4,7 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Tests.Scenarios;
 
 /// <summary>What every scenario keeps at settings from all of its ranges.</summary>
+[Trait("Category", "Sampled")]
 public sealed class EveryScenarioTests
 {
     private static readonly Dictionary<string, (Settings Settings, ScenarioRun Run)[]> Known =
@@ -103,7 +104,8 @@ public sealed class EveryScenarioTests
         if (!Known.TryGetValue(id, out var tried))
         {
             var scenario = ScenarioCatalog.Find(id)!;
-            tried = [.. TriedSettings.Of(scenario).Select(settings => (settings, scenario.Run(settings, 1)))];
+            var sample = Sweep.Sample(TriedSettings.Of(scenario));
+            tried = [.. sample.Select(settings => (settings, scenario.Run(settings, 1)))];
             Known.Add(id, tried);
         }
 

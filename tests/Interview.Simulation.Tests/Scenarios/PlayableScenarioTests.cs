@@ -65,11 +65,12 @@ public sealed class PlayableScenarioTests
     }
 
     [Theory, MemberData(nameof(Ids))]
+    [Trait("Category", "Sampled")]
     public void A_run_ends_and_every_step_has_a_name_a_sentence_and_an_event(string id)
     {
         var scenario = Find(id);
         var model = scenario.Model(Read(scenario, string.Empty));
-        for (var seed = 1UL; seed <= 10; seed++)
+        for (var seed = 1UL; seed <= (ulong)Sweep.Count(10); seed++)
         {
             var random = new Xoshiro256(seed);
             var playback = model.Start();

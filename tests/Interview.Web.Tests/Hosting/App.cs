@@ -2,9 +2,11 @@ using System.Diagnostics.CodeAnalysis;
 using Interview.Data;
 using Interview.Data.Sessions;
 using Interview.Questions;
+using Interview.Web.Library.Search;
 using Interview.Web.Shared.Content;
 using Interview.Web.Site.Hosting;
 using Interview.Web.Site.Operating.Monitoring;
+using Interview.Web.Study.Today;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Mvc.Testing;
@@ -23,6 +25,9 @@ public class App : WebApplicationFactory<Program>
 
     // Read once for all apps: how an app reads its own is tested where it starts as a process.
     internal static readonly Lazy<QuestionBank> WholeBank = new(() => QuestionBank.Load(Whole));
+
+    private static readonly Lazy<object[]> SharedServices =
+        new(() => [new BankSearch(WholeBank.Value), new BankSyllabus(WholeBank.Value)]);
 
     private static readonly Lazy<byte[]> Template = new(() => Task.Run(Migrate).GetAwaiter().GetResult());
 
@@ -110,7 +115,24 @@ public class App : WebApplicationFactory<Program>
             {
                 services.AddSingleton<ContentSource, WholeContent>();
             }
+
+            if (builder.GetSetting("Content:Path") == Whole && builder.GetSetting("Content:Extra") is null)
+            {
+                ShareContentServices(services);
+            }
         });
+
+    /// <summary>The shipped content never changes, so all apps can use the same search index and syllabus.</summary>
+    private static void ShareContentServices(IServiceCollection services)
+    {
+        services.Remove(services.Single(service => service.ImplementationType == typeof(ContentReloadService)));
+        foreach (var shared in SharedServices.Value)
+        {
+            var registration = new ContentServices.PerBankRegistration(shared.GetType());
+            services.Remove(services.Single(service => registration.Equals(service.ImplementationInstance)));
+            services.AddSingleton(shared.GetType(), shared);
+        }
+    }
 
     private static async Task<byte[]> Migrate()
     {

@@ -135,7 +135,7 @@ public sealed class SearchTests
     public async Task A_search_before_the_words_are_read_says_so_and_a_list_does_not_wait_for_them()
     {
         await using var started = _app.WithWebHostBuilder(host => host.ConfigureTestServices(services =>
-            services.RemoveAll<IHostedService>()));
+            services.RemoveAll<IHostedService>().AddSingleton(new BankSearch(Bank))));
         using var browser = started.CreateClient();
 
         var search = await browser.Page("/search?q=quorum");

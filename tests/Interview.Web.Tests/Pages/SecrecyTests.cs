@@ -57,12 +57,13 @@ public sealed class SecrecyTests(App app)
     }
 
     [Fact]
+    [Trait("Category", "Sampled")]
     public async Task The_list_of_questions_gives_nothing_away()
     {
         foreach (var address in new[] { "/questions", "/questions?page=2" })
         {
             var page = await _browser.Page(address);
-            Assert.All(Bank.Questions, question => GivesNothingAway(page, question));
+            Assert.All(Sweep.Sample(Bank.Questions), question => GivesNothingAway(page, question));
         }
     }
 

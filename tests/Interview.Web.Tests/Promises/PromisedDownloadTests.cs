@@ -59,6 +59,8 @@ public sealed class PromisedDownloadTests(ReleasedDataApp app) : IClassFixture<R
             }
         }
 
+        // The keys of this object are data: the items that a learner checked off.
+        entries.RemoveAll(entry => entry.Contains(".ticks.", StringComparison.Ordinal));
         Promised.IsStillOffered("learner-fields.txt", entries);
     }
 

@@ -112,9 +112,10 @@ public sealed class SteeringTests(App app)
     }
 
     [Fact]
+    [Trait("Category", "Sampled")]
     public async Task Every_scenario_can_be_steered_or_says_why_not()
     {
-        foreach (var scenario in ScenarioCatalog.All)
+        foreach (var scenario in Sweep.Sample(ScenarioCatalog.All))
         {
             var page = await _browser.Page($"/scenarios/{scenario.Id}?run=yes&at=0");
 

@@ -34,6 +34,7 @@ public sealed class WarsModelTests
     [InlineData("YMMR", 1, 1, 1364)]
     [InlineData("YMMR", 2, 1, 202)]
     [InlineData("WAN", 1, 1, 113)]
+    [Trait("Category", "Slow")]
     public void After_the_published_wait_nearly_all_reads_see_the_write(string fit, int r, int w, double waitMs) =>
         Assert.Equal(.999, Sample(fit, r, w).ConsistentAfter(waitMs).Share, .001);
 

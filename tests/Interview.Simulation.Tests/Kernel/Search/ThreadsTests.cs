@@ -18,6 +18,7 @@ public sealed class ThreadsTests
     private static readonly TwoPhaseCommit Model = new(6);
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Three_threads_find_as_many_states_as_published() => Assert.Equal(
         (296_448, 2_744_706, 23, SearchEnd.Exhausted), Search(new TwoPhaseCommit(7), new() { Threads = 3 }));
 

@@ -70,6 +70,7 @@ public sealed class RaftFigure8ScenarioTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Counting_only_the_current_term_is_proved_within_the_bound_and_all_runs_are_counted()
     {
         foreach (var query in Everything())

@@ -29,6 +29,7 @@ public sealed class RaftSearchTests
 
     /// <summary>S1 stands in term 1 and S2 in term 2; at most five messages are under way; one may crash.</summary>
     [Fact]
+    [Trait("Category", "Slow")]
     public void All_promises_hold_for_three_servers_two_terms_one_client_entry_and_one_crash()
     {
         var search = Search(
