@@ -20,7 +20,6 @@ internal static class ErrorPages
             .UseStatusCodePagesWithReExecute("/not-found", createScopeForStatusCodePages: true)
             .Use(ReExecuteAsGet));
         app.UseMiddleware<DeletedUserMiddleware>();
-        app.UseMiddleware<MissingFormMiddleware>();
     }
 
     private static bool IsPageRequest(HttpContext context) =>

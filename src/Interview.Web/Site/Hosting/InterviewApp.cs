@@ -142,6 +142,7 @@ internal static class InterviewApp
         app.UseAntiforgery();
         app.UseMiddleware<FormTokenMiddleware>();
         app.UseMiddleware<DraftCleanupMiddleware>();
+        app.UseMiddleware<MissingFormMiddleware>();
     }
 
     private static void UseCircuits(WebApplication app)

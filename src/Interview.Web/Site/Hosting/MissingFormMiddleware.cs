@@ -15,13 +15,12 @@ internal sealed class MissingFormMiddleware(RequestDelegate next, IServiceScopeF
 
     public Task InvokeAsync(HttpContext context)
     {
-        var isForm = HttpMethods.IsPost(context.Request.Method) && context.Request.HasFormContentType;
-        return isForm ? PostForm(context) : next(context);
+        var isPage = context.GetEndpoint()?.Metadata.GetMetadata<ComponentTypeMetadata>() is not null;
+        return isPage && HttpMethods.IsPost(context.Request.Method) ? PostForm(context) : next(context);
     }
 
     private static bool IsRejectedByBlazor(HttpContext context) =>
-        context.GetEndpoint()?.Metadata.GetMetadata<ComponentTypeMetadata>() is not null
-        && context.Response is { StatusCode: StatusCodes.Status400BadRequest, ContentType: MediaTypeNames.Text.Plain };
+        context.Response is { StatusCode: StatusCodes.Status400BadRequest, ContentType: MediaTypeNames.Text.Plain };
 
     private async Task PostForm(HttpContext context)
     {
