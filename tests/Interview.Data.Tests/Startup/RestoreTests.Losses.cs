@@ -7,8 +7,6 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Teams;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Infrastructure;
-using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Startup;
@@ -105,15 +103,16 @@ public abstract partial class RestoreTests
     }
 
     [Fact]
-    public async Task An_earlier_releases_backup_gets_only_log_entries_that_it_can_read()
+    public async Task An_earlier_releases_backup_gets_its_withdrawals_and_only_log_entries_that_it_can_read()
     {
         var (team, assessment, _) = await CreateAssessment();
         var link = await team.Invites(assessment);
-        var markAsApplied = await MarkLastMigrationAsPending();
+        await Migrate("Format4");
         var backup = await BackUp();
+        await Migrate(target: null);
         await Attempt.Start(database, link.Key);
 
-        var result = await Restore(backup, markAsApplied);
+        var result = await Restore(backup);
 
         Assert.Null(await Links.Open(link.Key, browser: null, Cancel));
         Assert.NotNull(Assert.Single(await ReadLog(team, TeamAct.WithdrewCandidate)).Reason);
@@ -128,16 +127,6 @@ public abstract partial class RestoreTests
         var other = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/b"));
         var set = await team.Publishes(new FixedPart(question.Id), new FixedPart(other.Id));
         return (team, await team.Assesses(set), question);
-    }
-
-    /// <summary>Migrations can't be reverted, so this edits only their history. Returns the SQL to undo it.</summary>
-    private async Task<string> MarkLastMigrationAsPending()
-    {
-        await using var db = database.Context();
-        var history = db.GetService<IHistoryRepository>();
-        var last = (await history.GetAppliedMigrationsAsync(Cancel))[^1];
-        await db.Database.ExecuteSqlRawAsync(history.GetDeleteScript(last.MigrationId), Cancel);
-        return history.GetInsertScript(last);
     }
 
     private async Task<List<AuditEntry>> ReadLog(Team team, TeamAct act)

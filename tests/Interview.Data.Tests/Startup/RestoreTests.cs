@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Interview.Data.Accounts;
-using Interview.Data.Backups;
 using Interview.Data.Operating;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
@@ -238,18 +237,12 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
         await database.Options(), Path.Combine(_folder.FullName, Path.GetRandomFileName()), Cancel);
 
     /// <summary>Stops the app, restores the backup, and starts the app again.</summary>
-    private async Task<RestoreResult> Restore(string backup, string? sqlBeforeStart = null)
+    private async Task<RestoreResult> Restore(string backup)
     {
         var options = await database.Options();
         await database.Services.DisposeAsync();
         await CloseConnections(options);
         var result = await DatabaseBackup.Restore(options, backup, Cancel);
-        if (sqlBeforeStart is not null)
-        {
-            await using var db = BackupProvider.Of(options).Open();
-            await db.Database.ExecuteSqlRawAsync(sqlBeforeStart, Cancel);
-        }
-
         await database.InitializeAsync();
         return result;
     }

@@ -82,6 +82,24 @@ internal sealed class RevocationReplay
 
     private async Task<bool> CommitOrWarn(InterviewDb db, string action, Func<Task> write)
     {
+        // Few writes need a newer column, and adding one is slow, so only the second try does.
+        if (await TryCommit(db, write) is not { } reason)
+        {
+            return true;
+        }
+
+        if (await TryCommit(db, () => PendingColumns.AddTemporarily(db, write)) is null)
+        {
+            return true;
+        }
+
+        _warnings.Add($"Couldn't {action}. {reason}");
+        return false;
+    }
+
+    /// <summary>Returns why the transaction failed, or null if it was committed.</summary>
+    private static async Task<string?> TryCommit(InterviewDb db, Func<Task> write)
+    {
         try
         {
             if (db.Database.GetDbConnection().State != ConnectionState.Open)
@@ -93,14 +111,12 @@ internal sealed class RevocationReplay
             await write();
             await db.SaveChangesAsync();
             await transaction.CommitAsync();
-            return true;
+            return null;
         }
         catch (Exception error)
             when (error is InvalidOperationException || DatabaseInitializer.FindStorageError(error) is not null)
         {
-            var reason = error.GetBaseException().Message.ReplaceLineEndings(" ");
-            _warnings.Add($"Couldn't {action}. {reason}");
-            return false;
+            return error.GetBaseException().Message.ReplaceLineEndings(" ");
         }
         finally
         {
