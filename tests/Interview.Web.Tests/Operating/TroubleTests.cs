@@ -17,11 +17,22 @@ public sealed class TroubleTests(AppWithClock app) : IClassFixture<AppWithClock>
         DelayedEmails = 0,
         LateWebhooks = 0,
         LastBackup = Now.AddDays(-1),
+        LastRestore = Now.AddDays(-1),
     };
 
     [Fact]
     public void A_site_that_is_well_has_no_troubles() => Assert.Empty(SiteProblemDetector.Detect(
         new SiteSnapshot { State = Well }, [Node("a", new() { EmailFailedAgo = TimeSpan.FromDays(2) })], Now));
+
+    [Fact]
+    public void A_recent_restore_is_reported()
+    {
+        var site = new SiteSnapshot { State = Well with { LastRestore = Now.AddHours(-2) } };
+
+        var problem = Assert.Single(SiteProblemDetector.Detect(site, [], Now));
+
+        Assert.StartsWith("A backup was restored", problem.Title, StringComparison.Ordinal);
+    }
 
     [Fact]
     public async Task Each_trouble_is_named_and_leads_to_its_part_of_the_runbook()

@@ -123,6 +123,14 @@ internal static class SiteProblemDetector
                 "Webhooks are late");
         }
 
+        if (now - state.LastRestore is { TotalDays: < 1 } sinceRestore)
+        {
+            yield return new(
+                $"A backup was restored {TimeText.FormatAgo(sinceRestore)}",
+                "Work done after that backup is lost. Ask each team's owners to check their audit log.",
+                "Restore");
+        }
+
         if (state.LastBackup is not { } backup)
         {
             yield return new("No backup yet", "If the database is lost, so is everything in it.", "Back up");
