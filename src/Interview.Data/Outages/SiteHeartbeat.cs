@@ -1,3 +1,4 @@
+using Interview.Data.Backups;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
@@ -51,6 +52,10 @@ internal sealed class SiteHeartbeat(
     private static IQueryable<SessionRow> QueryRunning(InterviewDb db, DateTimeOffset at) =>
         db.Sessions.Where(row => row.FinishedAt == null && row.Deadline > at);
 
+    /// <summary>A backup's age isn't an outage: the attempts that it shows as running have gone on since.</summary>
+    private static async Task<bool> WasRestoredSince(InterviewDb db, DateTimeOffset at) =>
+        await RestoreLog.GetLastTime(db, CancellationToken.None) > at;
+
     private static async Task Compensate(InterviewDb db, DateTimeOffset start, DateTimeOffset end)
     {
         var running = QueryRunning(db, start);
@@ -85,7 +90,7 @@ internal sealed class SiteHeartbeat(
             return now;
         }
 
-        if (at - last.At >= MinOutage)
+        if (at - last.At >= MinOutage && !await WasRestoredSince(db, last.At))
         {
             await Compensate(db, now - (at - last.At), now);
 

@@ -89,16 +89,7 @@ internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
     private async Task<List<Question>> LoadQuestionsWithVariants(
         InterviewDb db, IEnumerable<FrozenItem> items, CancellationToken cancel)
     {
-        var varied = new List<Question>();
-        foreach (var item in items)
-        {
-            var question = await questions.Load(db, item.Question, item.ContentHash, cancel);
-            if (question.Family is not null)
-            {
-                varied.Add(question);
-            }
-        }
-
-        return varied;
+        var loaded = await questions.LoadAll(db, items.Select(item => (item.Question, item.ContentHash)), cancel);
+        return [.. loaded.Values.Where(question => question.Family is not null)];
     }
 }

@@ -1,3 +1,4 @@
+using Interview.Data.Backups;
 using Interview.Data.Drafts;
 using Interview.Data.Outages;
 using Interview.Data.Sessions;
@@ -85,6 +86,19 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
         Assert.Equal(AnswerOutcome.Closed, await _attempt.Answers(0, Correct));
         Assert.All((await Report()).Items, item => Assert.Null(item.Response));
         Assert.Empty((await Report()).Evidence);
+    }
+
+    [Fact]
+    public async Task Restoring_a_backup_does_not_restart_the_clocks_that_were_running_in_it()
+    {
+        await GoDown(minutes: 600);
+        await using var db = database.Context();
+        await RestoreLog.Add(db, await db.GetServerTime(Cancel) ?? database.Clock.Now);
+
+        var outcome = await _attempt.Answers(0, Correct);
+        await db.UserActs.ExecuteDeleteAsync(Cancel); // the other tests share this database
+
+        Assert.Equal(AnswerOutcome.Closed, outcome);
     }
 
     [Fact]
