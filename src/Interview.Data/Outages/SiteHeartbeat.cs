@@ -21,7 +21,7 @@ internal sealed class SiteHeartbeat(
     /// <summary>The shortest gap that counts as an outage.</summary>
     public static readonly TimeSpan MinOutage = TimeSpan.FromSeconds(10);
 
-    private long _lastBeatMs;
+    private volatile OwnBeat? _lastBeat;
 
     /// <summary>Whether this process serves the site. A command's silence isn't an outage.</summary>
     public bool IsEnabled { get; set; }
@@ -31,8 +31,8 @@ internal sealed class SiteHeartbeat(
     {
         if (IsEnabled)
         {
-            var at = await transactions.Run(Write, cancel);
-            Volatile.Write(ref _lastBeatMs, at.ToUnixTimeMilliseconds());
+            var timestamp = time.GetTimestamp();
+            _lastBeat = new OwnBeat(await transactions.Run(Write, cancel), timestamp);
         }
     }
 
@@ -40,7 +40,7 @@ internal sealed class SiteHeartbeat(
     /// <remarks>After an outage, requests can reach the database before the next regular heartbeat does.</remarks>
     public async Task ConfirmDeadline(Guid? session, CancellationToken cancel)
     {
-        var lastBeat = DateTimeOffset.FromUnixTimeMilliseconds(Volatile.Read(ref _lastBeatMs));
+        var lastBeat = _lastBeat?.At ?? DateTimeOffset.UnixEpoch;
         var now = time.GetNow();
         await using var db = await contexts.CreateDbContextAsync(cancel);
         if (await QueryRunning(db, lastBeat).AnyAsync(row => row.Id == session && row.Deadline <= now, cancel))
@@ -90,7 +90,9 @@ internal sealed class SiteHeartbeat(
             return now;
         }
 
-        if (at - last.At >= MinOutage && !await WasRestoredSince(db, last.At))
+        // If this node has just sent a heartbeat itself, a gap only means that the wall clock jumped.
+        var wasSilent = _lastBeat is not { } own || time.GetElapsedTime(own.Timestamp) >= MinOutage;
+        if (wasSilent && at - last.At >= MinOutage && !await WasRestoredSince(db, last.At))
         {
             await Compensate(db, now - (at - last.At), now);
 
@@ -107,4 +109,6 @@ internal sealed class SiteHeartbeat(
         var now = await db.GetServerTime(CancellationToken.None) ?? time.GetNow();
         return DateTimeOffset.FromUnixTimeMilliseconds(now.ToUnixTimeMilliseconds());
     }
+
+    private sealed record OwnBeat(DateTimeOffset At, long Timestamp);
 }
