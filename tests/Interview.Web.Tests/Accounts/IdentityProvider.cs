@@ -16,8 +16,11 @@ public sealed class IdentityProvider : IAsyncDisposable
     public const string Client = "interview";
     public const string Code = "the-code";
 
+    // Generating a key is slow, so all instances start with the same one.
+    private static readonly RSAParameters InitialKey = RSA.Create(2048).ExportParameters(true);
+
     private readonly WebApplication _site;
-    private RsaSecurityKey _key = new(RSA.Create(2048)) { KeyId = "one" };
+    private RsaSecurityKey _key = new(RSA.Create(InitialKey)) { KeyId = "one" };
     private string? _nonce;
 
     public IdentityProvider()
