@@ -18,8 +18,8 @@ public sealed class MergingTests
         "seen = box.shared", "seen = max((box, Box()), key=lambda each: each.n).n", "seen = next(numbers, 9)",
     ];
 
-    public static TheoryData<string> SmallExercises => new(Sweep.Sample(
-        ["idempotent-consumer", "last-item", "lock-release", "saga", "two-phase-commit", "version-check"]));
+    public static TheoryData<string> SmallExercises => [.. Sweep.Sample(
+        ["idempotent-consumer", "last-item", "lock-release", "saga", "two-phase-commit", "version-check"])];
 
     [Theory]
     [MemberData(nameof(SmallExercises))]

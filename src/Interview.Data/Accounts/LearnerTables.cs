@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Bookmarks;
 using Interview.Data.Drafts;
-using Interview.Data.Emails;
 using Interview.Data.Learning;
 using Interview.Data.Mocks;
 using Interview.Data.Model;

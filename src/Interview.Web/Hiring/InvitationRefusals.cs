@@ -14,7 +14,7 @@ internal static class InvitationRefusals
         InvitationOutcome.AlreadyStarted => "This candidate has already started.",
         InvitationOutcome.StillRunning => "This attempt is running. You can add time in the list of invitations.",
         InvitationOutcome.AlreadyFinished => "This attempt has ended. You can reopen it in the candidate's report.",
-        InvitationOutcome.AlreadyDecided => "This candidate already has a decision. Reopen the decision first.",
+        InvitationOutcome.AlreadyDecided => "First change the decision to “Not decided yet”.",
         InvitationOutcome.InvalidMinutes => $"Enter 0 to {Candidates.MaxExtraMinutes} minutes.",
         InvitationOutcome.InvalidDeadline =>
             "The deadline has to be in the future, between the assessment's opening and closing times.",

@@ -9,6 +9,8 @@ internal static class PluralText
     public static string Format(int count, string item, string several) =>
         $"{Numbers.FormatCount(count)} {(count == 1 ? item : several)}";
 
+    public static string FormatMinutes(int minutes) => Format(minutes, "minute", "minutes");
+
     /// <summary>For example, <c>1 point</c> or <c>0.5 points</c>.</summary>
     public static string FormatPoints(double points, string format = "0.#") =>
         Numbers.Format(points, format) is var text && text == "1" ? "1 point" : $"{text} points";

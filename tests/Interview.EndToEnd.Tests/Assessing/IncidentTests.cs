@@ -38,6 +38,7 @@ public abstract class IncidentTests(Chromium chromium, AppProcess app) : Browser
     {
         await _services.DisposeAsync();
         await base.DisposeAsync();
+        GC.SuppressFinalize(this);
     }
 
     [Fact]
@@ -57,6 +58,7 @@ public abstract class IncidentTests(Chromium chromium, AppProcess app) : Browser
             await choosing.Quiz.Primary.ClickAsync();
             await choosing.Quiz.Pick(1);
             await Expect(leaving.Page.Locator("saved-draft")).ToContainTextAsync("Not saved yet");
+            await Expect(leaving.Page.GetByText("We can't save right now")).ToBeVisibleAsync();
             await leaving.Page.CloseAsync();
             await Expect(typing.Field).Not.ToBeEditableAsync(new() { Timeout = 60_000 });
         });
@@ -113,6 +115,7 @@ public abstract class IncidentTests(Chromium chromium, AppProcess app) : Browser
     private static async Task SubmitAfterOutage(Attempt attempt)
     {
         await Expect(attempt.Page.Locator("main")).ToContainTextAsync("You got that time back");
+        await Expect(attempt.Page.GetByText("We can't save right now")).ToBeHiddenAsync();
         await attempt.Quiz.Press("Submit");
         await attempt.Quiz.Confirm();
 

@@ -43,6 +43,7 @@ internal static class ComposeFile
         using var process = Process.Start(new ProcessStartInfo(program, ["--file", file, "config", "--format", "json"])
         {
             Environment = { ["POSTGRES_PASSWORD"] = "password" },
+            UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         })!;

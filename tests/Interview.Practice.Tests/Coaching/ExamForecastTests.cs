@@ -16,8 +16,8 @@ public sealed class ExamForecastTests(ITestOutputHelper output)
     private readonly Random _random =
         new(int.Parse(Environment.GetEnvironmentVariable("FUZZ_SEED") ?? "1", provider: null));
 
-    public static TheoryData<string> Models => new(Sweep.Sample(
-        ["logistic", "guessing floor", "flat accuracy", "uneven modules", "mislabeled levels", "guesses"]));
+    public static TheoryData<string> Models => [.. Sweep.Sample(
+        ["logistic", "guessing floor", "flat accuracy", "uneven modules", "mislabeled levels", "guesses"])];
 
     [Theory, MemberData(nameof(Models))]
     [Trait("Category", "Sampled")]

@@ -5,7 +5,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Assessing;
 
-public sealed class InvitationPageTests(SmallApp app) : IClassFixture<SmallApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class InvitationPageTests(SmallApp app)
 {
     private const string Form = "main form";
 
@@ -85,20 +86,43 @@ public sealed class InvitationPageTests(SmallApp app) : IClassFixture<SmallApp>
         using var extended = await owner.Submit(
             $"{GetListUrl(team)}?edit={invited.Candidate}", ".invitations form.card", ("added", "5"));
         Assert.Equal(HttpStatusCode.Redirect, extended.StatusCode);
-        await Finish();
+        await Finish(team);
         using var reopened = await owner.Submit(report, "#reopen", ("minutes", "7"));
         Assert.Contains("7 more minutes", await Read(_browser, link), StringComparison.Ordinal);
+        Assert.Contains("Reopened", await ReadRanking(owner, team), StringComparison.Ordinal);
         using var resumed = await _browser.Submit(link, Form);
         Assert.Contains("Question 1 of 1", await Read(_browser, link), StringComparison.Ordinal);
-        await Finish();
+        await Finish(team);
 
         Assert.Matches("(?s)added 5 minutes.*reopened the attempt for 7 minutes", await Read(owner, report));
         Assert.Matches("(?s)Continued a.*for 7 min.*Added 5 min", await Read(owner, $"{team.Address}/log"));
-
-        Task Finish() => app.Query(
-            "UPDATE sessions SET finished_at = started_at WHERE quiz = $quiz",
-            ("$quiz", $"assessment/{team.Assessment:n}"));
     }
+
+    [Fact]
+    public async Task On_a_shared_computer_only_the_last_person_can_withdraw_and_repeats_are_flagged()
+    {
+        var team = await CreateTeam();
+        var link = $"/assess/{await team.OpenToAll(most: 5)}";
+        var links = new List<string>();
+        foreach (var email in new[] { "first@example.org", "second@example.org", "first@example.org" })
+        {
+            links.Add(await Enroll(_browser, link, email));
+            using var started = await _browser.Submit(links[^1], Form);
+            await Finish(team);
+        }
+
+        Assert.DoesNotContain("Delete everything", await Read(_browser, links[1]), StringComparison.Ordinal);
+        Assert.Contains("Delete everything", await Read(_browser, links[2]), StringComparison.Ordinal);
+        Assert.Contains("made as Some Name", await Read(_browser, "/account/data"), StringComparison.Ordinal);
+        Assert.Equal(2, (await ReadRanking(await SignIn(team), team)).AsSpan().Count("2 attempts"));
+    }
+
+    private Task<object?> Finish(HiringTeam team) => app.Query(
+        "UPDATE sessions SET finished_at = started_at WHERE quiz = $quiz",
+        ("$quiz", $"assessment/{team.Assessment:n}"));
+
+    private static async Task<string> ReadRanking(HttpClient owner, HiringTeam team) =>
+        (await owner.Page(GetListUrl(team))).QuerySelector("[aria-labelledby=ranking]")!.TextContent;
 
     private static string GetListUrl(HiringTeam team) => $"{team.Address}/assessments/{team.Assessment}";
 

@@ -10,10 +10,11 @@ namespace Interview.Web.Tests.Promises;
 /// <summary>The app with a copy of the latest release's database, which has rows in every table.</summary>
 public sealed class ReleasedDataApp : App
 {
-    public ReleasedDataApp() => File.Copy(
-        Repository.Files("tests/Interview.Data.Tests/Formats", "*.sqlite").Last(),
-        new SqliteConnectionStringBuilder(Connection).DataSource,
-        overwrite: true);
+    public ReleasedDataApp()
+    {
+        var latest = Repository.Files("tests/Interview.Data.Tests/Formats", "*.sqlite").Last();
+        File.Copy(latest, new SqliteConnectionStringBuilder(Connection).DataSource, overwrite: true);
+    }
 
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {

@@ -53,16 +53,7 @@ public sealed class AssessmentLinks
             assessment.Terms,
             assessment.Terms.Minutes + (candidate?.ExtraMinutes ?? 0),
             set.Definition.Questions,
-            session switch
-            {
-                _ when candidate is { Name: null } => AttemptState.Withdrawn,
-                null when assessment.Terms.IsOpenAt(now, candidate?.Deadline) => AttemptState.Ready,
-                null => AttemptState.Shut,
-                _ when session.EndedAt(now) is not null =>
-                    candidate?.ReopenedMinutes is null ? AttemptState.Over : AttemptState.Reopened,
-                _ when candidate?.BrowserId == browser => AttemptState.Here,
-                _ => AttemptState.Elsewhere,
-            })
+            GetState(assessment.Terms, candidate, session, browser, now))
         {
             Deadline = assessment.Terms.ClampDeadline(
                 candidate is null ? assessment.Terms.ComputeDeadline(now) : candidate.Deadline),
@@ -102,34 +93,51 @@ public sealed class AssessmentLinks
                 return InvitationOutcome.NotFound;
             }
 
-            if (!assessment.Terms.IsOpenAt(now))
-            {
-                return InvitationOutcome.NotOpen;
-            }
-
-            var key = LinkKey.Generate();
-            var invited = db.Candidates.Where(row => row.AssessmentId == assessment.Id);
-            if (await FindEarlierInvitation(invited, browser, email) is { } id)
-            {
-                var result = await InvitationStore.Apply(
-                    db, invited.Where(row => row.Id == id), now, invitation => invitation.EnrollAgain(key, browser));
-                return result.Map(_ => key);
-            }
-
-            if (await invited.CountAsync(row => row.IsFromOpenLink) >= assessment.OpenMost)
-            {
-                return InvitationOutcome.Full;
-            }
-
-            var created = Invitation.CreateRow(assessment, number, person, key, now) with
-            {
-                IsFromOpenLink = true,
-                BrowserId = browser,
-            };
-            await InvitationStore.Add(db, [created]);
-            await AssessmentSeats.ReleaseOthers(db, created, now);
-            return key;
+            return assessment.Terms.IsOpenAt(now)
+                ? await IssueLink(db, assessment, number, person, browser, now)
+                : InvitationOutcome.NotOpen;
         }, cancel);
+
+    private static AttemptState GetState(
+        AssessmentTerms terms, CandidateRow? candidate, SessionRow? session, Guid? browser, DateTimeOffset now) =>
+        session switch
+        {
+            _ when candidate is { Name: null } => AttemptState.Withdrawn,
+            null when terms.IsOpenAt(now, candidate?.Deadline) => AttemptState.Ready,
+            null => AttemptState.Shut,
+            _ when session.EndedAt(now) is not null =>
+                candidate?.ReopenedMinutes is null ? AttemptState.Over : AttemptState.Reopened,
+            _ when candidate?.BrowserId == browser => AttemptState.Here,
+            _ => AttemptState.Elsewhere,
+        };
+
+    /// <summary>Allows an address to sign up twice, because a refusal would tell anyone who has applied.</summary>
+    private static async Task<InvitationResult<string>> IssueLink(
+        InterviewDb db, AssessmentRow assessment, int number, NewCandidate person, Guid browser, DateTimeOffset now)
+    {
+        var key = LinkKey.Generate();
+        var invited = db.Candidates.Where(row => row.AssessmentId == assessment.Id);
+        if (await FindEarlierInvitation(invited, browser, person.Email) is { } id)
+        {
+            var result = await InvitationStore.Apply(
+                db, invited.Where(row => row.Id == id), now, invitation => invitation.EnrollAgain(key, browser));
+            return result.Map(_ => key);
+        }
+
+        if (await invited.CountAsync(row => row.IsFromOpenLink) >= assessment.OpenMost)
+        {
+            return InvitationOutcome.Full;
+        }
+
+        var created = Invitation.CreateRow(assessment, number, person, key, now) with
+        {
+            IsFromOpenLink = true,
+            BrowserId = browser,
+        };
+        await InvitationStore.Add(db, [created]);
+        await AssessmentSeats.ReleaseOthers(db, created, now);
+        return key;
+    }
 
     /// <summary>Finds this browser's sign-up with an address, or else that address's withdrawn invitation.</summary>
     private static async Task<Guid?> FindEarlierInvitation(IQueryable<CandidateRow> invited, Guid browser, string email)

@@ -36,8 +36,8 @@ public sealed class CandidateApplications
         join assessment in db.Assessments on candidate.AssessmentId equals assessment.Id
         join team in db.Organizations on assessment.OrganizationId equals team.Id
         orderby candidate.Id
-        select new CandidateApplication(candidate.Id, team.Id, team.Name, assessment.Terms.Title);
+        select new CandidateApplication(candidate.Id, team.Id, team.Name, assessment.Terms.Title, candidate.Name);
 }
 
 /// <summary>A learner's application to a team.</summary>
-public sealed record CandidateApplication(Guid CandidateId, Guid TeamId, string TeamName, string Title);
+public sealed record CandidateApplication(Guid CandidateId, Guid TeamId, string TeamName, string Title, string? Name);

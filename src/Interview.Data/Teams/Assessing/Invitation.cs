@@ -114,10 +114,13 @@ internal sealed partial record Invitation(
         With(Row with { EmailState = state, LockedKey = encryptedKey ?? Row.LockedKey });
 
     /// <summary>Records the team's decision, which also cancels an unused offer to continue.</summary>
-    public Invitation Decide(Decision decision, string reason) =>
-        With(Row with { Decision = decision, ReopenedMinutes = null }).Audit(
+    public Invitation Decide(Decision decision, string reason)
+    {
+        var closed = Reopen(minutes: 0).Value ?? this;
+        return closed.With(Row with { Decision = decision, ReopenedMinutes = null }).Audit(
             TeamAct.DecidedCandidate,
             new() { Detail = $"{decision}", Before = $"{Row.Decision}", After = $"{decision}", Reason = reason });
+    }
 
     /// <summary>Publishes a status that no command caused, such as an expiry.</summary>
     public Invitation PublishStatus() => With(Row with { PublishedStatus = Status });

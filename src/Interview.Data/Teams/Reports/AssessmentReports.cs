@@ -95,8 +95,6 @@ public sealed class AssessmentReports
                     new Review(item.By, ReviewMark.Deserialize(item.Row.Marks), item.Row.Comment))])
         {
             Scale = board.Scale,
-            ReopenedMinutes =
-                await work.QueryCandidate(id).Select(row => row.ReopenedMinutes).SingleOrDefaultAsync(cancel),
         };
     }
 

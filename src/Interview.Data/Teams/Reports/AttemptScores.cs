@@ -30,6 +30,7 @@ internal static class AttemptScores
         {
             Email = isNamed ? row.Email : null,
             HasWithdrawn = row.Name is null,
+            ReopenedMinutes = row.ReopenedMinutes,
             ReviewsMissing = paper.Items.Max(item => item.MarksMissing),
             Took = paper.Sitting.Took,
             RanOutOfTime = paper.Sitting.RanOutOfTime,

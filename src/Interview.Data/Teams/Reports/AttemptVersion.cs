@@ -13,6 +13,8 @@ internal sealed record AttemptVersion(
     /// <summary>Changes when the attempt continues after an outage or a reopening.</summary>
     private DateTimeOffset? Deadline { get; init; }
 
+    private int? ReopenedMinutes { get; init; }
+
     public static AttemptVersion Of(GradedAttempt attempt)
     {
         var row = attempt.Candidate;
@@ -21,6 +23,7 @@ internal sealed record AttemptVersion(
         {
             Grades = FormatGrades(reviews),
             Deadline = attempt.Sitting.Deadline,
+            ReopenedMinutes = row?.ReopenedMinutes,
         };
     }
 
@@ -35,6 +38,7 @@ internal sealed record AttemptVersion(
             select new AttemptVersion(session.Id, row.Name, row.Email, row.ExternalId, row.Decision, row.SentDecision)
             {
                 Deadline = session.Deadline,
+                ReopenedMinutes = row.ReopenedMinutes,
             }).ToListAsync(cancel);
         var reviews = await (
             from candidate in db.Candidates

@@ -24,9 +24,6 @@ public sealed record CandidateReport(
 {
     /// <summary>The line, and how sure the score is.</summary>
     public required ScoreScale Scale { get; init; }
-
-    /// <summary>The time that the candidate gets if they continue, or null unless the attempt is reopened.</summary>
-    public int? ReopenedMinutes { get; init; }
 }
 
 /// <summary>Something that happened during an attempt, apart from answers.</summary>

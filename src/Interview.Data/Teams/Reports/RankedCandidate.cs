@@ -63,6 +63,9 @@ public sealed record RankedCandidate(
     /// <summary>Whether the candidate deleted their data, and so needs no decision.</summary>
     public bool HasWithdrawn { get; init; }
 
+    /// <summary>The time that the candidate gets if they continue, or null unless the attempt is reopened.</summary>
+    public int? ReopenedMinutes { get; init; }
+
     /// <summary>Whether there's a decision that the reader can see and the candidate hasn't been told.</summary>
     public bool HasUnsentDecision =>
         Decision != Decision.Open && Decision != SentDecision && !HasWithdrawn && !IsForReader;

@@ -60,7 +60,7 @@ internal static class AssessmentText
         (terms.Shows, result) switch
         {
             (CandidateView.Nothing, _) => null,
-            (_, null) => "To see your score, open this link in the browser that you finished in.",
+            (_, null) => "Your score appears only in the browser that you finished in, until someone else uses it.",
             (_, { Points: null }) =>
                 "The team still has to grade some answers. Open this link later to see your score.",
             (_, { Withheld: > 0 and var withheld }) =>

@@ -11,7 +11,7 @@ internal static class CandidateLabels
         { Name: null } => "Withdrew by deleting their data",
         { Status: InvitationStatus.Withdrawn } => "Withdrawn",
         { Status: InvitationStatus.Expired } => $"Expired {TimeText.FormatDateTime(candidate.Deadline)}",
-        { ReopenedMinutes: { } minutes } => $"Reopened for {PluralText.Format(minutes, "minute", "minutes")}",
+        { ReopenedMinutes: { } minutes } => $"Reopened for {PluralText.FormatMinutes(minutes)}",
         { EndedAt: { } ended } => $"Finished {TimeText.FormatDateTime(ended)}{DescribeExtraTime(candidate)}",
         { StartedAt: { } started } => $"Started {TimeText.FormatDateTime(started)}{DescribeExtraTime(candidate)}",
         _ => $"{candidate.Status}{DescribeExtraTime(candidate)}",

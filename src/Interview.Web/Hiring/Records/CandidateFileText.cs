@@ -2,7 +2,6 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Records;
-using Interview.Data.Teams.Reports;
 using Interview.Playback.Formatting;
 using Interview.Web.Hiring.Assessing;
 using Interview.Web.Hiring.Reports;
@@ -51,8 +50,8 @@ internal static class CandidateFileText
     [
         ("From the team", file.Terms.Welcome),
         ("Open", $"{TimeText.FormatDateTime(file.Terms.OpensAt)} to {TimeText.FormatDateTime(file.Terms.ClosesAt)}"),
-        ("Time limit", $"{file.Terms.Minutes} minutes"),
-        ("Extra time", file.ExtraMinutes > 0 ? $"{file.ExtraMinutes} minutes" : "None"),
+        ("Time limit", PluralText.FormatMinutes(file.Terms.Minutes)),
+        ("Extra time", file.ExtraMinutes > 0 ? PluralText.FormatMinutes(file.ExtraMinutes) : "None"),
         ("May use", file.Terms.Help is { } help ? AssessmentHelpText.DescribeAllowedHelp(help) : null),
         ("Recorded", AssessmentText.DescribeRecording(file.Terms)),
         ("Shown afterwards", file.Terms.Shows switch

@@ -14,11 +14,10 @@ internal static class EvidenceText
         EvidenceKind.LeftPage => "Left the page",
         EvidenceKind.CameBack => "Came back to the page",
         EvidenceKind.Outage => $"The site was down for {TimeText.FormatDuration(TimeSpan.FromSeconds(evidence.Size))}, "
-            + "and that time was given back",
-        EvidenceKind.Extended => $"The team added {FormatMinutes(evidence.Size)}",
-        EvidenceKind.Reopened => $"Continued after the team reopened the attempt for {FormatMinutes(evidence.Size)}",
+            + "and that time was given back, plus 30 s to reconnect",
+        EvidenceKind.Extended => $"The team added {PluralText.FormatMinutes(evidence.Size)}",
+        EvidenceKind.Reopened =>
+            $"Continued after the team reopened the attempt for {PluralText.FormatMinutes(evidence.Size)}",
         _ => $"Pasted {Numbers.FormatCount(evidence.Size)} characters",
     };
-
-    private static string FormatMinutes(int minutes) => PluralText.Format(minutes, "minute", "minutes");
 }

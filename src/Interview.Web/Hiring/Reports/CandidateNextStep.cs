@@ -11,6 +11,7 @@ public sealed record CandidateNextStep(RankingView View, string Words)
     public static CandidateNextStep Of(RankedCandidate candidate) => candidate switch
     {
         { Decision: not Decision.Open } or { HasWithdrawn: true } => CreateExternal(candidate),
+        { ReopenedMinutes: not null } => new CandidateNextStep(RankingView.All, "Reopened"),
         { IsFinal: true } => new CandidateNextStep(RankingView.Decide, "Decide"),
         { IsForReader: true } => new CandidateNextStep(RankingView.Review, "Needs your grades"),
         { ReviewsMissing: 0 } => new CandidateNextStep(RankingView.Review, "Being judged"),

@@ -54,7 +54,15 @@ public sealed partial class RankingForm
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
-        _rows = [.. Standing.Ranking.Select(candidate => new RankingRow(candidate, CandidateNextStep.Of(candidate)))];
+        var byEmail = Standing.Ranking.ToLookup(candidate => candidate.Email, StringComparer.OrdinalIgnoreCase);
+        _rows =
+        [
+            .. from candidate in Standing.Ranking
+               let step = CandidateNextStep.Of(candidate)
+               let attempts = string.IsNullOrEmpty(candidate.Email) ? 1 : byEmail[candidate.Email].Count()
+               let note = attempts > 1 ? $" ({attempts} attempts)" : ""
+               select new RankingRow(candidate, step with { Words = step.Words + note }),
+        ];
         _page = PagedRanking.Of(Query.Apply(_rows), Page);
         _flagged = await Matches.ListFlagged(
             User, TeamId, AssessmentId, _page.Rows.Select(row => row.Candidate.Id), Context.RequestAborted);
