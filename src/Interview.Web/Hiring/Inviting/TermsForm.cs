@@ -46,7 +46,7 @@ public sealed class TermsForm
 
     public string? Welcome { get; init; }
 
-    public string? MaxExtraMinutes { get; init; }
+    public string? ExtraMost { get; init; }
 
     public string? Reminds { get; init; }
 
@@ -147,7 +147,7 @@ public sealed class TermsForm
         ContactName = Contact?.Trim() ?? before.ContactName,
         ContactEmail = ContactEmail?.Trim() ?? before.ContactEmail,
         Welcome = FormText.NormalizeLines(Welcome ?? before.Welcome),
-        ExtraPercentMost = FormText.ParseInt(MaxExtraMinutes) ?? before.ExtraPercentMost,
+        ExtraPercentMost = FormText.ParseInt(ExtraMost) ?? before.ExtraPercentMost,
         Reminds = Reminds == "on",
         DaysToStart = Days is null ? before.DaysToStart : FormText.ParseInt(Days),
         SkipsDemographicSurvey = Days is null ? before.SkipsDemographicSurvey : Survey != "on",
