@@ -41,7 +41,8 @@ public sealed class DecidingTests(Chromium chromium, AppProcess app) : BrowserTe
         await Page.GetByText("See the ranking").ClickAsync();
 
         await Expect(Page.Locator(".ranking tbody td:last-child > *"))
-            .ToHaveTextAsync(["Declined", "Already told", "Declined", "Already told"]);
+            .ToHaveTextAsync(
+                ["Declined (2 attempts)", "Already told", "Declined (2 attempts)", "Already told"]); // same address
     }
 
     private async Task<HiringTeam> CreateTeamWithTwoAnswers()
