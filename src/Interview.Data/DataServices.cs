@@ -79,7 +79,6 @@ public static class DataServices
     /// a PostgreSQL database is the operator's to create.
     /// </summary>
     /// <param name="services">The built container.</param>
-    /// <param name="cancel">Stops it.</param>
     /// <exception cref="DatabaseUnavailableException">It cannot be opened or brought up to date.</exception>
     public static Task PrepareInterviewDatabase(this IServiceProvider services, CancellationToken cancel = default) =>
         services.GetRequiredService<DatabaseInitializer>().Run(services.GetRequiredService<QuestionSnapshots>, cancel);

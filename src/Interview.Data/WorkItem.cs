@@ -9,7 +9,6 @@ public static partial class WorkItem
     /// <param name="log">The job's logger.</param>
     /// <param name="id">Identifies the item in the log.</param>
     /// <param name="process">The work. If it fails, it must leave the item pending for a later run.</param>
-    /// <param name="cancel">The job's cancellation token.</param>
     public static async Task Run(ILogger log, Guid id, Func<Task> process, CancellationToken cancel)
     {
         try

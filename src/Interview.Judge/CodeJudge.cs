@@ -12,14 +12,12 @@ public static class CodeJudge
     /// <summary>Judges code against an exercise's check.</summary>
     /// <param name="code">Any text.</param>
     /// <param name="exercise">The exercise.</param>
-    /// <param name="cancel">Ends it early.</param>
     /// <exception cref="OperationCanceledException">It was canceled.</exception>
     public static Judgment Judge(string code, Exercise exercise, CancellationToken cancel = default) =>
         new Trial(code, exercise, Limits.Standard, cancel).Judge();
 
     /// <summary>Judges a file that has a <c>check()</c> of its own.</summary>
     /// <param name="file">Any text.</param>
-    /// <param name="cancel">Ends it early.</param>
     /// <exception cref="OperationCanceledException">It was canceled.</exception>
     public static Judgment JudgeFile(string file, CancellationToken cancel = default) =>
         new Trial(file, exercise: null, Limits.Standard, cancel).Judge();

@@ -9,7 +9,6 @@ internal static class Pace
     /// <param name="seconds">From one thing to the next.</param>
     /// <param name="people">What each does, by the number of the turn.</param>
     /// <param name="turns">How many things.</param>
-    /// <param name="cancel">Stops it.</param>
     public static Task<Timed> Every(
         int seconds, IReadOnlyList<Func<int, Task>> people, int turns, CancellationToken cancel) =>
         All(people.Select(async (act, place) =>

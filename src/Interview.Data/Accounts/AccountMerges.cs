@@ -24,7 +24,7 @@ public sealed class AccountMerges
     /// </summary>
     /// <param name="kept">The account that stays, and a sign-in to it.</param>
     /// <param name="other">The account that ends, and a sign-in to it.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>False, and nothing has changed, unless these are two accounts and both sign-ins still hold.</returns>
     public Task<bool> Merge(
         (Guid Account, Guid SignIn) kept, (Guid Account, Guid SignIn) other, CancellationToken cancel = default) =>

@@ -29,7 +29,6 @@ public sealed class SignIns
     /// <param name="visitor">Who was there before, or null.</param>
     /// <param name="replaced">The sign-in that this one takes the place of, or null.</param>
     /// <param name="browser">The browser in plain words.</param>
-    /// <param name="cancel">Stops waiting.</param>
     /// <returns>The id of the sign-in, for the cookie.</returns>
     public Task<Guid> Begin(
         Guid account, Guid? visitor, Guid? replaced, string browser, CancellationToken cancel = default) =>

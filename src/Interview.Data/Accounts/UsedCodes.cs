@@ -28,7 +28,6 @@ public sealed class UsedCodes
     /// <summary>Uses a code that is right. Of two sign-ins at the same moment, one has it.</summary>
     /// <param name="account">Whose code it is.</param>
     /// <param name="code">The code as it was typed.</param>
-    /// <param name="cancel">Stops waiting.</param>
     /// <returns>Whether this is the first time; false also where it is no number.</returns>
     public Task<bool> Use(Guid account, string code, CancellationToken cancel = default) =>
         int.TryParse(code, NumberStyles.None, CultureInfo.InvariantCulture, out var number)

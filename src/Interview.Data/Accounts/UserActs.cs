@@ -22,7 +22,7 @@ public sealed class UserActs
     /// <summary>Creates an account with a confirmed address, and with no way to sign in yet.</summary>
     /// <param name="email">The address.</param>
     /// <param name="by">The operator; null for a command on the server.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>Its ID; null if the address already has an account.</returns>
     public Task<Guid?> Add(string email, Guid? by, CancellationToken cancel = default) => _transactions.Run(
         async db =>
@@ -53,7 +53,7 @@ public sealed class UserActs
     /// <param name="act">What to do.</param>
     /// <param name="account">To whom.</param>
     /// <param name="by">The operator; null for a command on the server.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>False if there's no such account, or if operators would lock themselves out.</returns>
     public Task<bool> Do(UserAct act, Guid account, Guid? by, CancellationToken cancel = default) =>
         _transactions.Run(async db =>

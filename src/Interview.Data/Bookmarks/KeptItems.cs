@@ -44,7 +44,6 @@ public sealed class KeptItems
 
     /// <summary>Everything that a learner keeps, the latest change first.</summary>
     /// <param name="user">The learner, or null before there is one.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<ImmutableArray<KeptItem>> Of(Guid? user, CancellationToken cancel = default)
     {
         if (user is null)

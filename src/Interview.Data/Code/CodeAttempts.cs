@@ -33,7 +33,7 @@ public sealed class CodeAttempts
     /// <param name="exercise">The exercise.</param>
     /// <param name="code">The code, as it was typed.</param>
     /// <param name="verdict">What the judge said about it.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public async Task<bool> Record(
         Guid user, CodeQuestion exercise, string code, Verdict verdict, CancellationToken cancel = default) =>
         verdict is not (Verdict.Refused or Verdict.Unknown)
@@ -43,7 +43,6 @@ public sealed class CodeAttempts
     /// <summary>The learner's latest attempts at an exercise, newest first.</summary>
     /// <param name="user">The learner.</param>
     /// <param name="exercise">The exercise's id.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<IReadOnlyList<CodeAttempt>> Attempts(
         Guid user, string exercise, CancellationToken cancel = default)
     {
@@ -54,7 +53,6 @@ public sealed class CodeAttempts
 
     /// <summary>How far the learner has come with each exercise that they have tried, by its id.</summary>
     /// <param name="user">The learner.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<IReadOnlyDictionary<string, ExerciseStanding>> Standings(
         Guid user, CancellationToken cancel = default)
     {

@@ -21,7 +21,6 @@ public sealed class ExerciseProofs : IDisposable
     /// <summary>What the judge contradicts in a question; nothing for one that isn't an exercise.</summary>
     /// <param name="author">Who waits for it.</param>
     /// <param name="question">The question.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<ImmutableArray<Fault>> Faults(Guid author, Question question, CancellationToken cancel = default)
     {
         if (question is not CodeQuestion exercise)

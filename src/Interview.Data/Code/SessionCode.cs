@@ -52,7 +52,6 @@ public sealed partial class SessionCode
 
     /// <summary>Gives each answer of a session its verdict; false where the judge was too busy for one.</summary>
     /// <param name="session">The session.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<bool> Judge(Guid session, CancellationToken cancel = default)
     {
         foreach (var (row, exercise) in await LoadPending(session, cancel))

@@ -41,7 +41,7 @@ public sealed class FormDrafts
     /// <param name="user">Who writes.</param>
     /// <param name="name">The form.</param>
     /// <param name="draft">The new text, with the number of the one that it replaces.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The draft that stands now; null where there is no room for this one.</returns>
     public Task<Draft?> Write(Guid user, string name, Draft draft, CancellationToken cancel = default) =>
         _transactions.Run(async db =>

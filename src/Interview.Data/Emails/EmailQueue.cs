@@ -40,7 +40,7 @@ public sealed class EmailQueue
     /// <param name="email">The email.</param>
     /// <param name="account">The account with which it is deleted; null where there is none yet.</param>
     /// <param name="lifetime">How long it is of use, such as how long the link in it works.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task Add(Email email, Guid? account, TimeSpan lifetime, CancellationToken cancel = default)
     {
         var locked = Protect(email);

@@ -52,7 +52,6 @@ public sealed class AnswerLog
     /// The attempts of one sitting at a coding exercise are one answer, the best: trying code is part of writing it.
     /// </remarks>
     /// <param name="user">The learner.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<IReadOnlyList<PastAnswer>> Of(Guid user, CancellationToken cancel = default) =>
         (await ReadFrom(user, DateTimeOffset.UnixEpoch, cancel)).Answers;
 
@@ -68,7 +67,6 @@ public sealed class AnswerLog
     /// <summary>The seeds with which a learner was asked a question, one for each answer.</summary>
     /// <param name="user">The learner.</param>
     /// <param name="question">The question's id.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<IReadOnlyList<ulong>> Seeds(Guid user, string question, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);

@@ -22,7 +22,6 @@ public sealed class AnswerProjection<TState>(AnswerLog log, TimeProvider time, F
     /// <param name="inputs">Everything else that the state depends on. If it changes, the state is rebuilt.</param>
     /// <param name="empty">The state before any answer.</param>
     /// <param name="apply">Returns a new state with more answers.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<(TState State, IReadOnlyList<PastAnswer> Recent)> Read(
         Guid user,
         object inputs,

@@ -18,7 +18,6 @@ public sealed class FirstRuns
     /// <summary>The scores of each person who has finished the quiz of today, one for each question.</summary>
     /// <param name="quiz">The quiz's slug.</param>
     /// <param name="questions">The ids of its questions, in order.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<IReadOnlyList<IReadOnlyList<double>>> Scores(
         string quiz, IReadOnlyList<string> questions, CancellationToken cancel = default)
     {

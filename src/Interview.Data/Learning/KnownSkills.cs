@@ -25,7 +25,6 @@ public sealed class KnownSkills : IDisposable
 
     /// <summary>What is known of a learner's skill in each question that they answered, by its id.</summary>
     /// <param name="user">The learner, or null before there is one.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<IReadOnlyDictionary<string, SkillRecord>> Of(Guid? user, CancellationToken cancel = default)
     {
         if (user is not { } learner || await _log.GetVersion(learner, cancel) is not { } version)

@@ -19,7 +19,6 @@ public sealed class Learners : IDisposable
 
     /// <summary>What is known of a learner now.</summary>
     /// <param name="user">The learner.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<Learner> Read(Guid user, CancellationToken cancel = default)
     {
         var (settings, days) = await _settings.Load(user, cancel);

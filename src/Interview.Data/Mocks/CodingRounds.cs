@@ -36,7 +36,6 @@ public sealed class CodingRounds
     /// <param name="user">The candidate.</param>
     /// <param name="id">The round.</param>
     /// <param name="typed">The code.</param>
-    /// <param name="cancel">Stops it.</param>
     /// <returns>Why it wasn't judged, as a sentence; null if it was.</returns>
     public async Task<string?> Try(Guid user, Guid id, string typed, CancellationToken cancel = default)
     {
@@ -73,7 +72,6 @@ public sealed class CodingRounds
 
     /// <summary>The ids of a person's rounds in which an attempt held.</summary>
     /// <param name="user">The candidate or the interviewer.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<IReadOnlySet<Guid>> Solved(Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);

@@ -48,7 +48,7 @@ public sealed class MockSessions
     /// <param name="level">The level to rehearse for.</param>
     /// <param name="minutes">How long it lasts.</param>
     /// <param name="partner">Whether a partner joins by link; else the app asks.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>Its id.</returns>
     public Task<Guid> Create(
         Guid user, string mock, InterviewLevel level, int minutes, Partner? partner, CancellationToken cancel = default)
@@ -198,7 +198,6 @@ public sealed class MockSessions
 
     /// <summary>Adds snapshots to the rounds that an earlier release started.</summary>
     /// <param name="findSnapshot">Gives the snapshot for a mock or exercise, or null if its text is unknown.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task BackfillSnapshots(Func<string, string?> findSnapshot, CancellationToken cancel = default)
     {
         await using var reader = await _contexts.CreateDbContextAsync(cancel);
@@ -243,7 +242,7 @@ public sealed class MockSessions
     /// <param name="user">Who does it.</param>
     /// <param name="id">The interview.</param>
     /// <param name="next">What happens, given the interview as it is; nothing where nothing should.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>False where the person has no seat, or something of it cannot happen: then nothing is noted.</returns>
     public async Task<bool> Add(
         Guid user, Guid id, Func<MockSession, IEnumerable<NewMockEvent>> next, CancellationToken cancel = default)
@@ -278,7 +277,7 @@ public sealed class MockSessions
     /// <param name="paper">The paper.</param>
     /// <param name="text">All that stands on it from now on.</param>
     /// <param name="basedOn">The number of the text that was changed; null to write over whatever is there.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>
     /// What stands on the paper now: another text than the given one where it was changed elsewhere in the meantime.
     /// Null where it isn't the person's to write, or the text is too long.
@@ -317,7 +316,6 @@ public sealed class MockSessions
     /// <summary>Up to 20 earlier texts of one's own notes, estimates, or whiteboard, the latest first.</summary>
     /// <param name="session">The interview, as the person sees it.</param>
     /// <param name="paper">The paper; only the one who writes it gets its versions.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<ImmutableArray<PaperVersion>> Versions(
         MockSession session, MockPaper paper, CancellationToken cancel = default)
     {
@@ -354,7 +352,6 @@ public sealed class MockSessions
     /// <summary>What stands on the papers that a person can read; an empty one is left out.</summary>
     /// <param name="session">The interview, as the person sees it.</param>
     /// <param name="after">The number up to which they have read.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<IReadOnlyDictionary<MockPaper, PaperText>> Papers(
         MockSession session, int after = 0, CancellationToken cancel = default)
     {

@@ -15,7 +15,6 @@ public sealed class OperatingData
     }
 
     /// <summary>Counts now.</summary>
-    /// <param name="cancel">Stops it.</param>
     public async Task<DatabaseFigures> Read(CancellationToken cancel = default)
     {
         var now = _time.GetNow();

@@ -56,7 +56,6 @@ public sealed class SiteStates
 
     /// <summary>Where operators are signed in now.</summary>
     /// <param name="named">The normalized addresses of those whom the settings name; only confirmed ones count.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<ImmutableHashSet<Guid>> OperatorSignIns(
         IReadOnlyList<string> named, CancellationToken cancel = default)
     {

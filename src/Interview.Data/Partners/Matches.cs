@@ -45,7 +45,7 @@ public sealed class Matches
     /// <param name="match">The match.</param>
     /// <param name="designs">What they can be asked to design, the most asked first.</param>
     /// <param name="isShort">Whether two from the line have time only for short rounds.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Agree(
         Guid user,
         Guid match,

@@ -24,7 +24,7 @@ public sealed class Matchmaker
     /// </summary>
     /// <param name="user">Who looks.</param>
     /// <param name="chosen">The time and the partner's level of an offer; null to leave it to the app.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The match that was proposed; null if none was.</returns>
     public async Task<Guid?> Look(
         Guid user, (DateTimeOffset Start, InterviewLevel Level)? chosen = null, CancellationToken cancel = default)

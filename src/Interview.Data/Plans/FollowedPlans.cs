@@ -38,7 +38,6 @@ public sealed class FollowedPlans
     /// <param name="dates">Its first day and its weekdays.</param>
     /// <param name="minutes">The minutes a day, or null for the default.</param>
     /// <param name="timeZone">The name of the time zone where the learner is.</param>
-    /// <param name="cancel">Stops waiting.</param>
     public Task Follow(
         Guid user, string plan, StudyDates dates, int? minutes, string timeZone, CancellationToken cancel = default) =>
         _transactions.Run(
@@ -72,7 +71,6 @@ public sealed class FollowedPlans
     /// <param name="user">The learner.</param>
     /// <param name="tick">What it is, in the words of whoever asks.</param>
     /// <param name="isDone">Whether it is done.</param>
-    /// <param name="cancel">Stops waiting.</param>
     public Task Tick(Guid user, string tick, bool isDone, CancellationToken cancel = default) =>
         Retick(user, isDone ? [tick] : [], other => !isDone && other == tick, cancel);
 
@@ -80,7 +78,6 @@ public sealed class FollowedPlans
     /// <param name="user">The learner.</param>
     /// <param name="added">The ticks that are there afterward.</param>
     /// <param name="isRemoved">Which others go.</param>
-    /// <param name="cancel">Stops waiting.</param>
     public Task Retick(
         Guid user,
         IReadOnlyCollection<string> added,

@@ -21,20 +21,17 @@ public sealed class SavedSettings
 
     /// <summary>The settings of a learner; the default ones for somebody who has chosen none.</summary>
     /// <param name="user">The learner, or null before there is one.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<LearnerSettings> Get(Guid? user, CancellationToken cancel = default) =>
         user is null ? LearnerSettings.Default : (await Load(user.Value, cancel)).Settings;
 
     /// <summary>Saves the settings of a learner in the place of earlier ones.</summary>
     /// <param name="user">The learner, who must exist.</param>
     /// <param name="settings">All of them.</param>
-    /// <param name="cancel">Stops waiting.</param>
     public Task Save(Guid user, LearnerSettings settings, CancellationToken cancel = default) =>
         _transactions.Run(db => SaveRow(db, new SettingsRow { UserId = user, Settings = settings }), cancel);
 
     /// <summary>Loads a learner's settings and time zone history.</summary>
     /// <param name="user">The learner.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<(LearnerSettings Settings, LearnerDays Days)> Load(Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -46,7 +43,6 @@ public sealed class SavedSettings
     /// <param name="user">The learner.</param>
     /// <param name="zone">The name of the time zone.</param>
     /// <param name="now">The time.</param>
-    /// <param name="cancel">Stops waiting.</param>
     public Task NoteZone(Guid user, string zone, DateTimeOffset now, CancellationToken cancel = default) =>
         _transactions.Run(db => SaveZone(db, user, zone, now), cancel);
 

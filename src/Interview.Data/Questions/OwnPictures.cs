@@ -22,7 +22,6 @@ public sealed partial class OwnPictures
     /// <summary>A picture of this learner, or null.</summary>
     /// <param name="user">The learner, or null before there is one.</param>
     /// <param name="name">The name of its file.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<byte[]?> Find(Guid? user, string name, CancellationToken cancel = default)
     {
         if (user is not { } learner)
@@ -39,7 +38,6 @@ public sealed partial class OwnPictures
 
     /// <summary>All pictures of this learner, by the names of their files.</summary>
     /// <param name="user">The learner, or null before there is one.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<IReadOnlyDictionary<string, byte[]>> Of(Guid? user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);

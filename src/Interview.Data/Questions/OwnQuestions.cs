@@ -54,7 +54,6 @@ public sealed class OwnQuestions : IDisposable
 
     /// <summary>A learner's own questions, in the order in which they were added.</summary>
     /// <param name="user">The learner, or null before there is one.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<ImmutableArray<Question>> Of(Guid? user, CancellationToken cancel = default)
     {
         if (user is not { } learner)
@@ -100,7 +99,7 @@ public sealed class OwnQuestions : IDisposable
     /// <param name="user">Whose they are.</param>
     /// <param name="questions">What <see cref="Read"/> gave.</param>
     /// <param name="pictures">The pictures that they show, by the names of their files.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Add(
         Guid user,
         IReadOnlyCollection<Question> questions,
@@ -140,14 +139,14 @@ public sealed class OwnQuestions : IDisposable
     /// <summary>The same for questions without new pictures.</summary>
     /// <param name="user">Whose they are.</param>
     /// <param name="questions">What <see cref="Read"/> gave.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Add(Guid user, IReadOnlyCollection<Question> questions, CancellationToken cancel = default) =>
         Add(user, questions, ImmutableDictionary<string, ReadOnlyMemory<byte>>.Empty, cancel);
 
     /// <summary>Keeps a question's new text; false where this learner has no such question.</summary>
     /// <param name="user">Whose it is.</param>
     /// <param name="question">What <see cref="Read"/> gave for the new text.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Change(Guid user, Question question, CancellationToken cancel = default)
     {
         var (key, now) = (ParseKey(question.Id), _time.GetNow());

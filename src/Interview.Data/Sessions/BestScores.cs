@@ -17,7 +17,6 @@ public sealed class BestScores
     /// <summary>The best score of each question that was answered, by its id.</summary>
     /// <param name="user">The learner.</param>
     /// <param name="questions">The ids of the questions.</param>
-    /// <param name="cancel">Stops it.</param>
     /// <remarks>An exam that still runs says nothing: its scores are told at its end.</remarks>
     public async Task<IReadOnlyDictionary<string, double>> Of(
         Guid user, IReadOnlyCollection<string> questions, CancellationToken cancel = default)

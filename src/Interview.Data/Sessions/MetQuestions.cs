@@ -16,7 +16,6 @@ public sealed class MetQuestions
 
     /// <summary>Those that nobody has met as they read today.</summary>
     /// <param name="questions">The questions to look at.</param>
-    /// <param name="cancel">Stops it.</param>
     /// <remarks>The text of every question that was met is kept under its hash, so no answer has to be read.</remarks>
     public async Task<IReadOnlyList<Question>> Missing(
         IReadOnlyCollection<Question> questions, CancellationToken cancel = default)

@@ -34,7 +34,7 @@ public sealed class PracticeSessions
     /// <param name="wishes">What the learner wants of it.</param>
     /// <param name="asksCertainty">Whether the learner says how sure they are.</param>
     /// <param name="first">The first question.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<Guid> Start(
         Guid user,
         PracticeWishes wishes,
@@ -70,7 +70,7 @@ public sealed class PracticeSessions
     /// <param name="user">Who practises.</param>
     /// <param name="session">The session, as it was when the question was chosen.</param>
     /// <param name="next">The question.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Ask(Guid user, Session session, ChosenQuestion next, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {

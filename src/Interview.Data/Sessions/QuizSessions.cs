@@ -75,7 +75,7 @@ public sealed class QuizSessions
 
     /// <summary>Commits an answer, then says so.</summary>
     /// <param name="submission">What was submitted, unchecked.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <exception cref="DatabaseUnavailableException">Nothing is saved; the same may be sent again.</exception>
     public Task<AnswerResult> Answer(Submission submission, CancellationToken cancel = default) =>
         _recorder.Record(submission, cancel);
@@ -107,14 +107,12 @@ public sealed class QuizSessions
     /// <param name="filter">Which of them, and in which order.</param>
     /// <param name="page">The page, from 1.</param>
     /// <param name="size">Runs a page, from 1 to 100.</param>
-    /// <param name="cancel">Stops the query.</param>
     public Task<HistoryPage> History(
         Guid user, HistoryFilter filter, int page, int size, CancellationToken cancel = default) =>
         _history.LoadPage(user, filter, page, size, cancel);
 
     /// <summary>The quizzes that the learner has runs of, by slug, each with the title of its newest run.</summary>
     /// <param name="user">Whose runs.</param>
-    /// <param name="cancel">Stops the query.</param>
     public Task<IReadOnlyDictionary<string, string>> QuizzesTaken(Guid user, CancellationToken cancel = default) =>
         _history.ListQuizzesTaken(user, cancel);
 

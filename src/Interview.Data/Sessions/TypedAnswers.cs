@@ -56,7 +56,7 @@ public sealed class TypedAnswers
     /// <param name="draft">The new text, with the number of the one that it replaces.</param>
     /// <param name="submission">What the item's question has to read for a text.</param>
     /// <param name="receivedAt">When the text first reached a node. Null means now.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The draft that stands now; null where this person has no such item.</returns>
     public async Task<Draft?> Write(
         Guid browser,
@@ -82,7 +82,7 @@ public sealed class TypedAnswers
     /// <param name="place">The item's index.</param>
     /// <param name="certainty">How sure the learner is, or null.</param>
     /// <param name="took">How much longer the question was looked at.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Annotate(
         Guid user, Guid session, int place, Certainty? certainty, TimeSpan took, CancellationToken cancel = default) =>
         _transactions.Run(async db =>

@@ -10,7 +10,6 @@ internal abstract class DatabaseInitializer(IDbContextFactory<InterviewDb> conte
 {
     /// <summary>Prepares the database.</summary>
     /// <param name="questions">Gives the questions of stored answers; only called at an upgrade.</param>
-    /// <param name="cancel">Stops it.</param>
     /// <exception cref="DatabaseUnavailableException">It cannot be opened or brought up to date.</exception>
     public async Task Run(Func<QuestionSnapshots> questions, CancellationToken cancel)
     {

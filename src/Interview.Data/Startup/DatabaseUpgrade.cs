@@ -10,7 +10,6 @@ internal sealed partial class DatabaseUpgrade(DatabaseOptions options, TimeProvi
     /// <param name="from">The last migration that it has.</param>
     /// <param name="to">The last one that it gets.</param>
     /// <param name="migrate">Runs those in between.</param>
-    /// <param name="cancel">Stops it.</param>
     /// <exception cref="DatabaseUnavailableException">There is no backup; the database is as it was.</exception>
     public async Task Run(string from, string to, Func<Task> migrate, CancellationToken cancel)
     {

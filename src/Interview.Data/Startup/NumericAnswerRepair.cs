@@ -19,7 +19,6 @@ internal static class NumericAnswerRepair
     /// <summary>In one transaction: a process that is killed leaves it all to the next start.</summary>
     /// <param name="db">The database, while no other process prepares or uses it.</param>
     /// <param name="frozen">Gives the questions; not called where there is nothing to do.</param>
-    /// <param name="cancel">Stops it.</param>
     public static async Task Repair(InterviewDb db, Func<QuestionSnapshots> frozen, CancellationToken cancel)
     {
         var waiting = db.Contents.Where(content => content.ReaderVersion == 0);

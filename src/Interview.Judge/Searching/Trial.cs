@@ -11,7 +11,6 @@ namespace Interview.Judge.Searching;
 /// <param name="code">The code to judge.</param>
 /// <param name="exercise">Its exercise; null if the code has a check of its own.</param>
 /// <param name="limits">How far to go.</param>
-/// <param name="cancel">Ends it early.</param>
 internal sealed class Trial(string code, Exercise? exercise, Limits limits, CancellationToken cancel)
 {
     private const int MostCheckBytes = 2 * CodeJudge.MostBytes;

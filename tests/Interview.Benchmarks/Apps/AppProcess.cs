@@ -60,7 +60,6 @@ internal sealed class AppProcess : IAsyncDisposable
     /// <param name="assembly">The published assembly.</param>
     /// <param name="core">The only core to run on, or null.</param>
     /// <param name="settings">Its configuration, as environment variables.</param>
-    /// <param name="cancel">Stops the start.</param>
     public static async Task<AppProcess> Start(
         string assembly, int? core, Dictionary<string, string> settings, CancellationToken cancel)
     {

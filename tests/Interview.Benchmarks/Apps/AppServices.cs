@@ -11,7 +11,6 @@ internal static class AppServices
     /// <summary>Builds them on a database, which is brought up to date.</summary>
     /// <param name="database">The database.</param>
     /// <param name="bank">The questions.</param>
-    /// <param name="cancel">Stops it.</param>
     public static async Task<ServiceProvider> On(
         DatabaseOptions database, QuestionBank bank, CancellationToken cancel)
     {

@@ -24,7 +24,6 @@ internal sealed class PublishedApps : IAsyncDisposable
         new(DatabaseProvider.Sqlite, $"Data Source={NewPath("interview.db")}");
 
     /// <summary>Starts the app with an empty database.</summary>
-    /// <param name="cancel">Stops the start.</param>
     /// <param name="content">The content folder; the app's own where it is left out.</param>
     /// <param name="core">The only core to run on; any where it is left out.</param>
     /// <param name="database">The database; a new one where it is left out.</param>

@@ -48,7 +48,6 @@ internal sealed class Circuit : IAsyncDisposable
     /// <param name="page">The page.</param>
     /// <param name="visitor">Who loaded it.</param>
     /// <param name="awaited">The page is live when it listens to this event, such as <c>onclick</c>.</param>
-    /// <param name="cancel">Stops it.</param>
     public static async Task<Circuit> Open(
         LivePage page, Visitor visitor, string awaited, CancellationToken cancel)
     {
@@ -71,7 +70,6 @@ internal sealed class Circuit : IAsyncDisposable
 
     /// <summary>Sends an event, and waits until the server is done with it and has sent all that it rendered.</summary>
     /// <param name="act">The event, and who listens to it.</param>
-    /// <param name="cancel">Stops the waiting.</param>
     /// <returns>The texts that are new on the page.</returns>
     public async Task<IReadOnlyList<string>> Send(Act act, CancellationToken cancel)
     {

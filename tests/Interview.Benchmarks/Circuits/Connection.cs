@@ -25,7 +25,6 @@ internal sealed class Connection : IDisposable
     /// <summary>Connects for a visitor.</summary>
     /// <param name="site">The site.</param>
     /// <param name="visitor">Who comes, with their cookies and from their address.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task Open(Uri site, Visitor visitor, CancellationToken cancel)
     {
         _socket.Options.SetRequestHeader("Origin", site.GetLeftPart(UriPartial.Authority));

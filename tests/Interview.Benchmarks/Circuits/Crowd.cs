@@ -26,14 +26,12 @@ internal sealed class Crowd(Uri site, Walk walk) : IAsyncDisposable
     /// <summary>Has each do one thing in a while.</summary>
     /// <param name="seconds">From one thing to the next.</param>
     /// <param name="turns">How many things.</param>
-    /// <param name="cancel">Stops it.</param>
     /// <returns>The time until the server was done with each event.</returns>
     public Task<Timed> Act(int seconds, int turns, CancellationToken cancel) =>
         Pace.Every(seconds, Acts(cancel), turns, cancel);
 
     /// <summary>Has each do one thing right after the other.</summary>
     /// <param name="turns">How many things.</param>
-    /// <param name="cancel">Stops it.</param>
     /// <returns>The time until the server was done with each event.</returns>
     public Task<Timed> Rush(int turns, CancellationToken cancel) => Pace.Rush(Acts(cancel), turns);
 

@@ -8,7 +8,6 @@ internal static class HeaviestScenario
 {
     /// <summary>The id of the scenario with the longest page, at the default settings.</summary>
     /// <param name="site">Where the scenarios are.</param>
-    /// <param name="cancel">Stops the search.</param>
     public static async Task<string> Find(Uri site, CancellationToken cancel)
     {
         using var visitor = new Visitor(site);

@@ -48,7 +48,6 @@ internal sealed class Visitor : IDisposable
 
     /// <summary>Starts a quiz as its form does, and gives the page of the first question.</summary>
     /// <param name="mode">Such as <c>practice</c> or <c>exam</c>.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<LivePage> StartQuiz(string mode, CancellationToken cancel)
     {
         var form = await Load(Quiz, cancel);
@@ -59,7 +58,6 @@ internal sealed class Visitor : IDisposable
     /// <param name="page">The page with the form.</param>
     /// <param name="action">Where the form goes.</param>
     /// <param name="fields">What is filled in.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<LivePage> Submit(
         LivePage page, string action, Dictionary<string, string> fields, CancellationToken cancel)
     {

@@ -11,7 +11,6 @@ internal abstract class BulkDatabase : IAsyncDisposable
     /// <param name="table">Its name.</param>
     /// <param name="columns">The names of the columns, with commas.</param>
     /// <param name="rows">A value for each column.</param>
-    /// <param name="cancel">Stops it.</param>
     public abstract Task Add(string table, string columns, IEnumerable<object?[]> rows, CancellationToken cancel);
 
     /// <summary>The values of a query with one column.</summary>

@@ -26,7 +26,6 @@ internal static class HiringTeam
     /// <summary>Sets all of it up in a database that no app uses yet.</summary>
     /// <param name="database">The database.</param>
     /// <param name="candidates">How many to invite.</param>
-    /// <param name="cancel">Stops it.</param>
     /// <returns>The address of each candidate's invitation.</returns>
     public static async Task<string[]> Invite(DatabaseOptions database, int candidates, CancellationToken cancel)
     {

@@ -95,7 +95,6 @@ internal static class PageBytes
         /// <param name="page">The page.</param>
         /// <param name="visitor">Who looks.</param>
         /// <param name="ready">What is true in the browser once the page is live; null not to time that.</param>
-        /// <param name="cancel">Stops it.</param>
         public static async Task<View> Of(
             IBrowser browser, Uri page, Visitor visitor, string? ready, CancellationToken cancel)
         {

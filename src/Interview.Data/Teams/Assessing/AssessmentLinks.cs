@@ -28,7 +28,6 @@ public sealed class AssessmentLinks
     /// <summary>What a link offers; null where it does not work. Nothing changes by opening it.</summary>
     /// <param name="key">The secret part of the link.</param>
     /// <param name="browser">The learner who opens it, or null before there is one.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<AssessmentOffer?> Open(string key, Guid? browser, CancellationToken cancel = default)
     {
         var (hash, now) = (LinkKey.Hash(key), _time.GetNow());

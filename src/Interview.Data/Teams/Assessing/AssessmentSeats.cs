@@ -116,7 +116,7 @@ public sealed class AssessmentSeats
     /// <param name="candidate">The candidate.</param>
     /// <param name="kind">What happened.</param>
     /// <param name="size">How many characters were pasted; 0 for anything else.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Note(
         Guid browser, Guid candidate, EvidenceKind kind, int size, CancellationToken cancel = default) =>
         _transactions.Run(async db =>

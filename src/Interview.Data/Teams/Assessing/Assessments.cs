@@ -49,7 +49,6 @@ public sealed class Assessments
     /// <param name="organization">The organization.</param>
     /// <param name="after">The last assessment on the page before, or an empty id.</param>
     /// <param name="size">How many at most.</param>
-    /// <param name="cancel">Stops it.</param>
     public Task<IReadOnlyList<Assessment>?> Page(
         Guid user, Guid organization, Guid after, int size, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<Assessment>>(user, organization, TeamRight.Read, async work =>
@@ -102,7 +101,7 @@ public sealed class Assessments
     /// <param name="organization">Whose assessment it is.</param>
     /// <param name="assessment">The assessment.</param>
     /// <param name="most">How many candidates it can bring, from 1 to <see cref="OpenMost"/>.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The secret part of the link, which is told only here.</returns>
     public Task<string?> OpenToAll(
         Guid user, Guid organization, Guid assessment, int most, CancellationToken cancel = default) =>

@@ -39,7 +39,6 @@ public sealed class Candidates
     /// <param name="assessment">The assessment.</param>
     /// <param name="after">The last number on the page before, or 0.</param>
     /// <param name="size">How many at most.</param>
-    /// <param name="cancel">Stops it.</param>
     public Task<IReadOnlyList<Candidate>?> Page(
         Guid user, Guid organization, Guid assessment, int after, int size, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<Candidate>?>(user, organization, TeamRight.Curate, async work =>
@@ -59,7 +58,6 @@ public sealed class Candidates
     /// <param name="assessment">The assessment.</param>
     /// <param name="search">A part of the name or the address; empty for everybody.</param>
     /// <param name="page">The page, from 1; one after the end gives the last.</param>
-    /// <param name="cancel">Stops it.</param>
     public Task<CandidateList?> List(
         Guid user, Guid organization, Guid assessment, string search, int page, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Curate, async work =>

@@ -19,7 +19,7 @@ public sealed class DeletionRequests
 
     /// <summary>Asks, as a candidate; said again, it is the same request.</summary>
     /// <param name="key">The secret part of the candidate's link.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<InvitationOutcome> Ask(string key, CancellationToken cancel = default) => _transactions.Run(
         async db =>
         {

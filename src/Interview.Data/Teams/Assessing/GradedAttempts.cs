@@ -33,7 +33,6 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
     /// <param name="assessment">The assessment.</param>
     /// <param name="session">The only attempt to read; null for all.</param>
     /// <param name="now">What is over by then.</param>
-    /// <param name="cancel">Stops it.</param>
     public Task<List<GradedAttempt>> Load(
         InterviewDb db, AssessmentRow assessment, Guid? session, DateTimeOffset now, CancellationToken cancel) =>
         Load(
@@ -46,7 +45,6 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
     /// <param name="db">The database.</param>
     /// <param name="assessment">The assessment.</param>
     /// <param name="over">Their sessions, which are over.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<List<GradedAttempt>> Load(
         InterviewDb db, AssessmentRow assessment, IQueryable<Guid> over, CancellationToken cancel) =>
         (await LoadStored(db, assessment, over, only: null, cancel)).Grade(drawsVariants: true);
@@ -56,7 +54,6 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
     /// <param name="assessment">The assessment.</param>
     /// <param name="over">Their sessions, which are over.</param>
     /// <param name="only">Which questions to read the answers to; null for all.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<StoredAttempts> LoadStored(
         InterviewDb db,
         AssessmentRow assessment,

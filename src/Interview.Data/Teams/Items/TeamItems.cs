@@ -64,7 +64,7 @@ public sealed class TeamItems
     /// <param name="user">Who writes.</param>
     /// <param name="organization">Whose question it is.</param>
     /// <param name="question">What <see cref="OwnQuestions"/> read.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public async Task<bool> Save(Guid user, Guid organization, Question question, CancellationToken cancel = default) =>
         await _proofs.AreValid(user, [question], cancel)
         && await _authorizer.Write(user, organization, TeamRight.Curate, work => SaveAndAudit(work, question), cancel);
@@ -74,7 +74,7 @@ public sealed class TeamItems
     /// <param name="organization">Whose question it is.</param>
     /// <param name="basis">The content hash of the text that the member began with.</param>
     /// <param name="question">The new text.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public async Task<bool> Replace(
         Guid user, Guid organization, string basis, Question question, CancellationToken cancel = default) =>
         await _proofs.AreValid(user, [question], cancel)
@@ -93,7 +93,7 @@ public sealed class TeamItems
     /// <param name="contentHash">The text that the member has read: false where there is a newer one.</param>
     /// <param name="step">Any but <see cref="ItemStep.Written"/>.</param>
     /// <param name="comment">What to say to it; only a comment must not be empty.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Take(
         Guid user,
         Guid organization,

@@ -30,7 +30,7 @@ public sealed class RepeatableInvitations
     /// <param name="organization">Whose assessment it is.</param>
     /// <param name="assessment">The assessment.</param>
     /// <param name="inviting">Whom to invite, and how.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>Null where <see cref="Candidates.Invite"/> gives null.</returns>
     public Task<InvitationAnswer?> Invite(
         Guid user, Guid organization, Guid assessment, InvitationRequest inviting, CancellationToken cancel = default)
@@ -47,7 +47,7 @@ public sealed class RepeatableInvitations
     /// <param name="organization">Their organization. If it requires approval, the set has to have it.</param>
     /// <param name="first">The set and the terms.</param>
     /// <param name="inviting">Whom to invite, and how.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public async Task<InvitationAnswer?> InviteFirst(
         Guid user,
         Guid organization,

@@ -65,7 +65,6 @@ public sealed class BlindMarking
     /// <param name="assessment">The assessment.</param>
     /// <param name="attempt">The attempt, as <see cref="BlindAnswer"/> names it.</param>
     /// <param name="mark">The mark.</param>
-    /// <param name="cancel">Stops it.</param>
     public Task<bool> Mark(
         Guid user,
         Guid organization,

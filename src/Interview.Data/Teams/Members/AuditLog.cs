@@ -18,7 +18,6 @@ public sealed class AuditLog
     /// <param name="organization">The organization.</param>
     /// <param name="page">The page, from 1.</param>
     /// <param name="size">Entries a page, from 1 to 100.</param>
-    /// <param name="cancel">Stops the query.</param>
     public Task<IReadOnlyList<AuditEntry>?> Page(
         Guid user, Guid organization, int page, int size, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Manage, work =>

@@ -22,7 +22,7 @@ public sealed class GivenAssessments
     /// <param name="organization">The organization.</param>
     /// <param name="member">The viewer.</param>
     /// <param name="assessments">Null for all, now and later, and for the team's questions, too.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Give(
         Guid user,
         Guid organization,

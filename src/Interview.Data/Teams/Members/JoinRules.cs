@@ -52,7 +52,7 @@ public sealed class JoinRules
     /// <param name="organization">Whom people join.</param>
     /// <param name="company">One of <see cref="Offers"/>.</param>
     /// <param name="role">What they become: anything but an owner.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Set(
         Guid user, Guid organization, CompanySignIn company, TeamRole role, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
@@ -91,7 +91,7 @@ public sealed class JoinRules
     /// <param name="provider">The name of the provider in the settings.</param>
     /// <param name="key">What identifies the person there.</param>
     /// <param name="email">The address that the provider has verified, or null.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>How many organizations they have joined.</returns>
     public Task<int> Apply(
         Guid signIn, string provider, string key, string? email, CancellationToken cancel = default) =>

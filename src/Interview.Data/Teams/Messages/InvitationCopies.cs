@@ -39,7 +39,7 @@ public sealed class InvitationCopies
     /// <param name="organization">Their organization.</param>
     /// <param name="role">What the new member will be.</param>
     /// <param name="write">Writes the email, given the secret part of the link.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<RenewedLink?> Colleague(
         Guid user, Guid organization, TeamRole role, Func<string, Email> write, CancellationToken cancel = default)
     {
@@ -68,7 +68,7 @@ public sealed class InvitationCopies
     /// <param name="organization">Whose candidate it is.</param>
     /// <param name="candidate">The candidate.</param>
     /// <param name="write">Writes the email, given the secret part of the link.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<InvitationResult<RenewedLink>> Renew(
         Guid user, Guid organization, Guid candidate, Func<string, Email> write, CancellationToken cancel = default)
     {

@@ -32,7 +32,6 @@ public sealed class NewsDigests
 
     /// <summary>Queues an email for each member whose news is due. With several servers, one sends each.</summary>
     /// <param name="write">Writes it; null where nothing is left to tell, or no email can be sent.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task SendDue(Func<Digest, Task<Email?>> write, CancellationToken cancel = default)
     {
         var now = _time.GetNow();

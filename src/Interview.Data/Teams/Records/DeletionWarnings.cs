@@ -42,7 +42,6 @@ public sealed class DeletionWarnings
 
     /// <summary>Emails the owners, once for each date.</summary>
     /// <param name="write">Writes to an address.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task Send(Func<DeletionWarning, string, Email> write, CancellationToken cancel = default)
     {
         var now = _time.GetNow();

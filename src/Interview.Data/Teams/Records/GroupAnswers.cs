@@ -38,7 +38,7 @@ public sealed class GroupAnswers
     /// </summary>
     /// <param name="key">The secret part of the link.</param>
     /// <param name="answers">The groups, by the name of the question. Any question can be left out.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Give(
         string key, IReadOnlyDictionary<string, string> answers, CancellationToken cancel = default) =>
         _transactions.Run(async db =>

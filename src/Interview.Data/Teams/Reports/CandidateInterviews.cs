@@ -29,7 +29,7 @@ public sealed class CandidateInterviews
     /// <param name="level">The level of the job.</param>
     /// <param name="minutes">How long it lasts.</param>
     /// <param name="scheduledFor">When it is to be held; null for now.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The id of the interview in the mock room.</returns>
     public Task<Guid?> Create(
         Guid user,
@@ -69,7 +69,7 @@ public sealed class CandidateInterviews
     /// <param name="organization">Whose candidate it is.</param>
     /// <param name="candidate">The candidate.</param>
     /// <param name="session">The id of the interview in the mock room.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>False where the member held no such interview, or it belongs to a report already.</returns>
     public Task<bool> Attach(
         Guid user, Guid organization, Guid candidate, Guid session, CancellationToken cancel = default) =>
@@ -94,7 +94,7 @@ public sealed class CandidateInterviews
     /// <param name="candidate">The candidate.</param>
     /// <param name="session">The id of the interview in the mock room.</param>
     /// <param name="notes">The notes; may be empty.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Annotate(
         Guid user,
         Guid organization,

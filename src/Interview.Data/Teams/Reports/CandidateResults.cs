@@ -23,7 +23,6 @@ public sealed class CandidateResults
     /// <param name="assessment">The assessment.</param>
     /// <param name="after">The last number on the page before, or 0.</param>
     /// <param name="size">How many at most.</param>
-    /// <param name="cancel">Stops it.</param>
     public Task<IReadOnlyList<CandidateResult>?> Page(
         Guid user, Guid organization, Guid assessment, int after, int size, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, work =>

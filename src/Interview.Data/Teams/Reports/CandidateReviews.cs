@@ -27,7 +27,7 @@ public sealed class CandidateReviews
     /// <param name="candidate">The candidate, whose attempt must be over.</param>
     /// <param name="marks">One for each such answer, or none.</param>
     /// <param name="comment">What else to say; may be empty.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Mark(
         Guid user,
         Guid organization,

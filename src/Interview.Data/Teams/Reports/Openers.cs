@@ -73,7 +73,7 @@ public sealed class Openers
     /// <param name="session">The id of the interview in the mock room.</param>
     /// <param name="place">The place of the answer.</param>
     /// <param name="mark">The mark; null takes it back.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Mark(
         Guid user,
         Guid organization,

@@ -31,7 +31,7 @@ public sealed class ReportLinks
     /// <param name="organization">Whose assessment it is.</param>
     /// <param name="assessment">The assessment.</param>
     /// <param name="days">How long it works, from 1 to <see cref="DaysMost"/>.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The secret part of the link, which is told only here.</returns>
     public Task<string?> Share(
         Guid user, Guid organization, Guid assessment, int days, CancellationToken cancel = default) =>
@@ -81,7 +81,6 @@ public sealed class ReportLinks
     /// <param name="reader">
     /// Who is signed in, or null. Members who still have to mark answers see no more than on their own pages.
     /// </param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<SharedReport?> Open(string key, Guid? reader, CancellationToken cancel = default)
     {
         var (hash, now) = (LinkKey.Hash(key), _time.GetNow());

@@ -33,7 +33,6 @@ public sealed class QuestionSets
     /// <param name="organization">The organization.</param>
     /// <param name="after">The last set on the page before, or an empty id.</param>
     /// <param name="size">How many at most.</param>
-    /// <param name="cancel">Stops it.</param>
     public Task<IReadOnlyList<SetSummary>?> Page(
         Guid user, Guid organization, Guid after, int size, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<SetSummary>>(user, organization, TeamRight.Read, async work =>
@@ -156,7 +155,6 @@ public sealed class QuestionSets
     /// <param name="set">The set.</param>
     /// <param name="from">The number of the earlier version.</param>
     /// <param name="to">The number of the later version; null for the draft.</param>
-    /// <param name="cancel">Stops it.</param>
     public Task<IReadOnlyList<SetChange>?> Compare(
         Guid user, Guid organization, Guid set, int from, int? to, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<SetChange>?>(user, organization, TeamRight.Read, async work =>

@@ -20,7 +20,7 @@ public sealed class SetImports
     /// <param name="user">Who brings it in.</param>
     /// <param name="organization">Who gets it.</param>
     /// <param name="imported">What to save.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The id of the set.</returns>
     public async Task<Guid?> Save(
         Guid user, Guid organization, ImportedSet imported, CancellationToken cancel = default) =>

@@ -36,7 +36,7 @@ public sealed class SetReviews
     /// <see cref="ItemStep.Commented"/>, <see cref="ItemStep.SentBack"/>, or <see cref="ItemStep.Published"/>.
     /// </param>
     /// <param name="comment">What to say to it; only a comment must not be empty.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public async Task<bool> Take(
         Guid user,
         Guid organization,

@@ -29,7 +29,7 @@ public sealed class TrackerConnections
     /// <param name="tracker">The system.</param>
     /// <param name="address">The address of this site, for links to reports.</param>
     /// <param name="secret">The key with which we call it; null where it expects the one that it calls us with.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The key with which it calls us, which is told only here.</returns>
     public Task<string?> Connect(
         Guid user,

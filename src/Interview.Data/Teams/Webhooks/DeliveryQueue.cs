@@ -35,7 +35,6 @@ public sealed class DeliveryQueue
 
     /// <summary>Takes what is to be sent now; nobody else gets it meanwhile.</summary>
     /// <param name="most">How many at most; those that are due the longest come first.</param>
-    /// <param name="cancel">Stops waiting.</param>
     public async Task<IReadOnlyList<DueDelivery>> Take(int most, CancellationToken cancel = default)
     {
         var now = _time.GetNow();
@@ -75,7 +74,7 @@ public sealed class DeliveryQueue
     /// <summary>Notes how a try ended: what has not arrived is due again later.</summary>
     /// <param name="delivery">The id of the delivery.</param>
     /// <param name="outcome">How it ended.</param>
-    /// <param name="cancel">Stops waiting, not the commit.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Note(Guid delivery, DeliveryOutcome outcome, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {

@@ -70,14 +70,12 @@ public sealed record CodeQuestion : Question
 
     /// <summary>Judges code against the check.</summary>
     /// <param name="code">Any text.</param>
-    /// <param name="cancel">Ends it early.</param>
     /// <exception cref="OperationCanceledException">It was canceled.</exception>
     public Judgment Judge(string code, CancellationToken cancel = default) => CodeJudge.Judge(code, Exercise, cancel);
 
     /// <summary>The one named mistake that fails in the same way; null if none does, or several.</summary>
     /// <remarks>Mistakes are judged the first time that they're needed, so this can take as long as judging.</remarks>
     /// <param name="judgment">What <see cref="Judge"/> said about some code.</param>
-    /// <param name="cancel">Ends it early.</param>
     /// <exception cref="OperationCanceledException">It was canceled.</exception>
     public CodeMistake? MistakeOf(Judgment judgment, CancellationToken cancel = default) => Mistakes
         .Where(mistake => mistake.Verdict == judgment.Verdict
@@ -85,7 +83,6 @@ public sealed record CodeQuestion : Question
         .ToList() is [var only] ? only : null;
 
     /// <summary>Judges the solutions, the mistakes, and the start; gives what contradicts the file.</summary>
-    /// <param name="cancel">Ends it early.</param>
     /// <exception cref="OperationCanceledException">It was canceled.</exception>
     public ImmutableArray<Fault> Prove(CancellationToken cancel = default) =>
         Fault.InOrder(ExerciseProof.Faults(this, cancel));

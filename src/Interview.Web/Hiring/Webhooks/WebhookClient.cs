@@ -44,7 +44,6 @@ internal sealed class WebhookClient : IDisposable
     /// <summary>Sends any request to an address that a team or its systems have named.</summary>
     /// <param name="request">The request.</param>
     /// <param name="refusal">Finds an error in a body that came with status 2xx; null to read no body.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<DeliveryOutcome> Send(
         HttpRequestMessage request, Func<string, string?>? refusal, CancellationToken cancel)
     {

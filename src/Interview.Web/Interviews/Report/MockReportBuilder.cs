@@ -17,7 +17,6 @@ internal sealed class MockReportBuilder(
 {
     /// <summary>The report of an interview; null if there is none, or for a coding round.</summary>
     /// <param name="session">The interview, as the reader may see it.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<InterviewReport?> Build(MockSession? session, CancellationToken cancel)
     {
         var papers = session is null ? null : await sessions.Papers(session, cancel: cancel);

@@ -16,7 +16,6 @@ internal sealed class OwnQuestionSearch(OwnQuestions own, QuestionBank bank)
 
     /// <summary>Gets the search over a learner's own current questions.</summary>
     /// <param name="learner">The learner, or null before there is one.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<BankSearch> GetForLearner(Guid? learner, CancellationToken cancel = default)
     {
         var questions = await own.Of(learner, cancel);

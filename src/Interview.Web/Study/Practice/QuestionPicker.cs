@@ -43,7 +43,6 @@ internal sealed class QuestionPicker(
 
     /// <summary>Lists the questions that a learner can be asked: the bank's and their own.</summary>
     /// <param name="user">The learner, or null before there is one.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<ImmutableArray<Question>> ListQuestions(Guid? user, CancellationToken cancel = default) =>
         Questions.AddRange(await ownQuestions.Of(user, cancel));
 

@@ -21,7 +21,6 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
     /// <param name="start">Their standing before any answer.</param>
     /// <param name="planMadeAt">When they made their plan.</param>
     /// <param name="own">Their own questions.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<(AnswerSummary Summary, StudyHistory History)> Read(
         Guid user,
         AnswerSummary empty,

@@ -31,7 +31,6 @@ internal sealed partial class AiInterviewer(
     /// <summary>What the interviewer says.</summary>
     /// <param name="round">The round.</param>
     /// <param name="events">What the rules would say.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<NewMockEvent[]> Decide(Round round, NewMockEvent[] events, CancellationToken cancel)
     {
         var proposal = new TurnProposal(round, events);

@@ -62,7 +62,6 @@ internal sealed class OwnQuestionImporter(
     /// <summary>Waits in the queue, then parses a file.</summary>
     /// <param name="visitor">Who waits for it: of a visitor, one file is read at a time.</param>
     /// <param name="file">The file.</param>
-    /// <param name="cancel">Stops it.</param>
     public async Task<ImportPreview> QueueRead(string visitor, ImportFile file, CancellationToken cancel)
     {
         using var late = new CancellationTokenSource(TotalTimeout, time);
