@@ -4,9 +4,9 @@ using System.Runtime.CompilerServices;
 
 namespace Interview.Simulation;
 
-/// <summary>An immutable list that is equal to another when their items are, as states of searches must be.</summary>
-/// <typeparam name="T">The items.</typeparam>
-/// <remarks>An immutable array is equal to another only where both are the same array.</remarks>
+/// <summary>An immutable list with value equality, as model checker states require.</summary>
+/// <typeparam name="T">The item type.</typeparam>
+/// <remarks>By contrast, <c>ImmutableArray</c> compares by reference.</remarks>
 [CollectionBuilder(typeof(Sequence), nameof(Sequence.Of))]
 public readonly struct Sequence<T> : IEquatable<Sequence<T>>, IReadOnlyList<T>
 {
@@ -17,7 +17,7 @@ public readonly struct Sequence<T> : IEquatable<Sequence<T>>, IReadOnlyList<T>
         (_items, Count) = (items, count);
     }
 
-    /// <summary>The items as an array; never the default one.</summary>
+    /// <summary>The items as an array, which is never <c>default</c>.</summary>
     public ImmutableArray<T> Items => _items.IsDefault ? [] : _items;
 
     /// <inheritdoc/>
@@ -27,34 +27,27 @@ public readonly struct Sequence<T> : IEquatable<Sequence<T>>, IReadOnlyList<T>
     public T this[int index] => _items[index];
 
     /// <summary>Whether two lists have equal items in the same order.</summary>
-    /// <param name="left">One list.</param>
-    /// <param name="right">The other.</param>
     public static bool operator ==(Sequence<T> left, Sequence<T> right) => left.Equals(right);
 
     /// <summary>Whether two lists differ.</summary>
-    /// <param name="left">One list.</param>
-    /// <param name="right">The other.</param>
     public static bool operator !=(Sequence<T> left, Sequence<T> right) => !left.Equals(right);
 
-    /// <summary>The items of an array, which is not copied.</summary>
+    /// <summary>Wraps an array without copying it.</summary>
     /// <param name="items">The items in order.</param>
     internal static Sequence<T> Over(ImmutableArray<T> items) => new(items, items.Length);
 
-    /// <summary>The list with one item more at its end.</summary>
-    /// <param name="item">The item.</param>
+    /// <summary>Returns a copy with the item appended.</summary>
     public Sequence<T> Add(T item) => Over(Items.Add(item));
 
-    /// <summary>The list with another item at one place.</summary>
-    /// <param name="index">The place, counted from 0.</param>
+    /// <summary>Returns a copy with the item at an index replaced.</summary>
+    /// <param name="index">The zero-based index.</param>
     /// <param name="item">The new item.</param>
     public Sequence<T> With(int index, T item) => Over(Items.SetItem(index, item));
 
-    /// <summary>The list without the first item equal to a given one.</summary>
-    /// <param name="item">The item.</param>
+    /// <summary>Returns a copy without the first occurrence of an item.</summary>
     public Sequence<T> Without(T item) => Over(Items.Remove(item));
 
-    /// <summary>The place of the first item equal to a given one, counted from 0, or -1.</summary>
-    /// <param name="item">The item.</param>
+    /// <summary>Returns the zero-based index of an item's first occurrence, or -1 if not found.</summary>
     public int IndexOf(T item) => Items.IndexOf(item);
 
     /// <inheritdoc/>
@@ -65,7 +58,7 @@ public readonly struct Sequence<T> : IEquatable<Sequence<T>>, IReadOnlyList<T>
     public override bool Equals(object? obj) => obj is Sequence<T> other && Equals(other);
 
     /// <inheritdoc/>
-    /// <remarks>Only for tables in memory: it is not the same in every process where that of an item is not.</remarks>
+    /// <remarks>For in-memory tables only: it is stable across processes only if the items' hash codes are.</remarks>
     public override int GetHashCode()
     {
         var hash = Count;
@@ -77,7 +70,7 @@ public readonly struct Sequence<T> : IEquatable<Sequence<T>>, IReadOnlyList<T>
         return hash;
     }
 
-    /// <summary>Goes through the items without allocating.</summary>
+    /// <summary>Returns an enumerator that doesn't allocate.</summary>
     public ImmutableArray<T>.Enumerator GetEnumerator() => Items.GetEnumerator();
 
     IEnumerator<T> IEnumerable<T>.GetEnumerator() => ((IEnumerable<T>)Items).GetEnumerator();
@@ -85,23 +78,22 @@ public readonly struct Sequence<T> : IEquatable<Sequence<T>>, IReadOnlyList<T>
     IEnumerator IEnumerable.GetEnumerator() => ((IEnumerable)Items).GetEnumerator();
 }
 
-/// <summary>Makes lists that are equal by value.</summary>
+/// <summary>Creates immutable lists with value equality.</summary>
 public static class Sequence
 {
-    /// <summary>The items of an array, which is not copied.</summary>
+    /// <summary>Wraps an array without copying it.</summary>
     /// <param name="items">The items in order.</param>
-    /// <typeparam name="T">The items.</typeparam>
+    /// <typeparam name="T">The item type.</typeparam>
     public static Sequence<T> Over<T>(ImmutableArray<T> items) => Sequence<T>.Over(items);
 
-    /// <summary>A list of some items.</summary>
+    /// <summary>Creates a sequence from the given items.</summary>
     /// <param name="items">The items in order.</param>
-    /// <typeparam name="T">The items.</typeparam>
+    /// <typeparam name="T">The item type.</typeparam>
     public static Sequence<T> Of<T>(ReadOnlySpan<T> items) => Over<T>([.. items]);
 
-    /// <summary>The same item several times.</summary>
-    /// <param name="count">How often; at least 0.</param>
-    /// <param name="item">The item.</param>
-    /// <typeparam name="T">The items.</typeparam>
+    /// <summary>Creates a sequence that repeats one item.</summary>
+    /// <param name="count">The number of copies; at least 0.</param>
+    /// <typeparam name="T">The item type.</typeparam>
     public static Sequence<T> Repeat<T>(int count, T item) =>
         Over<T>([.. Enumerable.Repeat(item, count)]);
 }

@@ -2,32 +2,30 @@ using System.Globalization;
 
 namespace Interview.Simulation;
 
-/// <summary>Reads a text from left to right; a fault names the place at which it was found.</summary>
-/// <param name="text">The text.</param>
-/// <param name="start">Where to begin, counted from 0.</param>
-/// <param name="line">The number of its first line; null where a text of one line needs no number.</param>
+/// <summary>A forward-only text scanner whose errors include the position.</summary>
+/// <param name="start">The zero-based starting position.</param>
+/// <param name="line">The first line's number, or null to omit line numbers for single-line text.</param>
 internal sealed class TextCursor(string text, int start = 0, int? line = null)
 {
-    /// <summary>How many characters were read.</summary>
+    /// <summary>The zero-based index of the next character.</summary>
     public int Position { get; private set; } = start;
 
-    /// <summary>Whether nothing is left.</summary>
     public bool IsAtEnd => Position >= text.Length;
 
     /// <summary>The next character, or the character 0 at the end.</summary>
     public char Next => IsAtEnd ? '\0' : text[Position];
 
-    /// <summary>What is left.</summary>
+    /// <summary>The unread text.</summary>
     public ReadOnlySpan<char> Rest => text.AsSpan(Math.Min(Position, text.Length));
 
-    /// <summary>Reads so many characters.</summary>
+    /// <summary>Consumes and returns the given number of characters.</summary>
     public string Take(int count)
     {
         Position += count;
         return text[(Position - count)..Position];
     }
 
-    /// <summary>Reads one character if it is the next one.</summary>
+    /// <summary>Consumes the character if it comes next.</summary>
     public bool TryTake(char character)
     {
         var isNext = !IsAtEnd && Next == character;
@@ -35,7 +33,7 @@ internal sealed class TextCursor(string text, int start = 0, int? line = null)
         return isNext;
     }
 
-    /// <summary>Reads a text if it comes next.</summary>
+    /// <summary>Consumes the string if it comes next.</summary>
     public bool TryTake(string expected)
     {
         var isNext = text.AsSpan(Position).StartsWith(expected, StringComparison.Ordinal);
@@ -43,7 +41,7 @@ internal sealed class TextCursor(string text, int start = 0, int? line = null)
         return isNext;
     }
 
-    /// <summary>Reads all characters of a kind; may be none.</summary>
+    /// <summary>Consumes zero or more characters that match a predicate.</summary>
     public string TakeWhile(Func<char, bool> isOfKind)
     {
         var from = Position;
@@ -55,11 +53,11 @@ internal sealed class TextCursor(string text, int start = 0, int? line = null)
         return text[from..Position];
     }
 
-    /// <summary>Passes over blanks within a line, those of web pages too.</summary>
+    /// <summary>Skips white space within a line, including non-breaking spaces.</summary>
     public void SkipBlanks() => TakeWhile(character => char.IsWhiteSpace(character) && character != '\n');
 
-    /// <summary>Reads a word: characters up to a blank or the end of the line.</summary>
-    /// <exception cref="FormatException">There is none.</exception>
+    /// <summary>Reads a word, up to white space, a semicolon, or the end of the text.</summary>
+    /// <exception cref="FormatException">No word follows.</exception>
     public string Word(string expected)
     {
         SkipBlanks();
@@ -67,8 +65,8 @@ internal sealed class TextCursor(string text, int start = 0, int? line = null)
         return word.Length > 0 ? word : throw Fault(expected);
     }
 
-    /// <summary>Reads a whole number.</summary>
-    /// <exception cref="FormatException">There is none, or it is too large.</exception>
+    /// <summary>Reads an integer.</summary>
+    /// <exception cref="FormatException">The integer is missing or too large.</exception>
     public long Whole(string expected)
     {
         var from = Position;
@@ -80,10 +78,10 @@ internal sealed class TextCursor(string text, int start = 0, int? line = null)
             : throw FaultAt(from, expected);
     }
 
-    /// <summary>Says what should stand here.</summary>
+    /// <summary>Creates an exception that says what was expected at the current position.</summary>
     public FormatException Fault(string expected) => FaultAt(Position, expected);
 
-    /// <summary>Says what should stand at a place, counted from 0.</summary>
+    /// <summary>Creates an exception that says what was expected at a zero-based position.</summary>
     public FormatException FaultAt(int position, string expected)
     {
         var found = position >= text.Length

@@ -3,9 +3,8 @@ using System.Globalization;
 namespace Interview.Simulation.Programs;
 
 /// <summary>Runs single statements: pure functions from a state to the next.</summary>
-/// <param name="program">The program.</param>
-/// <param name="counting">What counts as one way of running it.</param>
-/// <param name="speaks">Whether to say what happens; counting millions of steps goes without words.</param>
+/// <param name="counting">How distinct runs are counted.</param>
+/// <param name="speaks">Whether to describe each statement. Off when counting millions of steps.</param>
 internal sealed class StatementRun(ConcurrentProgram program, Counting counting, bool speaks)
 {
     public StatementResult Execute(ProgramState state, int thread, Statement statement) => statement switch
@@ -104,8 +103,8 @@ internal sealed class StatementRun(ConcurrentProgram program, Counting counting,
     }
 
     /// <summary>
-    /// A write statement. PostgreSQL looks for the row among what it sees and comes to a lock only where the guard
-    /// holds there; after a wait it asks the guard again of the newest row. MySQL locks whatever it finds.
+    /// Executes a write. PostgreSQL locks the row only if the guard holds for the visible version, and rechecks the
+    /// latest version after waiting. MySQL locks every row that it finds.
     /// </summary>
     private StatementResult Store(
         ProgramState state, int thread, string variable, Expression value, Condition? guard)

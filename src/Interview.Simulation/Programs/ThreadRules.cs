@@ -1,8 +1,8 @@
 namespace Interview.Simulation.Programs;
 
 /// <summary>
-/// The rules of one thread. A thread is a straight line, so that whether a local is set, a mutex held or a transaction
-/// open is known at every place.
+/// Validates one thread. Threads don't branch, so the assigned locals, held mutexes, and open transaction are known at
+/// every statement.
 /// </summary>
 internal sealed class ThreadRules(ConcurrentProgram program, int thread)
 {

@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Programs;
 
-/// <summary>Runs one turn: the step of a thread, and whatever it lets go on.</summary>
+/// <summary>Runs one turn: a thread's step, and any waiting steps that it unblocks.</summary>
 internal sealed class TurnRun
 {
     private readonly ConcurrentProgram _program;
@@ -20,10 +20,10 @@ internal sealed class TurnRun
         _log = log;
     }
 
-    /// <summary>The thread that holds what the next step of another needs, or null where it can run.</summary>
+    /// <summary>Returns the thread that blocks this thread's next step, or null if it can run.</summary>
     public int? HolderFor(int thread) => Step(thread).Holder;
 
-    /// <summary>Takes a turn and gives the state after it.</summary>
+    /// <summary>Runs a thread's turn and returns the resulting state.</summary>
     public ProgramState Take(int thread)
     {
         var own = _state.Threads[thread];
@@ -42,7 +42,7 @@ internal sealed class TurnRun
         return _state;
     }
 
-    /// <summary>Lets those who wait go on, the longest waiting first, until nobody can.</summary>
+    /// <summary>Resumes waiting threads in FIFO order until none can proceed.</summary>
     private void Serve()
     {
         for (var i = 0; i < _state.Queue.Count; i++)
@@ -57,7 +57,7 @@ internal sealed class TurnRun
         }
     }
 
-    /// <summary>Runs what is due of a thread, until it has to wait.</summary>
+    /// <summary>Runs a thread's pending steps until it blocks.</summary>
     private void Advance(int thread)
     {
         do
@@ -94,7 +94,7 @@ internal sealed class TurnRun
             _state.With(thread, own with { Next = own.Next + 1, Statement = 0 }));
     }
 
-    /// <summary>The rest of the current step of a thread, up to a statement that has to wait.</summary>
+    /// <summary>Runs the rest of a thread's current step, stopping at a statement that blocks.</summary>
     private (ProgramState State, string Text, int? Holder) Step(int thread)
     {
         var (state, texts) = (_state, new List<string>());
@@ -124,7 +124,7 @@ internal sealed class TurnRun
         return (AtNextStep(state, thread), _log is null ? string.Empty : Sentence(texts), null);
     }
 
-    /// <summary>Moves on, unless a compare-and-set has gone back to read again.</summary>
+    /// <summary>Advances to the next step, unless a compare-and-set is retrying its read.</summary>
     private ProgramState AtNextStep(ProgramState state, int thread)
     {
         var (old, own) = (_state.Threads[thread], state.Threads[thread]);
@@ -161,7 +161,7 @@ internal sealed class TurnRun
         state.Threads[thread] is var own
         && (own.End != ThreadEnd.None || own.Next >= _program.Threads[thread].Steps.Length);
 
-    /// <summary>Aborts the highest-numbered thread of each circle of waiting threads.</summary>
+    /// <summary>Aborts the highest-numbered thread in each wait-for cycle.</summary>
     private void BreakDeadlock()
     {
         while (WaitCircle.Find(_state.Threads.Count, WaitsFor) is { } circle)

@@ -1,9 +1,9 @@
 namespace Interview.Simulation.Programs;
 
-/// <summary>Finds threads that wait for each other in a circle.</summary>
+/// <summary>Finds cycles in a wait-for graph.</summary>
 internal static class WaitCircle
 {
-    /// <summary>The threads of a circle, or null where there is none; each waits for one other at most.</summary>
+    /// <summary>Returns the threads in a cycle, or null if there is none. Each waits for at most one other.</summary>
     public static List<int>? Find(int threads, Func<int, int?> waitsFor)
     {
         for (var start = 0; start < threads; start++)

@@ -2,16 +2,17 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Simulation.Traces;
 
-/// <summary>Finds the events of a log without an expression: each line with a vector clock is one.</summary>
+/// <summary>Parses a log without a parser expression: each line with a vector clock is an event.</summary>
 /// <remarks>
-/// Where most clocks stand alone with their process, the text is the line above or below. Otherwise it's the rest of
-/// the line, and the clocks tell whose event it is: of all events that know a process's nth, that one knows least.
+/// If most clocks share a line only with their process name, the event text is the line above or below. Otherwise it's
+/// the rest of the line, and the process is inferred: its nth event has the smallest clock among those with n in its
+/// entry.
 /// </remarks>
 internal static partial class ClockFinder
 {
-    /// <summary>The events, and the numbers of the lines that belong to none.</summary>
+    /// <summary>Returns the events and the numbers of the skipped lines.</summary>
     /// <param name="text">The lines of one run.</param>
-    /// <param name="firstLine">The number of the first one.</param>
+    /// <param name="firstLine">The number of the first line.</param>
     public static (List<LoggedEvent> Events, List<int> Skipped) Find(string text, int firstLine)
     {
         Line[] lines =
@@ -101,7 +102,9 @@ internal static partial class ClockFinder
 
         public string After { get; init; } = "";
 
-        /// <summary>The process, where the line has only it, its clock, and maybe a number before them.</summary>
+        /// <summary>
+        /// The process name if the line has only an optional number, the name, and a clock; otherwise null.
+        /// </summary>
         public string? Host => Clock is not null && string.IsNullOrWhiteSpace(After)
             && Before.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries) is [.., var host] words
             && (words.Length == 1 || (words.Length == 2 && words[0].All(char.IsAsciiDigit)))
@@ -113,7 +116,9 @@ internal static partial class ClockFinder
         public bool Names(string host) =>
             Before.AsSpan(Math.Max(0, Before.Length - 300)).Contains(host, StringComparison.Ordinal);
 
-        /// <summary>What happened: what follows the process and its clock, or else all but the clock.</summary>
+        /// <summary>
+        /// Returns the event text: what follows the process and clock, or else the line without the clock.
+        /// </summary>
         public string Rest(string host) =>
             After.Any(char.IsLetter)
             && Before.TrimEnd().TrimEnd(']', ')', ':').EndsWith(host, StringComparison.Ordinal)

@@ -3,11 +3,10 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Simulation.Traces;
 
-/// <summary>A regular expression as ShiViz takes it, typed by a stranger: it can't run long or take much memory.
-/// </summary>
+/// <summary>An untrusted ShiViz regular expression, run with bounded time and memory.</summary>
 /// <remarks>
-/// The engine looks at its timeout only when it backtracks. What it can do without that is bounded here by the length
-/// of the expression, by the counts of its groups, and by showing it a part of the log at a time.
+/// The regex engine checks its timeout only when it backtracks. Other work is bounded by limiting the pattern's length
+/// and group repetition counts, and by matching one window of the log at a time.
 /// </remarks>
 internal sealed partial class LogExpression
 {
@@ -15,15 +14,14 @@ internal sealed partial class LogExpression
 
     private const int MostRepeats = 1_000;
 
-    /// <summary>A match begins in the first half of what the engine sees, so an event can be this long.</summary>
+    /// <summary>Half the window size. Matches start in the first half, so an event can be this long.</summary>
     private const int Half = 16 * 1024;
 
     private readonly Regex _regex;
     private readonly string _name;
 
-    /// <summary>Reads an expression.</summary>
-    /// <param name="pattern">The expression.</param>
-    /// <param name="name">What messages call it.</param>
+    /// <summary>Validates and compiles a pattern.</summary>
+    /// <param name="name">The expression's name in error messages.</param>
     /// <param name="groups">The named groups that it must have.</param>
     public LogExpression(string pattern, string name, params string[] groups)
     {
@@ -49,12 +47,12 @@ internal sealed partial class LogExpression
         }
     }
 
-    /// <summary>Each match that isn't empty, and where it begins in the text.</summary>
+    /// <summary>Returns each non-empty match with its start index in the text.</summary>
     public IEnumerable<(int Start, Match Match)> Matches(string text, CancellationToken cancel)
     {
         for (var at = 0; at < text.Length;)
         {
-            // The character before tells ^ and \b where they are.
+            // Include the previous character so that ^ and \b match correctly.
             var from = Math.Max(0, at - 1);
             var part = text[from..Math.Min(text.Length, at + (2 * Half))];
             var end = from + part.Length == text.Length ? text.Length : at + Half;
@@ -107,7 +105,7 @@ internal sealed partial class LogExpression
     [GeneratedRegex(@"\)\{(?<least>[0-9]+)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: -1)]
     private static partial Regex CountOfGroup();
 
-    /// <summary>Either could stand between a group and its count.</summary>
+    /// <summary>Matches a comment or the x flag, either of which could separate a group from its quantifier.</summary>
     [GeneratedRegex(@"\(\?(#|[imnsIMNS+-]*[xX])", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: -1)]
     private static partial Regex Comment();
 }

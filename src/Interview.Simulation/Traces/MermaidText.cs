@@ -3,15 +3,14 @@ using System.Text;
 
 namespace Interview.Simulation.Traces;
 
-/// <summary>A trace as a sequence diagram in the language of Mermaid.</summary>
+/// <summary>Exports traces as Mermaid sequence diagrams.</summary>
 /// <remarks>
-/// An arrow in Mermaid is level, so a message stands where it arrives, and its sending is a note unless it arrives at
-/// once. A message that is lost ends in a cross.
+/// Mermaid's arrows are horizontal, so a message is drawn where it arrives. The send appears as a note unless the
+/// message arrives immediately. A lost message ends in a cross.
 /// </remarks>
 public static class MermaidText
 {
-    /// <summary>Writes a trace.</summary>
-    /// <param name="trace">The trace.</param>
+    /// <summary>Formats a trace as a Mermaid sequence diagram.</summary>
     /// <returns>The diagram, each line ended by a line feed.</returns>
     public static string Of(Trace trace)
     {
@@ -60,9 +59,7 @@ public static class MermaidText
         }
     }
 
-    /// <summary>
-    /// The message itself, if its arrival says nothing that an arrow with it doesn't; otherwise null.
-    /// </summary>
+    /// <summary>Returns the message name, or null if the receive event says more than a labeled arrow would.</summary>
     private static string? MessageOf(Trace trace, TraceEvent sent, TraceEvent arrival)
     {
         var (from, to) = (trace.Lanes[sent.Lane].Id, trace.Lanes[arrival.Lane].Id);
@@ -80,7 +77,7 @@ public static class MermaidText
         _ => string.Empty,
     };
 
-    /// <summary>A text without the characters that mean something to Mermaid.</summary>
+    /// <summary>Escapes Mermaid's special characters.</summary>
     private static string Escaped(string text)
     {
         var escaped = new StringBuilder(text.Length);

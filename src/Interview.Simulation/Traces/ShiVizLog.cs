@@ -3,11 +3,11 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Simulation.Traces;
 
-/// <summary>One run of a log with vector clocks, in any layout.</summary>
+/// <summary>One run parsed from a log with vector clocks, in any layout.</summary>
 /// <remarks>
-/// A parser expression is ShiViz's: a regular expression with the groups <c>host</c>, <c>clock</c> and <c>event</c>.
-/// It can also stand in the first line of the log, and the delimiter below it. Without one, each line that has a clock
-/// such as <c>{"A": 2, "B": 1}</c> is an event.
+/// As in ShiViz, a parser expression is a regular expression with the groups <c>host</c>, <c>clock</c> and
+/// <c>event</c>. It can also be the log's first line, with the delimiter on the next. Without an expression, each line
+/// with a clock such as <c>{"A": 2, "B": 1}</c> is an event.
 /// </remarks>
 public sealed class ShiVizLog
 {
@@ -25,23 +25,27 @@ public sealed class ShiVizLog
         (Name, _events, SkippedLines) = (name, found.Events, [.. found.Skipped]);
     }
 
-    /// <summary>What the delimiter's group <c>trace</c> calls the run; empty where it has no name.</summary>
+    /// <summary>The run's name from the delimiter's <c>trace</c> group, or empty if it has none.</summary>
     public string Name { get; }
 
-    /// <summary>How many events it has; at least 1.</summary>
+    /// <summary>The number of events; at least 1.</summary>
     public int EventCount => _events.Count;
 
-    /// <summary>How many processes have events.</summary>
+    /// <summary>The number of processes that have events.</summary>
     public int ProcessCount => _events.Select(one => one.Host).Distinct(StringComparer.Ordinal).Count();
 
-    /// <summary>The numbers, from 1, of the lines that aren't empty and belong to no event.</summary>
+    /// <summary>The one-based numbers of non-empty lines that aren't part of any event.</summary>
     public ImmutableArray<int> SkippedLines { get; }
 
-    /// <summary>Reads the runs of a log.</summary>
+    /// <summary>Parses a log into its runs.</summary>
     /// <param name="text">The log.</param>
     /// <param name="expression">The parser expression, of at most 500 characters; null or blank for none.</param>
-    /// <param name="delimiter">What separates runs; null or blank for lines such as <c>=== Run 2 ===</c>.</param>
-    /// <param name="cancel">Refuses an expression as too slow. One that takes a second for a match is, too.</param>
+    /// <param name="delimiter">
+    /// The pattern that separates runs; null or blank for lines such as <c>=== Run 2 ===</c>.
+    /// </param>
+    /// <param name="cancel">
+    /// When canceled, the expression is rejected as too slow. Each match also times out after a second.
+    /// </param>
     /// <returns>The runs that have events; at least one.</returns>
     /// <exception cref="FormatException">The log or an expression can't be read; the message says why.</exception>
     public static ImmutableArray<ShiVizLog> Read(
@@ -69,14 +73,13 @@ public sealed class ShiVizLog
             : "The expression matches nothing in this log.");
     }
 
-    /// <summary>The events in an order in which causes come first, as <see cref="ShiVizText.Read"/> gives them.
-    /// </summary>
-    /// <exception cref="FormatException">The clocks are impossible; the message says in which line.</exception>
+    /// <summary>Converts the run to a trace in causal order, as <see cref="ShiVizText.Read"/> does.</summary>
+    /// <exception cref="FormatException">The clocks are inconsistent. The message gives the line.</exception>
     public Trace ToTrace() => ShiVizOrder.TraceOf(_events);
 
     private static string? Given(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 
-    /// <summary>Takes the expressions from above a log, and leaves their lines empty.</summary>
+    /// <summary>Extracts the expressions at the top of a log and blanks their lines.</summary>
     private static List<string> TakeExpressions(string[] lines)
     {
         var taken = new List<string>();

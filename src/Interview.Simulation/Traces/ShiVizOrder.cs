@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Traces;
 
-/// <summary>Puts logged events in an order in which causes come first, and finds the causes in the clocks.</summary>
+/// <summary>Sorts logged events into causal order and infers their causes from vector clocks.</summary>
 internal static class ShiVizOrder
 {
     public static Trace TraceOf(List<LoggedEvent> logged)
@@ -67,7 +67,7 @@ internal static class ShiVizOrder
         }
     }
 
-    /// <summary>The events as in the log, but each after all that its clock knows of.</summary>
+    /// <summary>Sorts events causally, preserving log order where possible.</summary>
     private static List<Stamped> Sorted(Stamped[] logged, int lanes)
     {
         Stamped[][] ofLane =
@@ -103,7 +103,7 @@ internal static class ShiVizOrder
         return true;
     }
 
-    /// <summary>The latest event of another process that this event, but not the one before it, knows of.</summary>
+    /// <summary>Returns the index of the latest remote event that this event newly observes, or null.</summary>
     private static int? CauseOf(Stamped one, List<Stamped> order, int[][] places)
     {
         var before = one.Stamp[one.Lane] > 1 ? order[places[one.Lane][one.Stamp[one.Lane] - 2]] : null;

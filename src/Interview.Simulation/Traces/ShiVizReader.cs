@@ -4,13 +4,13 @@ using System.Text;
 namespace Interview.Simulation.Traces;
 
 /// <summary>Reads a ShiViz log line by line.</summary>
-/// <remarks>The process and its clock may stand above the text of each event or, as ShiViz expects, below it.</remarks>
+/// <remarks>The process and clock can appear above each event's text or, as ShiViz expects, below it.</remarks>
 internal sealed class ShiVizReader(string log)
 {
     private readonly string[] _lines = log.ReplaceLineEndings("\n").Split('\n');
     private int _line;
 
-    /// <summary>The events in the order of the log.</summary>
+    /// <summary>Returns the events in log order.</summary>
     public List<LoggedEvent> Read()
     {
         var isLastClock = HasClock(Array.FindLast(_lines, line => !string.IsNullOrWhiteSpace(line)) ?? string.Empty);
@@ -38,11 +38,11 @@ internal sealed class ShiVizReader(string log)
         return events;
     }
 
-    /// <summary>Says what is wrong with a line.</summary>
+    /// <summary>Creates an exception for an error on a line.</summary>
     public static FormatException Fault(int line, string fault) =>
         new(string.Create(CultureInfo.InvariantCulture, $"Line {line}: {fault}"));
 
-    /// <summary>The entries over 0 of a clock that stands alone; TLA+ escapes its quotation marks.</summary>
+    /// <summary>Parses a standalone clock and returns its positive entries. Accepts TLA+'s escaped quotes.</summary>
     public static List<(string Host, int Time)> ClockOf(string text, int line)
     {
         var isEscaped = text.AsSpan().TrimStart("{ \t").StartsWith('\\');
@@ -57,7 +57,7 @@ internal sealed class ShiVizReader(string log)
         }
     }
 
-    /// <summary>Says what is wrong with a line that begins like a process and its clock.</summary>
+    /// <summary>Throws a parse error if an unrecognized line starts like a process and its clock.</summary>
     public static void RefuseBrokenClock(string text, int line)
     {
         if (HasClock(text))
@@ -69,13 +69,13 @@ internal sealed class ShiVizReader(string log)
         }
     }
 
-    /// <summary>As much of a text as a message quotes.</summary>
+    /// <summary>Truncates text for quoting in an error message.</summary>
     public static string Cut(string text) => text.Length <= 60 ? text : $"{text.AsSpan(0, 59)}…";
 
-    /// <summary>Whether a line tells ShiViz how to find events or runs, as GoVector writes it above a log.</summary>
+    /// <summary>Whether a line is a ShiViz expression, which GoVector writes at the top of a log.</summary>
     private static bool IsExpression(string line) => line.Contains("(?<", StringComparison.Ordinal);
 
-    /// <summary>Whether the line is one such as <c>=== Run 2 ===</c>, and not the text of an event.</summary>
+    /// <summary>Whether the line is a delimiter such as <c>=== Run 2 ===</c> rather than event text.</summary>
     private bool IsBetweenRuns(bool isTextFirst) =>
         _lines[_line].Trim() is ['=', '=', '=', .., '=', '=', '='] && !(isTextFirst && IsClockNext());
 

@@ -3,19 +3,18 @@ using System.Text;
 
 namespace Interview.Simulation.Traces;
 
-/// <summary>A trace as a log for ShiViz.</summary>
+/// <summary>Reads and writes traces in the ShiViz log format.</summary>
 /// <remarks>
-/// Two lines an event: the process and its vector clock as JSON, then the text. ShiViz expects the text first, unless
-/// it is given the expression <c>(?&lt;host&gt;\S*) (?&lt;clock&gt;{.*})\n(?&lt;event&gt;.*)</c>; here both are read.
-/// I. Beschastnikh et al., "Visualizing Distributed System Executions", ACM TOSEM 29(2), 2020. A log says nothing of
-/// roles, times, kinds and states, and an event of which its process knows nothing, the loss of a message, has no
-/// clock: those are left out.
+/// Each event takes two lines: the process and its vector clock as JSON, then the text. ShiViz expects the text first
+/// unless given the expression <c>(?&lt;host&gt;\S*) (?&lt;clock&gt;{.*})\n(?&lt;event&gt;.*)</c>; this class reads
+/// both orders. I. Beschastnikh et al., "Visualizing Distributed System Executions", ACM TOSEM 29(2), 2020. The format
+/// omits roles, times, event kinds, and state. It also omits message drops, which no process observes and so have no
+/// clock.
 /// </remarks>
 public static class ShiVizText
 {
-    /// <summary>Writes a trace.</summary>
-    /// <param name="trace">The trace.</param>
-    /// <returns>The log, each line ended by a line feed. Blanks in the names of processes become underscores.</returns>
+    /// <summary>Formats a trace as a ShiViz log.</summary>
+    /// <returns>The log, with LF line endings. White space in process names becomes underscores.</returns>
     public static string Of(Trace trace)
     {
         var text = new StringBuilder();
@@ -32,16 +31,15 @@ public static class ShiVizText
         return text.ToString();
     }
 
-    /// <summary>Reads a log.</summary>
+    /// <summary>Parses a ShiViz log into a trace.</summary>
     /// <param name="text">
-    /// The log of one run. Empty lines between events count for nothing, nor do expressions for ShiViz above them.
+    /// The log of one run. Leading ShiViz expressions and blank lines between events are ignored.
     /// </param>
     /// <returns>
-    /// The events in an order in which causes come first. Where a clock shows news of another process, the event is a
-    /// receipt, and the latest event that it knows of is the sending.
+    /// The events in causal order. An event whose clock advances for another process is a receive, and the latest event
+    /// that it observes is the send.
     /// </returns>
-    /// <exception cref="FormatException">The log is malformed; the message says in which line and column.
-    /// </exception>
+    /// <exception cref="FormatException">The log is malformed. The message gives the line and column.</exception>
     public static Trace Read(string text) => ShiVizOrder.TraceOf(new ShiVizReader(text).Read());
 
     private static string Host(Trace trace, int lane) =>

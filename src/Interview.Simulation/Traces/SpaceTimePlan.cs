@@ -5,7 +5,7 @@ internal sealed class SpaceTimePlan
 {
     private const double MicrosecondsInSecond = 1_000_000;
 
-    /// <summary>A message that arrives nowhere stops at this share of the way to the other lane.</summary>
+    /// <summary>The fraction of the distance to the target lane at which a lost message's arrow stops.</summary>
     private const double ShareOfLostWay = .75;
 
     private readonly Trace _trace;
@@ -48,7 +48,7 @@ internal sealed class SpaceTimePlan
             [.. _trace.Events.Select((_, i) => Label(i))]);
     }
 
-    /// <summary>The places of the events in time: as their times say, but never too near.</summary>
+    /// <summary>Positions events on the time axis by timestamp, keeping the minimum spacing.</summary>
     private double[] Along()
     {
         var along = new double[_trace.Events.Length];
@@ -89,7 +89,9 @@ internal sealed class SpaceTimePlan
         }
     }
 
-    /// <summary>Nobody knows yet where these go, so they end beside their own lane.</summary>
+    /// <summary>
+    /// Returns arrows for in-flight messages. Their targets are unknown, so they end near the sender.
+    /// </summary>
     private IEnumerable<MessageArrow> UnderWay()
     {
         var caused = _trace.Events.Select(happened => happened.Cause).OfType<int>().ToHashSet();
@@ -137,7 +139,7 @@ internal sealed class SpaceTimePlan
             At(end, Across(lane ?? (_trace.Lanes.Length - 1))));
     }
 
-    /// <summary>Beside the event where time goes down; otherwise below the lanes, each one a line lower.</summary>
+    /// <summary>Places a label beside its event if time runs down; otherwise on its own line below the lanes.</summary>
     private LabelBox Label(int index)
     {
         var corner = _options.IsTimeToTheRight

@@ -3,12 +3,12 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Traces;
 
-/// <summary>What happened in one run: all that a picture, a text or an export of it needs.</summary>
+/// <summary>The processes and events of one run, with everything needed to draw or export it.</summary>
 /// <param name="Lanes">The processes, in the order in which to draw them.</param>
 /// <param name="Events">The events in the order in which they happened.</param>
 public sealed record Trace(ImmutableArray<Lane> Lanes, ImmutableArray<TraceEvent> Events)
 {
-    /// <summary>A digest of every lane and event: equal traces have equal digests, in every process.</summary>
+    /// <summary>A hash of all lanes and events that is stable across processes.</summary>
     public ulong Digest
     {
         get
@@ -29,7 +29,7 @@ public sealed record Trace(ImmutableArray<Lane> Lanes, ImmutableArray<TraceEvent
     }
 }
 
-/// <summary>A process of a run.</summary>
+/// <summary>A process in a trace, drawn as one timeline.</summary>
 /// <param name="Id">A short name, such as <c>S1</c>.</param>
 /// <param name="Role">What the process is, such as "replica".</param>
 public sealed record Lane(string Id, string Role);

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Traces;
 
-/// <summary>Writes a trace event by event and keeps the vector clocks.</summary>
+/// <summary>Builds a trace one event at a time, maintaining vector clocks.</summary>
 /// <remarks>F. Mattern, "Virtual Time and Global States of Distributed Systems", 1989, section 4.</remarks>
 public sealed class TraceBuilder
 {
@@ -20,16 +20,16 @@ public sealed class TraceBuilder
         Array.Fill(_clocks, [.. new int[lanes.Length]]);
     }
 
-    /// <summary>The virtual time of the events to come, in microseconds; null in a run without time.</summary>
+    /// <summary>The virtual time of subsequent events, in microseconds, or null in an untimed run.</summary>
     public long? AtMicroseconds { get; set; }
 
-    /// <summary>Adds an event that no message causes.</summary>
+    /// <summary>Adds an event other than a message receive or drop.</summary>
     /// <param name="lane">The index of the lane.</param>
-    /// <param name="kind">What sort of event it is; a receipt and a loss have methods of their own.</param>
+    /// <param name="kind">The event kind. Receives and drops have their own methods.</param>
     /// <param name="text">What happened, as a sentence.</param>
-    /// <param name="changes">What of the lane's state has another value from now on.</param>
-    /// <returns>The index of the event, to name it as a cause.</returns>
-    /// <exception cref="ArgumentException">A receipt or a loss, which need their sending.</exception>
+    /// <param name="changes">The lane's state variables that the event changes.</param>
+    /// <returns>The index of the event, for use as a later event's cause.</returns>
+    /// <exception cref="ArgumentException">The kind is a receive or drop, which requires a send event.</exception>
     public int Add(int lane, TraceEventKind kind, string text, params ImmutableArray<StateChange> changes)
     {
         if (kind is TraceEventKind.Receive or TraceEventKind.Drop)
@@ -42,22 +42,22 @@ public sealed class TraceBuilder
         return Add(lane, kind, text, cause: null, heard: [], changes);
     }
 
-    /// <summary>Adds the receipt of a message.</summary>
+    /// <summary>Adds a receive event for a previously sent message.</summary>
     /// <param name="lane">The index of the lane that receives.</param>
     /// <param name="sending">The index of the event that sent the message.</param>
     /// <param name="text">What happened, as a sentence.</param>
-    /// <param name="changes">What of the lane's state has another value from now on.</param>
+    /// <param name="changes">The lane's state variables that the event changes.</param>
     /// <returns>The index of the event.</returns>
-    /// <exception cref="ArgumentOutOfRangeException">The cause is no earlier sending.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The index doesn't refer to an earlier send event.</exception>
     public int Receive(int lane, int sending, string text, params ImmutableArray<StateChange> changes) =>
         Add(lane, TraceEventKind.Receive, text, sending, SentBy(sending).Stamp.AsSpan(), changes);
 
-    /// <summary>Adds the loss of a message; the lane learns nothing from it.</summary>
-    /// <param name="lane">The index of the lane that will not get it.</param>
+    /// <summary>Adds a drop event for a lost message. The recipient's clock doesn't change.</summary>
+    /// <param name="lane">The lane index of the intended recipient.</param>
     /// <param name="sending">The index of the event that sent the message.</param>
     /// <param name="text">What happened, as a sentence.</param>
     /// <returns>The index of the event.</returns>
-    /// <exception cref="ArgumentOutOfRangeException">The cause is no earlier sending.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The index doesn't refer to an earlier send event.</exception>
     public int Drop(int lane, int sending, string text)
     {
         SentBy(sending);
@@ -68,7 +68,7 @@ public sealed class TraceBuilder
         return _events.Count - 1;
     }
 
-    /// <summary>A builder with the same events, for a run that forks.</summary>
+    /// <summary>Returns an independent copy of this builder, for forking a run.</summary>
     public TraceBuilder Copy()
     {
         var copy = new TraceBuilder(_lanes) { AtMicroseconds = AtMicroseconds };
@@ -77,7 +77,7 @@ public sealed class TraceBuilder
         return copy;
     }
 
-    /// <summary>The trace of all events added.</summary>
+    /// <summary>Returns a trace of the events added so far.</summary>
     public Trace Build() => new(_lanes, _events.ToImmutable());
 
     /// <summary>Gives the latest event its <see cref="TraceEvent.Name"/>.</summary>
@@ -106,7 +106,7 @@ public sealed class TraceBuilder
         return _events.Count - 1;
     }
 
-    /// <summary>Moves the clock of a lane on, after it has taken over what it heard in a message.</summary>
+    /// <summary>Merges a received clock into the lane's clock, then increments the lane's own entry.</summary>
     private void Tick(int lane, ReadOnlySpan<int> heard)
     {
         var clock = _clocks[lane].AsSpan().ToArray();

@@ -1,9 +1,9 @@
 namespace Interview.Simulation.Traces;
 
-/// <summary>Adds words to a trace that a driver has written.</summary>
+/// <summary>Adds events to a completed trace.</summary>
 internal static class TraceEnding
 {
-    /// <summary>The trace with one event more on a lane, which no message causes.</summary>
+    /// <summary>Returns the trace with an event appended to a lane. The event has no cause.</summary>
     public static Trace With(this Trace trace, int lane, TraceEventKind kind, string text)
     {
         var last = trace.Events.LastOrDefault(happened => happened.Lane == lane);
@@ -15,14 +15,11 @@ internal static class TraceEnding
         return trace with { Events = trace.Events.Add(ending) };
     }
 
-    /// <summary>
-    /// The trace with a violation on the lane of the event before it; on the first lane if there is none.
-    /// </summary>
-    /// <param name="trace">The trace.</param>
-    /// <param name="index">The index that the violation is to have.</param>
+    /// <summary>Inserts a violation on the preceding event's lane, or on the first lane at index 0.</summary>
+    /// <param name="index">The index at which to insert the violation.</param>
     /// <param name="text">What is broken, as a sentence.</param>
     /// <remarks>
-    /// The clock of the lane goes on by one, and so does what later events know of it: they knew the event before.
+    /// The lane's clock advances by one, and the vector clocks of later events are adjusted to match.
     /// </remarks>
     public static Trace WithViolation(this Trace trace, int index, string text)
     {

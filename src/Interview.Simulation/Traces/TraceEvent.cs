@@ -5,23 +5,23 @@ namespace Interview.Simulation.Traces;
 
 /// <summary>One event of a run.</summary>
 /// <param name="Lane">The index of the lane on which it happened.</param>
-/// <param name="Kind">What sort of event it is.</param>
+/// <param name="Kind">The event kind.</param>
 /// <param name="Text">What happened, as a sentence.</param>
 /// <param name="Cause">
-/// The index of the event that caused it (the sending of a received or lost message, the setting of a timer), or null.
+/// The index of the causing event (a message's send, or the event that set a timer), or null.
 /// </param>
-/// <param name="Stamp">The vector clock after the event, one entry a lane.</param>
+/// <param name="Stamp">The vector clock after the event, with one entry per lane.</param>
 public sealed record TraceEvent(int Lane, TraceEventKind Kind, string Text, int? Cause, ImmutableArray<int> Stamp)
 {
-    /// <summary>What of the lane's state has another value after the event; mostly empty.</summary>
+    /// <summary>The lane's state variables that this event changed; usually empty.</summary>
     public ImmutableArray<StateChange> Changes { get; init; } = [];
 
-    /// <summary>When it happened, in microseconds of virtual time; null in a run without time.</summary>
+    /// <summary>The event's virtual time in microseconds, or null in an untimed run.</summary>
     public long? AtMicroseconds { get; init; }
 
     /// <summary>
-    /// What the lane does here, in a few words that stay when the sentence changes, such as <c>takes over</c>; mostly
-    /// null. A story points at the event with them. They are no part of a digest.
+    /// An optional short label, such as <c>takes over</c>, that stays stable when the text is reworded. Stories use it
+    /// to refer to the event. It isn't part of the digest.
     /// </summary>
     public string? Name { get; init; }
 
@@ -41,48 +41,48 @@ public sealed record TraceEvent(int Lane, TraceEventKind Kind, string Text, int?
     }
 }
 
-/// <summary>A variable of a process and the value that it has from now on.</summary>
-/// <param name="Variable">Its name, such as <c>term</c>.</param>
-/// <param name="Value">The value as a text, such as <c>2</c>.</param>
+/// <summary>A new value for one of a process's state variables.</summary>
+/// <param name="Variable">The variable name, such as <c>term</c>.</param>
+/// <param name="Value">The new value as text, such as <c>2</c>.</param>
 public sealed record StateChange(string Variable, string Value);
 
-/// <summary>The sorts of events. The numbers stand in digests: new sorts are added at the end.</summary>
+/// <summary>The kinds of trace events. Digests include the numeric values, so add new kinds at the end.</summary>
 public enum TraceEventKind
 {
     /// <summary>A step within one process.</summary>
     Local,
 
-    /// <summary>A message leaves.</summary>
+    /// <summary>A message is sent.</summary>
     Send,
 
-    /// <summary>A message arrives; its cause is the sending.</summary>
+    /// <summary>A message is received. The cause is the send event.</summary>
     Receive,
 
-    /// <summary>A process stops.</summary>
+    /// <summary>A process crashes.</summary>
     Crash,
 
-    /// <summary>The run breaks a promise here.</summary>
+    /// <summary>An invariant is violated.</summary>
     Violation,
 
-    /// <summary>A process that had crashed runs again, with what it had stored durably.</summary>
+    /// <summary>A crashed process restarts with its durable state.</summary>
     Restart,
 
-    /// <summary>A message is lost; its cause is the sending, and its lane the one that will not get it.</summary>
+    /// <summary>A message is lost. The cause is the send event, and the lane is the intended recipient.</summary>
     Drop,
 
     /// <summary>A timer fires.</summary>
     Timer,
 
-    /// <summary>A link or several are cut.</summary>
+    /// <summary>One or more network links are cut.</summary>
     Partition,
 
-    /// <summary>Cut links work again.</summary>
+    /// <summary>A network partition heals.</summary>
     Heal,
 
     /// <summary>A process stops for a while without knowing it.</summary>
     Pause,
 
-    /// <summary>A paused process goes on.</summary>
+    /// <summary>A paused process resumes.</summary>
     Resume,
 
     /// <summary>A client begins an operation.</summary>

@@ -2,17 +2,16 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Traces;
 
-/// <summary>Adds whole messages to a trace.</summary>
+/// <summary>Adds pairs of send and receive events to a trace.</summary>
 internal static class TraceMessages
 {
-    /// <summary>Adds a message that arrives: the sending, and right after it the receipt.</summary>
-    /// <param name="trace">The trace.</param>
+    /// <summary>Adds a send event followed immediately by its receive event.</summary>
     /// <param name="from">The index of the lane that sends.</param>
     /// <param name="to">The index of the lane that receives.</param>
-    /// <param name="sending">What is sent, as a sentence.</param>
-    /// <param name="receipt">What it leads to, as a sentence.</param>
-    /// <param name="changes">What of the receiving lane's state has another value from now on.</param>
-    /// <returns>The index of the receipt.</returns>
+    /// <param name="sending">The text of the send event.</param>
+    /// <param name="receipt">The text of the receive event.</param>
+    /// <param name="changes">The receiver's state variables that the message changes.</param>
+    /// <returns>The index of the receive event.</returns>
     public static int Deliver(
         this TraceBuilder trace,
         int from,

@@ -2,11 +2,10 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Traces;
 
-/// <summary>What a viewer asks of a trace.</summary>
+/// <summary>Extension methods for inspecting and comparing traces.</summary>
 public static class TraceQueries
 {
-    /// <summary>The index of the first event that breaks a promise, or null.</summary>
-    /// <param name="trace">The trace.</param>
+    /// <summary>Returns the index of the first violation event, or null if there is none.</summary>
     public static int? FirstViolation(this Trace trace)
     {
         for (var i = 0; i < trace.Events.Length; i++)
@@ -20,10 +19,9 @@ public static class TraceQueries
         return null;
     }
 
-    /// <summary>The state of every lane after an event, as far as the events tell.</summary>
-    /// <param name="trace">The trace.</param>
+    /// <summary>Reconstructs every lane's state after an event from the recorded changes.</summary>
     /// <param name="last">The index of the event; -1 for the state before the first.</param>
-    /// <returns>For each lane its variables in the order in which they first changed, with their values.</returns>
+    /// <returns>Each lane's variables and values, in the order they first changed.</returns>
     /// <exception cref="ArgumentOutOfRangeException">There is no such event.</exception>
     public static ImmutableArray<ImmutableArray<StateChange>> StateAfter(this Trace trace, int last)
     {
@@ -48,12 +46,10 @@ public static class TraceQueries
         return [.. lanes.Select(lane => lane.ToImmutableArray())];
     }
 
-    /// <summary>Where two traces part.</summary>
-    /// <param name="trace">One trace.</param>
-    /// <param name="other">The other one.</param>
+    /// <summary>Returns the index of the first event at which two traces differ.</summary>
     /// <returns>
-    /// The number of events at their beginning that are the same on the same lanes; null where the traces are equal.
-    /// Stamps are not compared, as they follow from the rest.
+    /// The length of the common prefix, or null if the traces are equal. Vector clocks aren't compared, because they
+    /// are derived from the other fields.
     /// </returns>
     public static int? FirstDifference(this Trace trace, Trace other)
     {

@@ -2,18 +2,17 @@ using System.Globalization;
 
 namespace Interview.Simulation.Traces;
 
-/// <summary>A trace as a plain text, one event a line: what a reader follows and a test compares.</summary>
+/// <summary>Formats traces as plain text, one event per line, for reading and for test comparisons.</summary>
 /// <remarks>
-/// The columns are the number of the event (from 1), its time if it has one, the process, what sort of event it is
-/// (with the number of its cause), the sentence, and in braces what of the state is new.
+/// The columns are the one-based event number, the time if any, the process, the event kind (with its cause's number),
+/// the text, and state changes in braces.
 /// </remarks>
 public static class TraceText
 {
     private const decimal MicrosecondsInSecond = 1_000_000;
 
-    /// <summary>Writes a trace.</summary>
-    /// <param name="trace">The trace.</param>
-    /// <returns>One line an event, each ended by a line feed.</returns>
+    /// <summary>Formats a trace as aligned plain text.</summary>
+    /// <returns>One line per event, each ending in a line feed.</returns>
     public static string Of(Trace trace)
     {
         string[][] rows = [.. trace.Events.Select((_, i) => Columns(trace, i))];
@@ -23,8 +22,7 @@ public static class TraceText
         return string.Concat(rows.Select(row => $"{Line(row, widths)}\n"));
     }
 
-    /// <summary>What sort of event it is, with its cause, such as <c>receive 3</c>.</summary>
-    /// <param name="happened">The event.</param>
+    /// <summary>Formats an event's kind and cause, such as <c>receive 3</c>.</summary>
     private static string Sort(TraceEvent happened)
     {
         var sort = happened.Kind.ToString().ToLowerInvariant();
