@@ -4,9 +4,11 @@ using System.Runtime.InteropServices;
 namespace Interview.Simulation.Clocks;
 
 /// <summary>
-/// Which events of a script happened before which, from the arrows of the script alone, without any clock.
+/// The happened-before relation of a script's events, derived from program order and messages without any clock.
 /// </summary>
-/// <remarks>L. Lamport, CACM 21(7), 1978, "The Partial Ordering": the definition that clocks are measured by.</remarks>
+/// <remarks>
+/// L. Lamport, CACM 21(7), 1978, "The Partial Ordering": the definition that logical clocks are checked against.
+/// </remarks>
 public sealed class CausalOrder
 {
     private readonly ImmutableArray<ImmutableHashSet<int>> _pasts;
@@ -16,29 +18,28 @@ public sealed class CausalOrder
         _pasts = pasts;
     }
 
-    /// <summary>All pairs of events, each once, in the order of the script.</summary>
+    /// <summary>Every pair of events with its causal order, listed once, in script order.</summary>
     public IEnumerable<EventPair> Pairs =>
         from second in Enumerable.Range(0, _pasts.Length)
         from first in Enumerable.Range(0, second)
         orderby first, second
         select new EventPair(first, second, Compare(first, second));
 
-    /// <summary>Follows the arrows of a script.</summary>
-    /// <param name="script">The script.</param>
+    /// <summary>Computes the happened-before relation for a script.</summary>
     public static CausalOrder Of(EventScript script) => new(script.Stamps<ImmutableHashSet<int>>(
         _ => [],
         (index, before) => before.Add(index),
         (index, before, sent) => before.Union(sent).Add(index)));
 
     /// <summary>Whether an event happened before another and may have influenced it.</summary>
-    /// <param name="first">The index of the one.</param>
-    /// <param name="second">The index of the other.</param>
+    /// <param name="first">The index of the first event.</param>
+    /// <param name="second">The index of the second event.</param>
     /// <exception cref="ArgumentOutOfRangeException">There is no such event.</exception>
     public bool Precedes(int first, int second) => Compare(first, second) == Causality.Before;
 
-    /// <summary>How two events stand to each other.</summary>
-    /// <param name="first">The index of the one.</param>
-    /// <param name="second">The index of the other.</param>
+    /// <summary>Determines whether the first event is before, after, equal to, or concurrent with the second.</summary>
+    /// <param name="first">The index of the first event.</param>
+    /// <param name="second">The index of the second event.</param>
     /// <exception cref="ArgumentOutOfRangeException">There is no such event.</exception>
     public Causality Compare(int first, int second)
     {
@@ -60,9 +61,9 @@ public sealed class CausalOrder
     }
 }
 
-/// <summary>Two events and how they stand to each other.</summary>
+/// <summary>Two events and their causal relationship.</summary>
 /// <param name="First">The index of the event written first.</param>
 /// <param name="Second">The index of the event written later.</param>
-/// <param name="Order">How the first stands to the second.</param>
+/// <param name="Order">The first event's causal order relative to the second.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct EventPair(int First, int Second, Causality Order);

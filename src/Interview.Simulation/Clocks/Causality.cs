@@ -1,13 +1,13 @@
 namespace Interview.Simulation.Clocks;
 
-/// <summary>How two events, or two versions, stand in the order of cause and effect.</summary>
+/// <summary>The causal (happened-before) relationship between two events or versions.</summary>
 /// <remarks>
 /// L. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", CACM 21(7), 1978, "The Partial
 /// Ordering".
 /// </remarks>
 public enum Causality
 {
-    /// <summary>They are the same, or have seen the same.</summary>
+    /// <summary>The two are identical, or have the same causal history.</summary>
     Equal,
 
     /// <summary>The first happened before the second and may have influenced it.</summary>

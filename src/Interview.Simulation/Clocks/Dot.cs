@@ -2,9 +2,9 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Clocks;
 
-/// <summary>One update, named by the node that made it and its number there: no two updates share a dot.</summary>
-/// <param name="Node">The number of the node.</param>
-/// <param name="Counter">How many updates this node had made, this one included; from 1.</param>
+/// <summary>A unique ID for an update: the originating node and its sequence number on that node.</summary>
+/// <param name="Node">The node ID.</param>
+/// <param name="Counter">The update's one-based sequence number on the node.</param>
 /// <remarks>
 /// N. Preguiça, C. Baquero, P. S. Almeida, V. Fonte, R. Gonçalves, "Dotted Version Vectors: Logical Clocks for
 /// Optimistic Replication", 2010.
@@ -12,24 +12,16 @@ namespace Interview.Simulation.Clocks;
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct Dot(int Node, long Counter) : IComparable<Dot>
 {
-    /// <summary>Whether one dot stands first in the order by node and number.</summary>
-    /// <param name="left">One dot.</param>
-    /// <param name="right">The other.</param>
+    /// <summary>Whether the left dot sorts before the right, by node and then counter.</summary>
     public static bool operator <(Dot left, Dot right) => left.CompareTo(right) < 0;
 
-    /// <summary>Whether one dot stands last in the order by node and number.</summary>
-    /// <param name="left">One dot.</param>
-    /// <param name="right">The other.</param>
+    /// <summary>Whether the left dot sorts after the right, by node and then counter.</summary>
     public static bool operator >(Dot left, Dot right) => left.CompareTo(right) > 0;
 
-    /// <summary>Whether one dot stands first, or both are the same.</summary>
-    /// <param name="left">One dot.</param>
-    /// <param name="right">The other.</param>
+    /// <summary>Whether the left dot sorts before or equals the right.</summary>
     public static bool operator <=(Dot left, Dot right) => left.CompareTo(right) <= 0;
 
-    /// <summary>Whether one dot stands last, or both are the same.</summary>
-    /// <param name="left">One dot.</param>
-    /// <param name="right">The other.</param>
+    /// <summary>Whether the left dot sorts after or equals the right.</summary>
     public static bool operator >=(Dot left, Dot right) => left.CompareTo(right) >= 0;
 
     /// <inheritdoc/>

@@ -3,13 +3,13 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Clocks;
 
 /// <summary>
-/// What some processes do, written in one line, such as <c>P1: a, b(send m); P2: c(receive m), d</c>.
+/// A one-line description of processes and their events, such as <c>P1: a, b(send m); P2: c(receive m), d</c>.
 /// </summary>
 /// <remarks>
-/// The events of a process happen in the order written, a receipt after its sending, and nothing else is said about
-/// time. A message has one sending and any number of receipts; without a receipt it is lost. <c>a@10</c> gives what the
-/// clock of the process shows; <c>P1 from (10,0):</c> gives a process a hybrid clock to start with; <c>b(receive
-/// (9,5))</c> receives a message with this hybrid stamp from outside.
+/// Each process's events happen in the order written, and a receive follows its send. No other order is implied. A
+/// message has one send and any number of receives; with none, it is lost. <c>a@10</c> sets the physical clock reading,
+/// <c>P1 from (10,0):</c> sets a process's initial hybrid clock, and <c>b(receive (9,5))</c> receives an external
+/// message with that hybrid timestamp.
 /// </remarks>
 public sealed class EventScript
 {
@@ -31,23 +31,23 @@ public sealed class EventScript
         Execution = [.. InOrderOfCause(read.Events)];
     }
 
-    /// <summary>The processes as written.</summary>
+    /// <summary>The processes, in script order.</summary>
     public ImmutableArray<ScriptProcess> Processes { get; }
 
-    /// <summary>The events as written: process after process.</summary>
+    /// <summary>The events in script order, grouped by process.</summary>
     public ImmutableArray<ScriptEvent> Events { get; }
 
-    /// <summary>For each event the index of the sending of the message that it receives, or null.</summary>
+    /// <summary>For each event, the index of the matching send if it is a receive; otherwise null.</summary>
     public ImmutableArray<int?> Sendings { get; }
 
-    /// <summary>The indexes of all events in one order in which they can happen; the processes take turns.</summary>
+    /// <summary>The event indexes in one valid execution order, scheduling processes round-robin.</summary>
     public ImmutableArray<int> Execution { get; }
 
-    /// <summary>Reads a script.</summary>
+    /// <summary>Parses an event script.</summary>
     /// <param name="text">The script.</param>
     /// <exception cref="FormatException">
-    /// The text is no script, uses a name twice, receives what is never sent, or receives before it can be sent. The
-    /// message begins with the number of the character, counted from 1.
+    /// The text is malformed, repeats a name, or receives a message that is never sent or can't have been sent yet. The
+    /// error message starts with the one-based character position.
     /// </exception>
     public static EventScript Parse(string text)
     {
@@ -56,14 +56,15 @@ public sealed class EventScript
         return new EventScript(reader);
     }
 
-    /// <summary>Gives every event a stamp, from the stamps of what happened directly before it.</summary>
-    /// <typeparam name="T">A stamp.</typeparam>
-    /// <param name="start">The clock before the first event of a process, from the index of the process.</param>
+    /// <summary>Computes each event's timestamp using custom clock rules.</summary>
+    /// <typeparam name="T">The timestamp type.</typeparam>
+    /// <param name="start">Returns a process's initial clock, given its index.</param>
     /// <param name="tick">
-    /// The stamp of an event without a message of the script to receive, from its index and the stamp before it.
+    /// Returns the timestamp of an event that receives no message from the script, given its index and the previous
+    /// timestamp.
     /// </param>
     /// <param name="receive">
-    /// The stamp of a receipt, from its index, the stamp before it and that of the sending.
+    /// Returns a receive's timestamp, given its index, the previous timestamp, and the send's.
     /// </param>
     /// <returns>One stamp for each event, in the order of <see cref="Events"/>.</returns>
     public ImmutableArray<T> Stamps<T>(Func<int, T> start, Func<int, T, T> tick, Func<int, T, T, T> receive)

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Clocks;
 
-/// <summary>Reads the text form of an event script from left to right.</summary>
+/// <summary>Parses the text of an event script.</summary>
 /// <remarks>
 /// script = process { ";" process }; process = name [ "from" stamp ] ":" event { "," event };
 /// event = name [ "@" number ] [ "(" ( "send" name | "receive" ( name | stamp ) ) ")" ];

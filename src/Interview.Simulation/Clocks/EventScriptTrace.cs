@@ -3,18 +3,17 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Clocks;
 
-/// <summary>Tells an event script as a run; the vector stamps of the trace are those of the script.</summary>
+/// <summary>Converts event scripts to traces with the same vector clocks.</summary>
 public static class EventScriptTrace
 {
-    /// <summary>The run of a script, with Lamport's numbers as state.</summary>
-    /// <param name="script">The script.</param>
+    /// <summary>Converts a script to a trace, with Lamport timestamps as process state.</summary>
     public static Trace Of(EventScript script)
     {
         var lamport = ScriptClocks.Lamport(script);
         return Begin(script, index => [new StateChange("L", $"{lamport[index]}")]).Build();
     }
 
-    /// <summary>The same with any state, to be continued.</summary>
+    /// <summary>Returns a builder that holds the script's events with custom state changes.</summary>
     internal static TraceBuilder Begin(EventScript script, Func<int, ImmutableArray<StateChange>> changes)
     {
         var trace = new TraceBuilder([.. script.Processes.Select(process => new Lane(process.Name, "process"))]);

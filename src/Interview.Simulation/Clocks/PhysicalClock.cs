@@ -1,10 +1,9 @@
 namespace Interview.Simulation.Clocks;
 
-/// <summary>A clock of a machine that is a fixed amount ahead of true time, or behind it.</summary>
-/// <param name="Skew">How far it is ahead; negative where it is behind. In the unit of the time it reads.</param>
+/// <summary>A physical clock with a fixed offset from true time.</summary>
+/// <param name="Skew">The offset in the clock's time unit: positive if ahead, negative if behind.</param>
 public readonly record struct PhysicalClock(long Skew)
 {
-    /// <summary>What the clock shows.</summary>
-    /// <param name="trueTime">The true time.</param>
+    /// <summary>Returns the clock's reading at a given true time.</summary>
     public long Read(long trueTime) => checked(trueTime + Skew);
 }

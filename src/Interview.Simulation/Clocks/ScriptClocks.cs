@@ -2,11 +2,10 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Clocks;
 
-/// <summary>The stamps that the clocks of this library give the events of a script.</summary>
+/// <summary>Computes Lamport, vector, and hybrid timestamps for a script's events.</summary>
 public static class ScriptClocks
 {
-    /// <summary>Lamport's numbers, one for each event.</summary>
-    /// <param name="script">The script.</param>
+    /// <summary>Returns each event's Lamport timestamp.</summary>
     public static ImmutableArray<long> Lamport(EventScript script) =>
     [
         .. script.Stamps<LamportClock>(
@@ -16,15 +15,14 @@ public static class ScriptClocks
             .Select(clock => clock.Time),
     ];
 
-    /// <summary>Vector clocks, one for each event.</summary>
-    /// <param name="script">The script.</param>
+    /// <summary>Returns each event's vector clock.</summary>
     public static ImmutableArray<VectorClock> Vectors(EventScript script) => script.Stamps(
         _ => VectorClock.Zero(script.Processes.Length),
         (index, before) => before.Tick(script.Events[index].Process),
         (index, before, sent) => before.Receive(script.Events[index].Process, sent));
 
-    /// <summary>Hybrid stamps, one for each event.</summary>
-    /// <param name="script">The script; an event without a reading finds the physical clock at 0.</param>
+    /// <summary>Returns each event's hybrid logical clock timestamp.</summary>
+    /// <param name="script">The script. Missing physical clock readings default to 0.</param>
     public static ImmutableArray<HybridTime> Hybrid(EventScript script) => script.Stamps(
         process => script.Processes[process].Start,
         (index, before) => script.Events[index] switch

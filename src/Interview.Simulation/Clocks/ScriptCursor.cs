@@ -2,27 +2,27 @@ using System.Globalization;
 
 namespace Interview.Simulation.Clocks;
 
-/// <summary>A place in a text that is read from left to right; blanks are skipped before everything.</summary>
+/// <summary>A forward-only scanner that skips white space before each token.</summary>
 internal sealed class ScriptCursor(string text)
 {
     private int _next;
 
     public bool IsAtEnd => SkipBlanks() == text.Length;
 
-    /// <summary>An error at a place of the text.</summary>
+    /// <summary>Creates a parse exception for a position in the text.</summary>
     /// <param name="position">The index of the character; the message counts from 1.</param>
-    /// <param name="what">What is wrong with it.</param>
+    /// <param name="what">The error description.</param>
     public static FormatException Fault(int position, string what) =>
         new(string.Create(CultureInfo.InvariantCulture, $"Character {position + 1}: {what}"));
 
-    /// <summary>An error at the next character: something else was expected there.</summary>
+    /// <summary>Creates an exception that says what was expected at the next character.</summary>
     public FormatException Expected(string what)
     {
         var found = IsAtEnd ? "the end" : $"\"{text[_next]}\"";
         return Fault(_next, $"expected {what}, found {found}.");
     }
 
-    /// <summary>Moves to the next character that is no blank, and says its index.</summary>
+    /// <summary>Skips white space and returns the new position.</summary>
     public int SkipBlanks()
     {
         while (_next < text.Length && char.IsWhiteSpace(text[_next]))
@@ -54,7 +54,7 @@ internal sealed class ScriptCursor(string text)
         }
     }
 
-    /// <summary>Takes a word of the language; a name that only begins like it stays.</summary>
+    /// <summary>Consumes a keyword, unless it is only the prefix of a longer name.</summary>
     public bool TakesWord(string word)
     {
         var end = SkipBlanks() + word.Length;

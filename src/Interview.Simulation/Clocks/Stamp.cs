@@ -2,31 +2,23 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Clocks;
 
-/// <summary>A time, and the node whose clock gave it: with the node as tie-break all stamps are in one order.</summary>
+/// <summary>A timestamp with a node ID as a tiebreaker, which gives a total order.</summary>
 /// <param name="Time">The time, in whatever unit the clock counts.</param>
-/// <param name="Node">The number of the node; the higher one is the later among equal times.</param>
+/// <param name="Node">The node ID. For equal times, the higher ID is later.</param>
 /// <remarks>L. Lamport, CACM 21(7), 1978, "Ordering the Events Totally".</remarks>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct Stamp(long Time, int Node) : IComparable<Stamp>
 {
-    /// <summary>Whether one stamp comes first.</summary>
-    /// <param name="left">One stamp.</param>
-    /// <param name="right">The other.</param>
+    /// <summary>Whether the left timestamp is earlier than the right.</summary>
     public static bool operator <(Stamp left, Stamp right) => left.CompareTo(right) < 0;
 
-    /// <summary>Whether one stamp comes last.</summary>
-    /// <param name="left">One stamp.</param>
-    /// <param name="right">The other.</param>
+    /// <summary>Whether the left timestamp is later than the right.</summary>
     public static bool operator >(Stamp left, Stamp right) => left.CompareTo(right) > 0;
 
-    /// <summary>Whether one stamp comes first, or both are the same.</summary>
-    /// <param name="left">One stamp.</param>
-    /// <param name="right">The other.</param>
+    /// <summary>Whether the left timestamp is earlier than or equal to the right.</summary>
     public static bool operator <=(Stamp left, Stamp right) => left.CompareTo(right) <= 0;
 
-    /// <summary>Whether one stamp comes last, or both are the same.</summary>
-    /// <param name="left">One stamp.</param>
-    /// <param name="right">The other.</param>
+    /// <summary>Whether the left timestamp is later than or equal to the right.</summary>
     public static bool operator >=(Stamp left, Stamp right) => left.CompareTo(right) >= 0;
 
     /// <inheritdoc/>

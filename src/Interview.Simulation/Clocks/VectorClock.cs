@@ -3,11 +3,14 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clocks;
 
-/// <summary>How many events of every process an event knows of, its own included; never changes.</summary>
+/// <summary>
+/// An immutable vector clock: for each process, the number of its events in an event's causal history, including the
+/// event itself.
+/// </summary>
 /// <remarks>
 /// C. Fidge, "Timestamps in Message-Passing Systems That Preserve the Partial Ordering", 1988; F. Mattern, "Virtual
-/// Time and Global States of Distributed Systems", 1989, section 4. Comparing two vectors is deciding which event
-/// happened before the other: unlike with Lamport's numbers, the answer holds in both directions.
+/// Time and Global States of Distributed Systems", 1989, section 4. Unlike with Lamport timestamps, one vector is less
+/// than another if and only if its event happened before the other.
 /// </remarks>
 public sealed record VectorClock
 {
@@ -19,16 +22,16 @@ public sealed record VectorClock
     /// <summary>The number of known events of each process, in the order of the processes.</summary>
     public ImmutableArray<int> Entries { get; }
 
-    /// <summary>The clock of a process before its first event.</summary>
-    /// <param name="processes">How many processes there are; at least 1.</param>
-    /// <exception cref="ArgumentOutOfRangeException"><paramref name="processes"/> is under 1.</exception>
+    /// <summary>Creates a clock with all entries set to 0.</summary>
+    /// <param name="processes">The number of processes; at least 1.</param>
+    /// <exception cref="ArgumentOutOfRangeException"><paramref name="processes"/> is less than 1.</exception>
     public static VectorClock Zero(int processes)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(processes, 1);
         return new VectorClock([.. new int[processes]]);
     }
 
-    /// <summary>A clock with given entries.</summary>
+    /// <summary>Creates a clock with the given entries.</summary>
     /// <param name="entries">One number for each process, at least 0; at least one entry.</param>
     /// <exception cref="ArgumentOutOfRangeException">There is no entry, or one is negative.</exception>
     public static VectorClock Of(params ImmutableArray<int> entries)
@@ -40,7 +43,7 @@ public sealed record VectorClock
             : new VectorClock(entries);
     }
 
-    /// <summary>The clock after an event of a process, a sending included.</summary>
+    /// <summary>Returns the clock after a local or send event on a process.</summary>
     /// <param name="process">The index of the process.</param>
     /// <exception cref="ArgumentOutOfRangeException">There is no such process.</exception>
     public VectorClock Tick(int process)
@@ -50,21 +53,21 @@ public sealed record VectorClock
         return new VectorClock(Entries.SetItem(process, checked(Entries[process] + 1)));
     }
 
-    /// <summary>All that either clock knows of: the larger entry for each process.</summary>
-    /// <param name="other">A clock of as many processes.</param>
-    /// <exception cref="ArgumentOutOfRangeException">The other has another number of entries.</exception>
+    /// <summary>Returns the element-wise maximum of the two clocks.</summary>
+    /// <param name="other">A clock with the same number of entries.</param>
+    /// <exception cref="ArgumentOutOfRangeException">The clocks have different sizes.</exception>
     public VectorClock Merge(VectorClock other) =>
         new([.. Entries.Zip(SameSize(other).Entries, Math.Max)]);
 
-    /// <summary>The clock of a process after the receipt of a message.</summary>
+    /// <summary>Returns a process's clock after it receives a message: a merge, then a tick.</summary>
     /// <param name="process">The index of the process that receives.</param>
-    /// <param name="sent">The clock of the sending.</param>
+    /// <param name="sent">The clock that the message carries.</param>
     /// <exception cref="ArgumentOutOfRangeException">There is no such process, or the sizes differ.</exception>
     public VectorClock Receive(int process, VectorClock sent) => Merge(sent).Tick(process);
 
-    /// <summary>Whether this event happened before the other, after it, or neither.</summary>
-    /// <param name="other">A clock of as many processes.</param>
-    /// <exception cref="ArgumentOutOfRangeException">The other has another number of entries.</exception>
+    /// <summary>Determines whether this clock is before, after, equal to, or concurrent with another.</summary>
+    /// <param name="other">A clock with the same number of entries.</param>
+    /// <exception cref="ArgumentOutOfRangeException">The clocks have different sizes.</exception>
     public Causality Compare(VectorClock other)
     {
         var pairs = Entries.Zip(SameSize(other).Entries).ToArray();
@@ -85,7 +88,7 @@ public sealed record VectorClock
     /// <inheritdoc/>
     public override int GetHashCode() => unchecked((int)Fingerprint.Of(ToString()));
 
-    /// <summary>The clock as it is written in papers: <c>(1,0,2)</c>.</summary>
+    /// <summary>Formats the clock as a tuple, such as <c>(1,0,2)</c>.</summary>
     public override string ToString() => $"({string.Join(',', Entries)})";
 
     private VectorClock SameSize(VectorClock other) => other.Entries.Length == Entries.Length

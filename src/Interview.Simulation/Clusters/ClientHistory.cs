@@ -3,15 +3,15 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>What every client asked for and got, as far as the order of calls and returns can be told.</summary>
-/// <param name="Clients">For every process, in order, its operations in order; none for a server.</param>
+/// <summary>Each client's operations and results, with the observable order of calls and returns.</summary>
+/// <param name="Clients">The operations of each process, in order; empty for a server.</param>
 /// <remarks>
-/// Instead of times an operation carries what was complete when it began. Runs that differ only in the time of things
-/// that no client can tell apart have equal histories, which keeps a search small.
+/// Instead of timestamps, each operation records which operations had completed when it began. Runs that differ only in
+/// timing that clients can't observe have equal histories, which keeps the state space small.
 /// </remarks>
 public readonly record struct ClientHistory(Sequence<Sequence<ClientOperation>> Clients)
 {
-    /// <summary>A digest of the history, the same in every process of the operating system.</summary>
+    /// <summary>A hash of the history that is stable across OS processes.</summary>
     public ulong Digest
     {
         get
@@ -22,16 +22,16 @@ public readonly record struct ClientHistory(Sequence<Sequence<ClientOperation>> 
         }
     }
 
-    /// <summary>The history in which nobody has asked for anything.</summary>
-    /// <param name="processes">How many processes there are; at least 0.</param>
+    /// <summary>Creates a history with no operations.</summary>
+    /// <param name="processes">The number of processes; at least 0.</param>
     public static ClientHistory Empty(int processes) => new(Sequence.Repeat<Sequence<ClientOperation>>(processes, []));
 
-    /// <summary>The history after an operation begins.</summary>
+    /// <summary>Returns the history after a client invokes an operation.</summary>
     /// <param name="client">
-    /// The number of the client. If it still waits for an operation it gives up on it, as after a crash: nobody will
-    /// know what became of that one, and it has no result for ever.
+    /// The client's process index. Any pending operation of the client is abandoned, as after a crash: its outcome
+    /// stays unknown.
     /// </param>
-    /// <param name="operation">The operation, encoded as the model likes.</param>
+    /// <param name="operation">The operation, in a model-defined encoding.</param>
     public ClientHistory Invoke(int client, long operation)
     {
         var seen = ImmutableArray.CreateBuilder<int>(Clients.Count);
@@ -44,10 +44,10 @@ public readonly record struct ClientHistory(Sequence<Sequence<ClientOperation>> 
         return new(Clients.With(client, Clients[client].Add(begun)));
     }
 
-    /// <summary>The history after the operation that a client waits for returns.</summary>
-    /// <param name="client">The number of the client.</param>
-    /// <param name="result">What it returns, encoded as the model likes.</param>
-    /// <exception cref="InvalidOperationException">The client waits for no operation.</exception>
+    /// <summary>Returns the history after a client's pending operation completes.</summary>
+    /// <param name="client">The client's process index.</param>
+    /// <param name="result">The result, in a model-defined encoding.</param>
+    /// <exception cref="InvalidOperationException">The client has no pending operation.</exception>
     public ClientHistory Return(int client, long result)
     {
         if (!IsWaiting(client))
@@ -60,14 +60,14 @@ public readonly record struct ClientHistory(Sequence<Sequence<ClientOperation>> 
         return new(Clients.With(client, operations.With(last, operations[last] with { Result = result })));
     }
 
-    /// <summary>The operations of all clients, in the order of their calls.</summary>
-    /// <remarks>The same as <see cref="OnOneLine"/>, by the name that a timed run has for them.</remarks>
+    /// <summary>Returns all clients' operations in invocation order.</summary>
+    /// <remarks>An alias of <see cref="OnOneLine"/> that matches the name used by timed runs.</remarks>
     public ImmutableArray<RecordedOperation> Operations() => OnOneLine();
 
-    /// <summary>The history with places on one line instead of what was complete at each call.</summary>
+    /// <summary>Returns the operations with their calls and returns placed on a single timeline.</summary>
     /// <returns>
-    /// The operations in the order of their calls. Calls and returns are numbered from 0 in an order that has the same
-    /// operations one after the other and the same ones at the same time.
+    /// The operations in invocation order. Calls and returns are numbered from 0, preserving which operations are
+    /// sequential and which are concurrent.
     /// </returns>
     public ImmutableArray<RecordedOperation> OnOneLine() => new ClientTimeline(this).Operations();
 
@@ -85,7 +85,7 @@ public readonly record struct ClientHistory(Sequence<Sequence<ClientOperation>> 
     }
 
     /// <summary>Whether a client has begun an operation that has not returned.</summary>
-    /// <param name="client">The number of the client.</param>
+    /// <param name="client">The client's process index.</param>
     public bool IsWaiting(int client) => Clients[client] is { Count: > 0 } begun && begun[^1].Result is null;
 
     internal static string NothingBegun(int client) =>
@@ -120,14 +120,14 @@ public readonly record struct ClientHistory(Sequence<Sequence<ClientOperation>> 
 }
 
 /// <summary>One operation of a client.</summary>
-/// <param name="Operation">What was asked for, encoded as the model likes.</param>
-/// <param name="Result">What it returned, or null while it has not returned.</param>
+/// <param name="Operation">The operation, in a model-defined encoding.</param>
+/// <param name="Result">The result, or null if the operation is pending.</param>
 /// <param name="Seen">
-/// For every process the index of its last operation that was complete when this one began, or <see cref="None"/>;
-/// always that for the client itself.
+/// For each process, the index of its last operation that had completed when this one began, or <see cref="None"/>. The
+/// client's own entry is always <see cref="None"/>.
 /// </param>
 public readonly record struct ClientOperation(long Operation, long? Result, Sequence<int> Seen)
 {
-    /// <summary>Stands for "no operation was complete".</summary>
+    /// <summary>The index that means that no operation had completed.</summary>
     public const int None = -1;
 }

@@ -2,10 +2,9 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>Puts the calls and returns of a history in one order.</summary>
+/// <summary>Puts a history's calls and returns in a total order.</summary>
 /// <remarks>
-/// For every return and every call the history says which comes first: the return, exactly if the call has seen it.
-/// So whatever is next in no such pair may come next.
+/// A return precedes a call if and only if the call has seen it. Any event with no unplaced predecessor can come next.
 /// </remarks>
 internal sealed class ClientTimeline(ClientHistory history)
 {
@@ -48,7 +47,7 @@ internal sealed class ClientTimeline(ClientHistory history)
         return false;
     }
 
-    /// <summary>All that the call has seen must have returned.</summary>
+    /// <summary>Whether every operation that the client's next call has seen has returned.</summary>
     private bool CanCall(int client)
     {
         var seen = history.Clients[client][_called[client]].Seen;
@@ -63,7 +62,7 @@ internal sealed class ClientTimeline(ClientHistory history)
         return true;
     }
 
-    /// <summary>All that has not seen the return must have been called.</summary>
+    /// <summary>Whether every call that didn't see this return has been placed.</summary>
     private bool CanReturn(int client)
     {
         var index = _called[client] - 1;
@@ -80,6 +79,6 @@ internal sealed class ClientTimeline(ClientHistory history)
         return true;
     }
 
-    /// <summary>How many operations of a client, the first ones, are over.</summary>
+    /// <summary>Returns the number of a client's operations that have ended.</summary>
     private int Returned(int client) => _called[client] - (_open[client] >= 0 ? 1 : 0);
 }

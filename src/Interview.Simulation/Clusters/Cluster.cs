@@ -3,11 +3,11 @@ using System.Numerics;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>What both drivers hold node code to.</summary>
+/// <summary>Argument checks shared by the timed and untimed drivers.</summary>
 internal static class Cluster
 {
-    /// <summary>Refuses a number outside its range.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">The number is outside.</exception>
+    /// <summary>Throws if a value is outside an inclusive range.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The value is out of range.</exception>
     public static void CheckRange(double value, double least, double most, string name)
     {
         if (!(value >= least && value <= most))
@@ -19,8 +19,8 @@ internal static class Cluster
         }
     }
 
-    /// <summary>The number, unless it is outside its range.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">The number is outside.</exception>
+    /// <summary>Returns the value, or throws if it is outside an inclusive range.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The value is out of range.</exception>
     public static T InRange<T>(T value, double least, double most, string name)
         where T : INumber<T>
     {
@@ -28,8 +28,8 @@ internal static class Cluster
         return value;
     }
 
-    /// <summary>Refuses a message to nobody.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">The receiver is none of the processes.</exception>
+    /// <summary>Throws if a message's receiver doesn't exist.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The receiver isn't a valid process index.</exception>
     public static void CheckReceiver(int receiver, int processes)
     {
         if ((uint)receiver >= (uint)processes)

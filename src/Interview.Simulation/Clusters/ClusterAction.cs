@@ -2,20 +2,21 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>One thing that can happen in a cluster without time.</summary>
-/// <param name="Kind">What happens.</param>
-/// <param name="Process">The process to which it happens, the receiver of a message; 0 where there is none.</param>
+/// <summary>One step in an untimed cluster, such as a message delivery, timer, or fault.</summary>
+/// <param name="Kind">The kind of action.</param>
+/// <param name="Process">The affected process or the message's receiver; 0 if not applicable.</param>
 /// <param name="Other">The sender of a message, the number of a timer or of a partition; otherwise 0.</param>
 /// <param name="Digest">The digest of a message; otherwise 0.</param>
 /// <remarks>
-/// An action names what it is about and not its place among others, so that it means the same after other actions
-/// were left out: that is how a failing run is made shorter.
+/// An action identifies its target by value rather than position, so it keeps its meaning when other actions are
+/// removed to shrink a failing run.
 /// </remarks>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct ClusterAction(ClusterActionKind Kind, int Process, int Other = 0, ulong Digest = 0);
 
-/// <summary>The sorts of actions, in the order in which they are listed. All but the first and the timer are faults
-/// or their ends.</summary>
+/// <summary>
+/// The kinds of cluster actions, in enumeration order. All except deliveries and timers start or end a fault.
+/// </summary>
 public enum ClusterActionKind
 {
     /// <summary>A message arrives.</summary>
@@ -24,13 +25,13 @@ public enum ClusterActionKind
     /// <summary>A message is lost.</summary>
     Drop,
 
-    /// <summary>A message will arrive once more.</summary>
+    /// <summary>A message is duplicated.</summary>
     Duplicate,
 
-    /// <summary>A timer fires; without time, a timer that is set may fire whenever.</summary>
+    /// <summary>A timer fires. In an untimed run, a pending timer can fire at any step.</summary>
     FireTimer,
 
-    /// <summary>A process stops and forgets what it has not stored durably.</summary>
+    /// <summary>A process crashes and loses its volatile state.</summary>
     Crash,
 
     /// <summary>A crashed process starts again.</summary>
@@ -45,7 +46,7 @@ public enum ClusterActionKind
     /// <summary>A process stops for a while without knowing it.</summary>
     Pause,
 
-    /// <summary>A paused process goes on.</summary>
+    /// <summary>A paused process resumes.</summary>
     Resume,
 
     /// <summary>The local clock of a process jumps forward.</summary>

@@ -2,7 +2,7 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>A cluster state in the making; one instance serves many steps.</summary>
+/// <summary>A mutable builder for cluster states, reused across steps.</summary>
 internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> node, Network network)
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
@@ -15,10 +15,10 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
     private Part<ClientHistory>? _history;
     private Part<Surroundings>? _surroundings;
 
-    /// <summary>What there is around the processes.</summary>
+    /// <summary>The state outside the processes, such as timers and faults.</summary>
     public Surroundings Surroundings { get; set; } = new();
 
-    /// <summary>Starts with processes and their clients' history; nothing is under way.</summary>
+    /// <summary>Resets to the given process states and history, with no messages in flight.</summary>
     public void Clear(Sequence<TState> nodes, ClientHistory history)
     {
         _messages.Load([]);
@@ -26,11 +26,9 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
         (_history, _surroundings, Surroundings) = (_histories.Of(history, history.Digest), null, new());
     }
 
-    /// <summary>The state after an action.</summary>
+    /// <summary>Returns the state after an action.</summary>
     /// <param name="state">The state before.</param>
-    /// <param name="action">What happens.</param>
-    /// <param name="options">What there is.</param>
-    /// <param name="reaction">What a process makes of it, or null.</param>
+    /// <param name="reaction">The process's response to the action, or null.</param>
     public ClusterState<TState, TMessage> After(
         ClusterState<TState, TMessage> state,
         ClusterAction action,
@@ -58,7 +56,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
         return Finish();
     }
 
-    /// <summary>The state that consists of these parts; the messages of each link come in their order.</summary>
+    /// <summary>Builds a state from its parts. Each link's messages must be in order.</summary>
     public ClusterState<TState, TMessage> Of(
         Part<TState>[] nodes, Part<Envelope<TMessage>>[] messages, ClientHistory history, Surroundings surroundings)
     {
@@ -69,7 +67,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
         return Finish();
     }
 
-    /// <summary>Carries out what a process did in one step.</summary>
+    /// <summary>Applies the state change and effects of one process step.</summary>
     public void Carry(int process, Reaction<TState, TMessage> reaction)
     {
         if (!ReferenceEquals(_nodes[process], reaction.After))
@@ -99,7 +97,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
 
     public void Send(int from, int to, in TMessage message) => _messages.Send(Sealed(from, to, message));
 
-    /// <summary>What a process did, in parts of states.</summary>
+    /// <summary>Converts a process's new state and effects into reusable state parts.</summary>
     public Reaction<TState, TMessage> ReactionOf(
         int process, Part<TState>? before, in TState after, Effects<TMessage> effects, bool isWithoutEffect)
     {

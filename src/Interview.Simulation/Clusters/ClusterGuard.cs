@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Clusters;
 
-/// <summary>What an action needs, and why it cannot be taken.</summary>
+/// <summary>Whether an action is enabled, or the reason that it isn't.</summary>
 internal enum ClusterGuard
 {
     Open,
@@ -16,12 +16,10 @@ internal enum ClusterGuard
     RepeatsAnyway,
 }
 
-/// <summary>Lists what could happen in a cluster and says what of it can.</summary>
+/// <summary>Lists a cluster's candidate actions and determines which are enabled.</summary>
 internal static class ClusterGuards
 {
-    /// <summary>
-    /// Adds all that one could think of, enabled or not, in the order of <see cref="ClusterActionKind"/>.
-    /// </summary>
+    /// <summary>Adds all candidate actions, enabled or not, in <see cref="ClusterActionKind"/> order.</summary>
     public static void Candidates<TState, TMessage>(
         ClusterState<TState, TMessage> state, ClusterOptions options, List<ClusterAction> into)
         where TState : IEquatable<TState>
@@ -53,7 +51,7 @@ internal static class ClusterGuards
         AddProcesses(ClusterActionKind.ClockJump, budget.ClockJump, options, into);
     }
 
-    /// <summary>Whether an action can be taken, or the first thing in its way.</summary>
+    /// <summary>Returns the first reason that an action is blocked, or <c>Open</c> if it is enabled.</summary>
     public static ClusterGuard Check<TState, TMessage>(
         ClusterState<TState, TMessage> state, ClusterAction action, ClusterOptions options)
         where TState : IEquatable<TState>
@@ -88,7 +86,7 @@ internal static class ClusterGuards
         }
     }
 
-    /// <summary>Whether an equal message stands before one; the messages of a link stand side by side.</summary>
+    /// <summary>Whether an equal message comes earlier on the same link. A link's messages are adjacent.</summary>
     private static bool RepeatsAnEarlierOne<TMessage>(ReadOnlySpan<Part<Envelope<TMessage>>> messages, int index)
         where TMessage : IEquatable<TMessage>
     {

@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>Tells a run without time: repeats each step to learn what the process did in it.</summary>
+/// <summary>Builds the trace of an untimed run by replaying each step to capture its effects.</summary>
 internal sealed class ClusterNarrator<TState, TMessage> : INarrator<ClusterState<TState, TMessage>, ClusterAction>
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
@@ -14,7 +14,7 @@ internal sealed class ClusterNarrator<TState, TMessage> : INarrator<ClusterState
     private readonly ClusterStory<TState, TMessage> _story;
     private readonly Effects<TMessage> _effects = new() { KeepsNotes = true };
 
-    /// <summary>The messages under way and the events that sent them, oldest first.</summary>
+    /// <summary>The in-flight messages and their send events, oldest first.</summary>
     private readonly List<(Envelope<TMessage> Message, int Sending)> _underWay = [];
 
     public ClusterNarrator(ClusterSystem<TState, TMessage> system)
@@ -83,7 +83,7 @@ internal sealed class ClusterNarrator<TState, TMessage> : INarrator<ClusterState
         }
     }
 
-    /// <summary>The oldest message that an action can mean.</summary>
+    /// <summary>Returns the oldest in-flight message that matches an action.</summary>
     private (Envelope<TMessage> Message, int Sending) Take(ClusterAction action, bool stays)
     {
         var index = _underWay.FindIndex(one => one.Message.IsMeantBy(action));

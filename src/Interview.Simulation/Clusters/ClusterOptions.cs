@@ -2,23 +2,21 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>A cluster without time: how many processes, which network, which faults.</summary>
-/// <param name="Processes">How many processes there are, clients counted; from 1 to 64.</param>
-/// <param name="Network">What the network does when nothing goes wrong.</param>
+/// <summary>The configuration of an untimed cluster: process count, network model, and faults.</summary>
+/// <param name="Processes">The number of processes, including clients; from 1 to 64.</param>
+/// <param name="Network">The network's delivery guarantees in the absence of faults.</param>
 public sealed record ClusterOptions(int Processes, Network Network)
 {
-    /// <summary>The faults that may happen; none if nothing is said.</summary>
+    /// <summary>The maximum number of faults of each kind; none by default.</summary>
     public FaultBudget Faults { get; init; }
 
     /// <summary>
-    /// How many processes, the first ones, can crash, be paused and have clocks that jump; null for all. Clients come
-    /// after the servers, so that faults can be kept from them.
+    /// The number of processes, starting at index 0, that can crash, pause, or have clock jumps; null for all. Put
+    /// clients after servers to exempt them from faults.
     /// </summary>
     public int? Faulty { get; init; }
 
-    /// <summary>
-    /// The cuts among which a partition chooses; empty for "one process that can be faulty is isolated".
-    /// </summary>
+    /// <summary>The possible network partitions. If empty, a partition isolates any one fault-prone process.</summary>
     public ImmutableArray<Cuts> Partitions { get; init; } = [];
 
     /// <summary>How far a local clock jumps, in microseconds; at least 1.</summary>
@@ -26,7 +24,7 @@ public sealed record ClusterOptions(int Processes, Network Network)
 
     internal int FaultyProcesses => Faulty ?? Processes;
 
-    /// <summary>The options with everything filled in.</summary>
+    /// <summary>Validates the options and returns them with defaults filled in.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A number is out of range.</exception>
     internal ClusterOptions Checked()
     {

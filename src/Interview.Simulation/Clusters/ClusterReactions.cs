@@ -1,12 +1,12 @@
 namespace Interview.Simulation.Clusters;
 
-/// <summary>Lets processes handle what actions bring them, and tells whether anybody notices.</summary>
+/// <summary>Runs node handlers for actions and detects no-ops.</summary>
 internal sealed class ClusterReactions<TState, TMessage>(INode<TState, TMessage> node, ClusterOptions options)
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
 {
-    /// <summary>Lets the process that an action concerns handle it.</summary>
-    /// <returns>False where no process handles anything.</returns>
+    /// <summary>Runs the handler of the process that an action targets.</summary>
+    /// <returns>False if the action invokes no handler.</returns>
     public bool React(
         ClusterState<TState, TMessage> state, ClusterAction action, Effects<TMessage> effects, out TState after)
     {
@@ -26,7 +26,7 @@ internal sealed class ClusterReactions<TState, TMessage>(INode<TState, TMessage>
         return false;
     }
 
-    /// <summary>What a message or a timer is to the process that it reaches.</summary>
+    /// <summary>Converts a delivery or timer action to the target process's input.</summary>
     public Input<TMessage> InputOf(ClusterState<TState, TMessage> state, ClusterAction action)
     {
         var clock = state.ClockJumps.Count == 0 ? 0 : state.ClockJumps[action.Process] * options.JumpMicroseconds;
@@ -35,7 +35,7 @@ internal sealed class ClusterReactions<TState, TMessage>(INode<TState, TMessage>
             : new(InputKind.Deliver, action.Other, state.MessageParts[state.IndexOf(action)].Value.Message, 0, clock);
     }
 
-    /// <summary>Whether the process ignores what reaches it, so that this is no step.</summary>
+    /// <summary>Whether the process ignores the input, so that it doesn't count as a step.</summary>
     public bool IsWithoutEffect(
         ClusterState<TState, TMessage> state, ClusterAction action, in TState after, Effects<TMessage> effects) =>
         action.Kind switch

@@ -4,9 +4,9 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>A run without time that is told step by step what happens: a story with a known course.</summary>
+/// <summary>A scripted, untimed cluster run in which the caller chooses each step.</summary>
 /// <typeparam name="TState">The state of one process.</typeparam>
-/// <typeparam name="TMessage">A message.</typeparam>
+/// <typeparam name="TMessage">The message type.</typeparam>
 /// <param name="system">The cluster.</param>
 public sealed class ClusterRun<TState, TMessage>(ClusterSystem<TState, TMessage> system)
     where TState : IEquatable<TState>
@@ -16,7 +16,7 @@ public sealed class ClusterRun<TState, TMessage>(ClusterSystem<TState, TMessage>
     private readonly ImmutableArray<ushort>.Builder _choices = ImmutableArray.CreateBuilder<ushort>();
     private readonly List<ClusterAction> _enabled = [];
 
-    /// <summary>The state now.</summary>
+    /// <summary>The current cluster state.</summary>
     public ClusterState<TState, TMessage> State { get; private set; } = system.Initial;
 
     /// <summary>For each step so far the index of its action among those enabled.</summary>
@@ -25,9 +25,8 @@ public sealed class ClusterRun<TState, TMessage>(ClusterSystem<TState, TMessage>
     /// <summary>The trace so far.</summary>
     public Trace Trace => _narrator.Build();
 
-    /// <summary>Takes an action.</summary>
-    /// <param name="action">The action.</param>
-    /// <exception cref="ArgumentException">It is not enabled, or has no effect here.</exception>
+    /// <summary>Applies an action to the current state.</summary>
+    /// <exception cref="ArgumentException">The action isn't enabled or has no effect.</exception>
     public void Take(ClusterAction action)
     {
         if (!TryTake(action))
@@ -36,9 +35,8 @@ public sealed class ClusterRun<TState, TMessage>(ClusterSystem<TState, TMessage>
         }
     }
 
-    /// <summary>Takes an action if it is enabled and has an effect.</summary>
-    /// <param name="action">The action.</param>
-    /// <returns>Whether it was taken.</returns>
+    /// <summary>Applies an action if it is enabled and has an effect.</summary>
+    /// <returns>Whether the action was applied.</returns>
     public bool TryTake(ClusterAction action)
     {
         _enabled.Clear();
@@ -55,10 +53,10 @@ public sealed class ClusterRun<TState, TMessage>(ClusterSystem<TState, TMessage>
         return true;
     }
 
-    /// <summary>Lets a message of a link arrive.</summary>
-    /// <param name="from">The number of the sender.</param>
-    /// <param name="to">The number of the receiver.</param>
-    /// <exception cref="ArgumentException">None is under way that has an effect.</exception>
+    /// <summary>Delivers the first in-flight message on a link that has an effect.</summary>
+    /// <param name="from">The sender's process index.</param>
+    /// <param name="to">The receiver's process index.</param>
+    /// <exception cref="ArgumentException">No in-flight message on the link has an effect.</exception>
     public void Deliver(int from, int to)
     {
         if (!TryDeliver(from, to))
@@ -68,17 +66,17 @@ public sealed class ClusterRun<TState, TMessage>(ClusterSystem<TState, TMessage>
         }
     }
 
-    /// <summary>Lets the first message of a link arrive that has an effect, if there is one.</summary>
-    /// <param name="from">The number of the sender.</param>
-    /// <param name="to">The number of the receiver.</param>
-    /// <returns>Whether one arrived.</returns>
+    /// <summary>Delivers the first in-flight message on a link that has an effect, if any.</summary>
+    /// <param name="from">The sender's process index.</param>
+    /// <param name="to">The receiver's process index.</param>
+    /// <returns>Whether a message was delivered.</returns>
     public bool TryDeliver(int from, int to) => TryDeliver(from, to, _ => true);
 
-    /// <summary>Lets the first of certain messages of a link arrive that has an effect, if there is one.</summary>
-    /// <param name="from">The number of the sender.</param>
-    /// <param name="to">The number of the receiver.</param>
-    /// <param name="which">Whether a message is one of them.</param>
-    /// <returns>Whether one arrived.</returns>
+    /// <summary>Delivers the first message on a link that matches a predicate and has an effect, if any.</summary>
+    /// <param name="from">The sender's process index.</param>
+    /// <param name="to">The receiver's process index.</param>
+    /// <param name="which">Selects the messages that can be delivered.</param>
+    /// <returns>Whether a message was delivered.</returns>
     public bool TryDeliver(int from, int to, Func<TMessage, bool> which)
     {
         foreach (var message in State.InFlight)
@@ -95,9 +93,9 @@ public sealed class ClusterRun<TState, TMessage>(ClusterSystem<TState, TMessage>
         return false;
     }
 
-    /// <summary>Lets something happen to a process: its crash, its restart, a pause.</summary>
-    /// <param name="kind">What happens.</param>
-    /// <param name="process">The number of the process.</param>
-    /// <exception cref="ArgumentException">It cannot happen now.</exception>
+    /// <summary>Applies an action, such as a crash, restart, or pause, to a process.</summary>
+    /// <param name="kind">The kind of action.</param>
+    /// <param name="process">The process index.</param>
+    /// <exception cref="ArgumentException">The action isn't enabled.</exception>
     public void Take(ClusterActionKind kind, int process) => Take(new ClusterAction(kind, process));
 }

@@ -5,10 +5,12 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>Everything about a cluster at one moment of a run without time.</summary>
+/// <summary>An immutable snapshot of an entire cluster in an untimed run.</summary>
 /// <typeparam name="TState">The state of one process.</typeparam>
-/// <typeparam name="TMessage">A message.</typeparam>
-/// <remarks>Made by a <see cref="ClusterSystem{TState, TMessage}"/> alone, hence nothing here can be set.</remarks>
+/// <typeparam name="TMessage">The message type.</typeparam>
+/// <remarks>
+/// Only <see cref="ClusterSystem{TState, TMessage}"/> creates instances, so callers can't set any property.
+/// </remarks>
 public sealed class ClusterState<TState, TMessage> : IEquatable<ClusterState<TState, TMessage>>
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
@@ -53,8 +55,8 @@ public sealed class ClusterState<TState, TMessage> : IEquatable<ClusterState<TSt
     }
 
     /// <summary>
-    /// The messages under way, by receiver and sender. Those of one pair are in the order of sending on an ordered
-    /// network, and by digest on another, since there their order has no meaning.
+    /// The in-flight messages, sorted by receiver and sender. Within a link, they are in send order on an ordered
+    /// network, and in digest order otherwise.
     /// </summary>
     public Sequence<Envelope<TMessage>> InFlight
     {
@@ -62,42 +64,42 @@ public sealed class ClusterState<TState, TMessage> : IEquatable<ClusterState<TSt
         init { }
     }
 
-    /// <summary>The timers that are set, by process and number.</summary>
+    /// <summary>The pending timers, sorted by process and timer ID.</summary>
     public Sequence<SetTimer> Timers
     {
         get => SurroundingsPart.Value.Timers;
         init { }
     }
 
-    /// <summary>What every client asked for and got.</summary>
+    /// <summary>Each client's operations and results.</summary>
     public ClientHistory History
     {
         get => HistoryPart.Value;
         init { }
     }
 
-    /// <summary>The links that carry nothing.</summary>
+    /// <summary>The network links that are currently cut.</summary>
     public Cuts Cuts
     {
         get => SurroundingsPart.Value.Cuts;
         init { }
     }
 
-    /// <summary>The faults that may still happen.</summary>
+    /// <summary>The remaining fault budget.</summary>
     public FaultBudget Faults
     {
         get => SurroundingsPart.Value.Faults;
         init { }
     }
 
-    /// <summary>How often the local clock of each process has jumped; empty while none has.</summary>
+    /// <summary>The number of clock jumps for each process; empty until the first jump.</summary>
     public Sequence<int> ClockJumps
     {
         get => SurroundingsPart.Value.ClockJumps;
         init { }
     }
 
-    /// <summary>A digest of everything above, the same in every process of the operating system.</summary>
+    /// <summary>A hash of the entire state that is stable across OS processes.</summary>
     public ulong Digest { get; init; }
 
     internal Part<TState>[] NodeParts { get; }
@@ -112,18 +114,18 @@ public sealed class ClusterState<TState, TMessage> : IEquatable<ClusterState<TSt
 
     internal ulong PausedMask => SurroundingsPart.Value.Paused;
 
-    /// <summary>How many processes are crashed.</summary>
+    /// <summary>The number of crashed processes.</summary>
     public int Down => BitOperations.PopCount(DownMask);
 
     /// <summary>Whether a process is crashed.</summary>
-    /// <param name="process">The number of the process.</param>
+    /// <param name="process">The process index.</param>
     public bool IsDown(int process) => (DownMask >> process & 1) != 0;
 
-    /// <summary>Whether a process is stopped for a while.</summary>
-    /// <param name="process">The number of the process.</param>
+    /// <summary>Whether a process is paused.</summary>
+    /// <param name="process">The process index.</param>
     public bool IsPaused(int process) => (PausedMask >> process & 1) != 0;
 
-    /// <summary>The messages under way as sender, receiver and message.</summary>
+    /// <summary>Returns the in-flight messages with their senders and receivers.</summary>
     public ImmutableArray<(int From, int To, TMessage Message)> Messages() =>
         [.. MessageParts.Select(one => (one.Value.From, one.Value.To, one.Value.Message))];
 
@@ -143,14 +145,14 @@ public sealed class ClusterState<TState, TMessage> : IEquatable<ClusterState<TSt
     /// <inheritdoc/>
     public override int GetHashCode() => unchecked((int)Digest);
 
-    /// <summary>The place of the message that an action means, or -1.</summary>
+    /// <summary>Returns the index of the message that an action refers to, or -1.</summary>
     internal int IndexOf(ClusterAction action) =>
         MessagesUnderWay<TMessage>.IndexOf(MessageParts, action);
 }
 
-/// <summary>A timer that is set.</summary>
-/// <param name="Process">The number of the process.</param>
-/// <param name="Timer">The number of the timer, as the node's code chose it.</param>
+/// <summary>A process's pending timer.</summary>
+/// <param name="Process">The process index.</param>
+/// <param name="Timer">The timer ID that the node chose.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct SetTimer(int Process, int Timer)
 {

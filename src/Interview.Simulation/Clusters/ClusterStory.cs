@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>Writes what happens in a cluster as events of a trace; both drivers tell their runs through it.</summary>
+/// <summary>Records cluster activity as trace events, for both the timed and untimed drivers.</summary>
 internal sealed class ClusterStory<TState, TMessage>
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
@@ -33,7 +33,7 @@ internal sealed class ClusterStory<TState, TMessage>
 
     public ClusterStory<TState, TMessage> Copy() => new(this);
 
-    /// <summary>A process starts for the first time; one that shows no variables has nothing to tell.</summary>
+    /// <summary>Records a process's first start, unless it exposes no variables.</summary>
     public void Start(int process, in TState state)
     {
         _shown[process] = [];
@@ -71,9 +71,7 @@ internal sealed class ClusterStory<TState, TMessage>
 
     public void Say(int process, TraceEventKind kind, string text) => Trace.Add(process, kind, Sentence($"{text}"));
 
-    /// <summary>
-    /// The operations that end and begin in a step, and its notes; the messages are left to the caller.
-    /// </summary>
+    /// <summary>Records a step's invocations, returns, and notes. The caller records its messages.</summary>
     public void Effects(int process, Effects<TMessage> effects)
     {
         foreach (var happened in effects.ClientSpan)
@@ -103,8 +101,8 @@ internal sealed class ClusterStory<TState, TMessage>
         }
     }
 
-    /// <summary>A message leaves.</summary>
-    /// <returns>The index of the event, the cause of its arrival.</returns>
+    /// <summary>Records a send event.</summary>
+    /// <returns>The event index, for use as the receive event's cause.</returns>
     public int Send(int process, int to, in TMessage message)
     {
         var sending = Trace.Add(
@@ -112,12 +110,12 @@ internal sealed class ClusterStory<TState, TMessage>
             TraceEventKind.Send,
             Sentence($"{_words.Lane(process)} sends {_words.Node.Describe(message)} to {_words.Lane(to)}"));
 
-        // Nothing else tells the receiver of a message that's still in flight when the run ends.
+        // This is the only record of the recipient if the message is still in flight when the run ends.
         Trace.Name($"sends to {_words.Lane(to)}");
         return sending;
     }
 
-    /// <summary>What was written, with a full stop, beginning with a capital.</summary>
+    /// <summary>Capitalizes the text and appends a period.</summary>
     private static string Sentence(ref DefaultInterpolatedStringHandler text)
     {
         text.AppendLiteral(".");
@@ -126,8 +124,8 @@ internal sealed class ClusterStory<TState, TMessage>
         return first == sentence[0] ? sentence : $"{first}{sentence.AsSpan(1)}";
     }
 
-    /// <summary>The variables whose values differ; a protocol describes the same ones in the same order.</summary>
-    /// <remarks>What a process shows is kept until it changes, so that each state is described once.</remarks>
+    /// <summary>Returns the changed variables. A protocol always lists the same variables in the same order.</summary>
+    /// <remarks>Each process's variables are cached, so each state is described only once.</remarks>
     private ImmutableArray<StateChange> Changes(int process, in TState before, in TState after)
     {
         if (before.Equals(after))

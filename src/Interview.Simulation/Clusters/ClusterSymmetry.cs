@@ -1,9 +1,11 @@
 namespace Interview.Simulation.Clusters;
 
-/// <summary>Picks one state for all that differ only in the numbers of interchangeable processes.</summary>
+/// <summary>
+/// Picks a canonical state among those that differ only by a permutation of interchangeable processes.
+/// </summary>
 /// <remarks>
-/// It's the least by the digests of its processes, and then by its own. So most renumberings are ruled out by a look at
-/// one process, and only ties are built as whole states.
+/// The canonical state is the smallest by process digests, then by state digest. Comparing one process rules out most
+/// permutations, so full states are built only for ties.
 /// </remarks>
 internal sealed class ClusterSymmetry<TState, TMessage>
     where TState : IEquatable<TState>
@@ -11,7 +13,7 @@ internal sealed class ClusterSymmetry<TState, TMessage>
 {
     private const int MostProcesses = 6;
 
-    /// <summary>The first states are checked for symmetry, and then about one in so many.</summary>
+    /// <summary>Symmetry is checked for the first N states, and for about one in N after that.</summary>
     private const int Sample = 256;
 
     private readonly ClusterSystem<TState, TMessage> _system;
@@ -98,7 +100,9 @@ internal sealed class ClusterSymmetry<TState, TMessage>
         }
     }
 
-    /// <summary>Null if a step throws, which the search reports with its path when it gets there.</summary>
+    /// <summary>
+    /// Returns the successor states, or null if a step throws. The search reports the exception later.
+    /// </summary>
     private HashSet<ClusterState<TState, TMessage>>? Successors(ClusterState<TState, TMessage> state)
     {
         var enabled = new List<ClusterAction>();
@@ -116,7 +120,7 @@ internal sealed class ClusterSymmetry<TState, TMessage>
         }
     }
 
-    /// <summary>Remembers what renumberings make of parts; it starts anew when it's full.</summary>
+    /// <summary>Caches the renumbered versions of parts. The cache is cleared when full.</summary>
     private sealed class Images<T>(Renumbering[] all, Func<T, Renumbering, Part<T>> renumber)
         where T : IEquatable<T>
     {

@@ -5,16 +5,15 @@ using Interview.Simulation.Kernel.Search;
 namespace Interview.Simulation.Clusters;
 
 /// <summary>
-/// A cluster without time: every message under way, every timer that is set and every fault within the budget can be
-/// next. This is what a search goes through and what a reader steps through.
+/// An untimed cluster model for model checking or manual stepping. Any in-flight message, pending timer, or fault
+/// within the budget can be the next step.
 /// </summary>
 /// <typeparam name="TState">The state of one process.</typeparam>
-/// <typeparam name="TMessage">A message.</typeparam>
+/// <typeparam name="TMessage">The message type.</typeparam>
 /// <remarks>
-/// The rules by which states are told apart and actions count as steps are those of the actor models of Stateright
-/// (J. Nadal, stateright.rs), so that published counts can be compared: a delivery without effect is no step on an
-/// unordered network and is one on an ordered network; a timer whose only effect is to be set anew is no step; the
-/// history of the clients is part of the state. One instance serves one thread.
+/// State identity and steps follow the actor models of Stateright (J. Nadal, stateright.rs), so published counts are
+/// comparable: a delivery with no effect counts as a step only on an ordered network, a timer that only resets itself
+/// isn't a step, and the client history is part of the state. Instances aren't thread-safe.
 /// </remarks>
 public sealed class ClusterSystem<TState, TMessage>
     : ISystem<ClusterState<TState, TMessage>, ClusterAction>,
@@ -33,9 +32,9 @@ public sealed class ClusterSystem<TState, TMessage>
     private readonly List<ClusterAction> _candidates = [];
     private ClusterSymmetry<TState, TMessage>? _symmetry;
 
-    /// <summary>Puts a cluster together; every process starts.</summary>
-    /// <param name="node">The code of all processes.</param>
-    /// <param name="options">How many there are, the network and the faults.</param>
+    /// <summary>Creates a cluster and starts every process.</summary>
+    /// <param name="node">The protocol logic that every process runs.</param>
+    /// <param name="options">The process count, network model, and faults.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number in the options is out of range.</exception>
     public ClusterSystem(INode<TState, TMessage> node, ClusterOptions options)
     {
@@ -48,18 +47,18 @@ public sealed class ClusterSystem<TState, TMessage>
         Initial = Start();
     }
 
-    /// <summary>The code of all processes.</summary>
+    /// <summary>The protocol logic that every process runs.</summary>
     public INode<TState, TMessage> Node { get; }
 
-    /// <summary>How many processes there are, the network and the faults.</summary>
+    /// <summary>The process count, network model, and faults.</summary>
     public ClusterOptions Options { get; }
 
     /// <summary>
-    /// A bound that keeps a search finite, such as "no term is above 2": a step that leads outside is none.
+    /// A state constraint that keeps the search finite, such as "no term exceeds 2". Steps that violate it are skipped.
     /// </summary>
     public Func<ClusterState<TState, TMessage>, bool>? Within { get; init; }
 
-    /// <summary>The states in which a run may end; any other one in which nothing can happen is a deadlock.</summary>
+    /// <summary>Identifies valid end states. Any other state with no possible step is a deadlock.</summary>
     public Func<ClusterState<TState, TMessage>, bool>? IsFinished { get; init; }
 
     /// <inheritdoc/>
@@ -113,7 +112,7 @@ public sealed class ClusterSystem<TState, TMessage>
     public bool MayEnd(in ClusterState<TState, TMessage> state) => IsFinished?.Invoke(state) == true;
 
     /// <inheritdoc/>
-    /// <remarks>Another instance with the same node code, which is a pure function and serves both.</remarks>
+    /// <remarks>The new instance shares the node, whose handlers are pure functions.</remarks>
     public ISystem<ClusterState<TState, TMessage>, ClusterAction> ForAnotherThread() =>
         new ClusterSystem<TState, TMessage>(Node, Options) { Within = Within, IsFinished = IsFinished };
 
@@ -126,7 +125,9 @@ public sealed class ClusterSystem<TState, TMessage>
         new WaitingClusters<TState, TMessage>(Options.Processes);
 
     /// <inheritdoc/>
-    /// <remarks>The network, which loses, repeats and cuts, has the number after that of the last process.</remarks>
+    /// <remarks>
+    /// Drops, duplicates, and partitions belong to the network, whose index follows the last process's.
+    /// </remarks>
     public int ProcessOf(in ClusterAction action) => action.Kind switch
     {
         ClusterActionKind.Drop or ClusterActionKind.Duplicate => Options.Processes,
@@ -135,7 +136,7 @@ public sealed class ClusterSystem<TState, TMessage>
     };
 
     /// <inheritdoc/>
-    /// <remarks>No fault has to happen, but one that has happened ends: by a restart, for example.</remarks>
+    /// <remarks>Faults are optional, but recovery from a fault, such as a restart, isn't.</remarks>
     public bool IsOptional(in ClusterAction action) => action.Kind is ClusterActionKind.Drop
         or ClusterActionKind.Duplicate or ClusterActionKind.Crash or ClusterActionKind.Partition
         or ClusterActionKind.Pause or ClusterActionKind.ClockJump;
@@ -146,8 +147,8 @@ public sealed class ClusterSystem<TState, TMessage>
 
     /// <inheritdoc/>
     /// <remarks>
-    /// Two processes can react in either order, unless the history records both reactions. A bound can cut off one of
-    /// the orders, so with one, nothing is independent.
+    /// Steps of two processes commute unless the history records both. A state constraint can exclude one order, so no
+    /// actions are independent if one is set.
     /// </remarks>
     bool IIndependenceIn<ClusterState<TState, TMessage>, ClusterAction>.AreIndependent(
         ClusterState<TState, TMessage> state, ClusterAction one, ClusterAction other) =>

@@ -12,7 +12,7 @@ internal sealed class ClusterWords<TState, TMessage>(INode<TState, TMessage> nod
     public INarratedNode<TState, TMessage> Node { get; } =
         node as INarratedNode<TState, TMessage> ?? new PlainWords<TState, TMessage>();
 
-    /// <summary>The names of the processes, as far as they were asked for: a long trace asks often.</summary>
+    /// <summary>A lazy cache of process names, which long traces look up often.</summary>
     private readonly string?[] _lanes = new string?[options.Processes];
 
     public static TraceEventKind KindOf(ClusterActionKind kind) => kind switch
@@ -64,7 +64,7 @@ internal sealed class ClusterWords<TState, TMessage>(INode<TState, TMessage> nod
     private string Jump(int process, long microseconds) => string.Create(
         CultureInfo.InvariantCulture, $"the clock of {Lane(process)} jumps by {microseconds / 1e6:0.######} s");
 
-    /// <summary>Who does not hear whom.</summary>
+    /// <summary>Describes which links a partition cuts.</summary>
     private string Cut(Cuts cuts)
     {
         var deaf = Enumerable.Range(0, options.Processes)
