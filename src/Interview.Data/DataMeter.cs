@@ -3,10 +3,10 @@ using Interview.Data.Sessions;
 
 namespace Interview.Data;
 
-/// <summary>What the database has to do, for monitoring. It costs next to nothing where nobody listens.</summary>
+/// <summary>The data layer's metrics. They cost almost nothing without a listener.</summary>
 public static class DataMeter
 {
-    /// <summary>The name under which it can be listened to.</summary>
+    /// <summary>The meter name that listeners subscribe to.</summary>
     public const string Name = "Interview.Data";
 
     internal static readonly Meter Meter = new(Name);

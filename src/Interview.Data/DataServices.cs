@@ -43,15 +43,13 @@ using Microsoft.Extensions.Logging;
 
 namespace Interview.Data;
 
-/// <summary>Registers the database and what is kept in it.</summary>
+/// <summary>Registers the database and the data services.</summary>
 public static class DataServices
 {
     /// <summary>
     /// Adds sessions, practice cards, learners with and without accounts, their settings and Data Protection keys. The
     /// container must hold a <see cref="QuestionBank"/> (or another <see cref="IQuestionSource"/>).
     /// </summary>
-    /// <param name="services">The container.</param>
-    /// <param name="options">Which database.</param>
     /// <exception cref="DatabaseUnavailableException">The connection string cannot be read.</exception>
     public static IServiceCollection AddInterviewData(this IServiceCollection services, DatabaseOptions options)
     {
@@ -75,11 +73,9 @@ public static class DataServices
     }
 
     /// <summary>
-    /// Brings the database to the newest migration. A SQLite file and its folder are created where they are missing;
-    /// a PostgreSQL database is the operator's to create.
+    /// Applies pending migrations. Creates a missing SQLite file and folder; a PostgreSQL database must already exist.
     /// </summary>
-    /// <param name="services">The built container.</param>
-    /// <exception cref="DatabaseUnavailableException">It cannot be opened or brought up to date.</exception>
+    /// <exception cref="DatabaseUnavailableException">The database can't be opened or migrated.</exception>
     public static Task PrepareInterviewDatabase(this IServiceProvider services, CancellationToken cancel = default) =>
         services.GetRequiredService<DatabaseInitializer>().Run(services.GetRequiredService<QuestionSnapshots>, cancel);
 
@@ -211,7 +207,7 @@ public static class DataServices
         services.AddService<LearnerData>();
         services.AddService<UserDirectory>().AddService<UserActs>().AddService<AccountMerges>();
 
-        // Identity reads, changes and saves within a request, so its context remembers what it has read.
+        // Identity loads, modifies, and saves entities within a request, so its context needs change tracking.
         services.AddScoped(provider =>
         {
             var db = provider.GetRequiredService<IDbContextFactory<InterviewDb>>().CreateDbContext();
@@ -222,7 +218,7 @@ public static class DataServices
     }
 
     /// <summary>Adds a singleton that's made by its only constructor.</summary>
-    /// <remarks>The container calls only public ones, and those of public services are internal.</remarks>
+    /// <remarks>The container calls only public constructors, and these services have internal ones.</remarks>
     private static IServiceCollection AddService<T>(this IServiceCollection services)
         where T : class => services.AddSingleton(provider =>
         {

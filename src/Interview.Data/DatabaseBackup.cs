@@ -4,17 +4,16 @@ using Interview.Data.Startup;
 
 namespace Interview.Data;
 
-/// <summary>Copies a database, also while the app uses it, and puts a copy back.</summary>
+/// <summary>Creates and restores database backups. Backups can be taken while the app is running.</summary>
 public static class DatabaseBackup
 {
     private const string PartialFileSuffix = ".part";
 
-    /// <summary>Writes a copy that holds all that is committed; under its name, it is always whole.</summary>
-    /// <param name="database">Which database.</param>
+    /// <summary>Backs up all committed data. The file gets its final name only once it's complete.</summary>
     /// <param name="file">The new file; a relative path starts at the current folder.</param>
-    /// <param name="cancel">Stops it; there is no copy then.</param>
+    /// <param name="cancel">Cancels the backup, leaving no file.</param>
     /// <returns>The full path of the copy.</returns>
-    /// <exception cref="DatabaseUnavailableException">There is no copy; the message says why.</exception>
+    /// <exception cref="DatabaseUnavailableException">The backup failed.</exception>
     public static async Task<string> Write(
         DatabaseOptions database, string file, CancellationToken cancel = default)
     {
@@ -47,13 +46,12 @@ public static class DatabaseBackup
         }
     }
 
-    /// <summary>Checks a copy, and puts it in the place of the database. The app must not run meanwhile.</summary>
+    /// <summary>Verifies a backup and replaces the database with it. The app must be stopped.</summary>
     /// <remarks>It ends all sessions, and reapplies what was blocked, deleted, or revoked since the backup.</remarks>
-    /// <param name="database">Which database.</param>
     /// <param name="file">The copy; a relative path starts at the current folder.</param>
-    /// <param name="cancel">Stops it; the database is as it was then.</param>
+    /// <param name="cancel">Cancels the restore, leaving the database unchanged.</param>
     /// <returns>What the database holds now, and what the operator still has to do.</returns>
-    /// <exception cref="DatabaseUnavailableException">The database is as it was; the message says why.</exception>
+    /// <exception cref="DatabaseUnavailableException">The restore failed; the database is unchanged.</exception>
     public static async Task<RestoreResult> Restore(
         DatabaseOptions database, string file, CancellationToken cancel = default)
     {
@@ -62,11 +60,11 @@ public static class DatabaseBackup
         return await replay.Apply(await Replace(copies, file, cancel), TimeProvider.System);
     }
 
-    /// <summary>Moves a SQLite database to another file. The old one is deleted once the new one is whole.</summary>
-    /// <param name="database">Where it will be.</param>
-    /// <param name="old">Where it is.</param>
-    /// <param name="cancel">Stops it; the database is where it was then.</param>
-    /// <exception cref="DatabaseUnavailableException">The database is where it was; the message says why.</exception>
+    /// <summary>Moves a SQLite database to another file, deleting the old file once the copy is verified.</summary>
+    /// <param name="database">The destination.</param>
+    /// <param name="old">The source.</param>
+    /// <param name="cancel">Cancels the move, leaving the source in place.</param>
+    /// <exception cref="DatabaseUnavailableException">The move failed; the source is unchanged.</exception>
     public static async Task TakeOver(DatabaseOptions database, DatabaseOptions old, CancellationToken cancel = default)
     {
         var file = SqliteFile.Of(old);
@@ -89,7 +87,7 @@ public static class DatabaseBackup
 
         try
         {
-            // Databases say less clearly that a file can't be read.
+            // Open the file first, because the database's error for an unreadable file is less clear.
             await File.OpenRead(copy).DisposeAsync();
             return await copies.Restore(copy, cancel);
         }
@@ -108,7 +106,7 @@ public static class DatabaseBackup
         }
         catch (Exception reason) when (DatabaseInitializer.FindStorageError(reason) is not null)
         {
-            // The copy is there and whole, also where operators can't be told of it.
+            // The backup is complete, even if it can't be recorded for operators.
         }
     }
 }

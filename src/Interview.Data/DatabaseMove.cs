@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data;
 
-/// <summary>Copies a SQLite database into an empty PostgreSQL database, whole.</summary>
+/// <summary>Copies an entire SQLite database into an empty PostgreSQL database.</summary>
 public static class DatabaseMove
 {
     /// <summary>PostgreSQL generates IDs from its own sequences, which must continue after the copied IDs.</summary>
@@ -26,10 +26,10 @@ public static class DatabaseMove
         END $$;
         """;
 
-    /// <summary>Copies every row, or none. The SQLite database stays.</summary>
+    /// <summary>Copies all rows atomically. The SQLite database is left in place.</summary>
     /// <param name="source">The SQLite database.</param>
-    /// <param name="connection">How to reach the PostgreSQL database.</param>
-    /// <param name="cancel">Stops it; nothing is copied then.</param>
+    /// <param name="connection">The PostgreSQL connection string.</param>
+    /// <param name="cancel">Cancels the copy and rolls it back.</param>
     /// <returns>What was copied.</returns>
     /// <exception cref="DatabaseUnavailableException">Nothing was copied; the message says why.</exception>
     public static async Task<StoredData> Run(
@@ -110,7 +110,7 @@ public static class DatabaseMove
 
     private static async Task CopyAll(InterviewDb from, InterviewDb to, CancellationToken cancel)
     {
-        // Nobody else writes into the file until all is copied.
+        // The transaction blocks other writers until the copy is complete.
         await using var reading = await from.Database.BeginTransactionAsync(cancel);
         await using var writing = await to.Database.BeginTransactionAsync(cancel);
         foreach (var table in TableCopier.CreateAll(from.Model))

@@ -2,33 +2,33 @@ using Interview.Data.Startup;
 
 namespace Interview.Data;
 
-/// <summary>Which database to use.</summary>
+/// <summary>The database provider, connection, and backup settings.</summary>
 /// <param name="Provider">The kind of database: configuration <c>Database:Provider</c>.</param>
-/// <param name="ConnectionString">How to reach it: configuration <c>ConnectionStrings:Interview</c>.</param>
+/// <param name="ConnectionString">The connection string, from <c>ConnectionStrings:Interview</c>.</param>
 public sealed record DatabaseOptions(DatabaseProvider Provider, string ConnectionString)
 {
-    /// <summary>Stands for a <see cref="BackupFolder"/> where operators make their own backups.</summary>
+    /// <summary>The <see cref="BackupFolder"/> value that disables backups before upgrades.</summary>
     public const string NoBackup = "None";
 
     /// <summary>
-    /// Where a backup goes before an upgrade: configuration <c>Database:BackupFolder</c>. Without it, that of a SQLite
-    /// file goes beside the file, and PostgreSQL gets none.
+    /// The folder for backups before upgrades, from <c>Database:BackupFolder</c>. By default, SQLite is backed up next
+    /// to its file, and PostgreSQL isn't backed up.
     /// </summary>
     public string? BackupFolder { get; init; }
 
     /// <summary>
-    /// Where a relative path of a SQLite file starts. It is the app's own folder unless it is set, so that the database
-    /// is the same wherever the app is started from.
+    /// The base folder for a relative SQLite path. Defaults to the app's folder, so that the path doesn't depend on the
+    /// working directory.
     /// </summary>
     public string Folder { get; init; } = AppContext.BaseDirectory;
 
-    /// <summary>Where the database is, in words for people: its file, or its name and server. No password.</summary>
+    /// <summary>Returns the database's file path, or its name and server, without the password.</summary>
     /// <exception cref="DatabaseUnavailableException">The connection string cannot be read.</exception>
     public string Place() => Provider == DatabaseProvider.Sqlite
         ? SqliteFile.Of(this).Path
         : PostgreSqlServer.Of(ConnectionString).ToString();
 
-    /// <summary>How many connections to the database server one node can hold; 0 for SQLite.</summary>
+    /// <summary>Returns the maximum number of database connections per node, or 0 for SQLite.</summary>
     public int MaxConnections() =>
         Provider == DatabaseProvider.Sqlite ? 0 : PostgreSqlServer.Of(ConnectionString).MaxConnections;
 }

@@ -9,13 +9,15 @@ namespace Interview.Data;
 /// <summary>The database can't be used; the message is one line for an operator, without passwords.</summary>
 public sealed class DatabaseUnavailableException(string message, Exception inner) : Exception(message, inner)
 {
-    /// <summary>What keeps this app from using it, where nothing else failed.</summary>
+    /// <summary>Creates an exception that has no underlying cause.</summary>
     internal DatabaseUnavailableException(string message)
         : this(message, new InvalidOperationException(message))
     {
     }
 
-    /// <summary>Whether something failed in the database, which may be away, busy, or full.</summary>
+    /// <summary>
+    /// Determines whether an exception came from the database, which may be unreachable, busy, or full.
+    /// </summary>
     public static bool IsCauseOf(Exception reason) =>
         reason is DatabaseUnavailableException || DatabaseInitializer.FindStorageError(reason) is DbException;
 

@@ -3,16 +3,16 @@ using Microsoft.AspNetCore.Identity;
 namespace Interview.Data.Accounts;
 
 /// <summary>
-/// What lets a learner come back from any browser. Its id is the learner's, so nothing moves when a visitor registers.
+/// A registered user's account. It shares the learner's ID, so no data moves when a visitor registers.
 /// </summary>
 public sealed class Account : IdentityUser<Guid>
 {
-    /// <summary>Whether it was made an operator. The settings can name more.</summary>
+    /// <summary>Whether the account was granted the operator role. Configuration can name other operators.</summary>
     public bool IsOperator { get; init; }
 
-    /// <summary>Since when it can't sign in, or null.</summary>
+    /// <summary>When the account was blocked from signing in, or null if it isn't blocked.</summary>
     public DateTimeOffset? BlockedAt { get; init; }
 
-    /// <summary>When it was last in use, to the hour; null if no sign-in has noted that yet.</summary>
+    /// <summary>When the account was last used, to the hour, or null if no use has been recorded.</summary>
     public DateTimeOffset? SeenAt { get; init; }
 }

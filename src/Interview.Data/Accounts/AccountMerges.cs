@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Accounts;
 
-/// <summary>Makes one account of two that the same person has signed in to.</summary>
+/// <summary>Merges two accounts that belong to the same person.</summary>
 public sealed class AccountMerges
 {
     private readonly ITransactionRunner _transactions;
@@ -19,13 +19,13 @@ public sealed class AccountMerges
     }
 
     /// <summary>
-    /// Moves everything of one account into another, and signs both out everywhere. Of what an account has only once,
-    /// such as its address, its password, or its settings, the kept account's stays, if it has one.
+    /// Moves all data from one account into another, and signs both out everywhere. For single values, such as the
+    /// email address, password, or settings, the kept account's value wins if it has one.
     /// </summary>
-    /// <param name="kept">The account that stays, and a sign-in to it.</param>
-    /// <param name="other">The account that ends, and a sign-in to it.</param>
+    /// <param name="kept">The account to keep, and one of its sign-ins.</param>
+    /// <param name="other">The account to delete, and one of its sign-ins.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>False, and nothing has changed, unless these are two accounts and both sign-ins still hold.</returns>
+    /// <returns>False, with nothing changed, unless the accounts differ and both sign-ins are still valid.</returns>
     public Task<bool> Merge(
         (Guid Account, Guid SignIn) kept, (Guid Account, Guid SignIn) other, CancellationToken cancel = default) =>
         _transactions.Run(async db =>

@@ -7,13 +7,13 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Accounts;
 
-/// <summary>Keeps accounts where ASP.NET Core Identity looks for them.</summary>
+/// <summary>The ASP.NET Core Identity user store.</summary>
 internal sealed class AccountStore(
     InterviewDb db, IdentityErrorDescriber describer, IPasswordHasher<Account> hasher)
     : UserOnlyStore<Account, InterviewDb, Guid, IdentityUserClaim<Guid>, IdentityUserLogin<Guid>,
         IdentityUserToken<Guid>, IdentityUserPasskey<Guid>>(db, describer)
 {
-    // Where Identity keeps recovery codes, all in one text.
+    // The token in which Identity stores all recovery codes, as one string.
     private const string CodesProvider = "[AspNetUserStore]";
     private const string CodesName = "RecoveryCodes";
 
@@ -26,7 +26,7 @@ internal sealed class AccountStore(
         SaveUnlessEmailTaken(user, () => base.UpdateAsync(user, cancellationToken));
 
     /// <inheritdoc/>
-    /// <remarks>People are found by their address, which can change. Identity's own name for them is the id.</remarks>
+    /// <remarks>Users are looked up by email address, which can change, so the Identity user name is the ID.</remarks>
     public override Task<string?> GetUserNameAsync(Account user, CancellationToken cancellationToken = default) =>
         Task.FromResult<string?>(user.Id.ToString("n"));
 
@@ -36,7 +36,7 @@ internal sealed class AccountStore(
         FindByIdAsync(normalizedUserName, cancellationToken);
 
     /// <inheritdoc/>
-    /// <remarks>Who reads the database learns no code that works.</remarks>
+    /// <remarks>Codes are hashed, so a database leak doesn't expose them.</remarks>
     public override Task ReplaceCodesAsync(
         Account user, IEnumerable<string> recoveryCodes, CancellationToken cancellationToken) =>
         base.ReplaceCodesAsync(user, recoveryCodes.Select(code => hasher.HashPassword(user, code)), cancellationToken);
@@ -50,7 +50,7 @@ internal sealed class AccountStore(
             return false;
         }
 
-        // Not by way of the method above: the other codes are hashes already.
+        // Bypass the override, because the remaining codes are already hashed.
         await base.ReplaceCodesAsync(user, hashes.Where(hash => hash != used), cancellationToken);
         return true;
     }

@@ -40,7 +40,7 @@ internal sealed class ExportedAnswer
 
     public required bool MovesSchedule { get; init; }
 
-    /// <summary>The judge's word for code; null for any other answer, and while the exam runs.</summary>
+    /// <summary>The judge's verdict, or null if the answer isn't code or the exam is still running.</summary>
     public required string? Verdict { get; init; }
 
     public static ExportedAnswer Of(AttemptRow row, bool isScoreKnown) => new()

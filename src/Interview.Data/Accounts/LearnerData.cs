@@ -9,7 +9,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Accounts;
 
-/// <summary>All that is kept about a learner: to take along, and to delete.</summary>
+/// <summary>Exports and deletes all data stored about a learner.</summary>
 public sealed class LearnerData
 {
     private readonly ITransactionRunner _transactions;
@@ -23,7 +23,7 @@ public sealed class LearnerData
         _time = time;
     }
 
-    /// <summary>Every table with something of a learner, by title: its rows, read when they are asked for.</summary>
+    /// <summary>Returns a learner's rows from every table, keyed by title. The rows are read lazily.</summary>
     public IReadOnlyDictionary<string, IAsyncEnumerable<object>> Of(Guid learner)
     {
         var tables = LearnerTables.All.ToDictionary(
@@ -37,7 +37,7 @@ public sealed class LearnerData
         return tables;
     }
 
-    /// <summary>Deletes a learner, with or without an account, and all that is theirs.</summary>
+    /// <summary>Deletes a learner, with or without an account, and all of their data.</summary>
     /// <remarks>The log keeps the ID, so that restoring a backup can repeat the deletion.</remarks>
     public Task Delete(Guid learner, CancellationToken cancel = default) => _transactions.Run(async db =>
     {

@@ -4,32 +4,32 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Accounts;
 
-/// <summary>A table that holds something of learners: how it goes with them.</summary>
+/// <summary>Moves, deletes, and exports a learner's rows in one table.</summary>
 internal abstract class LearnerTable(string title)
 {
-    /// <summary>What a learner reads over it in their data.</summary>
+    /// <summary>The table's heading in the data export.</summary>
     public string Title => title;
 
     public abstract Type Row { get; }
 
-    /// <summary>Makes a visitor's rows those of an account.</summary>
+    /// <summary>Reassigns a visitor's rows to an account.</summary>
     public abstract Task Move(InterviewDb db, Guid visitor, Guid account);
 
     /// <summary>Deletes a learner's rows.</summary>
     public abstract Task Delete(InterviewDb db, Guid learner);
 
-    /// <summary>Whether a learner has a row here with a time on or after the given one.</summary>
+    /// <summary>Determines whether a learner has a row with a timestamp at or after the given time.</summary>
     public abstract Task<bool> HasRowsSince(InterviewDb db, Guid learner, DateTimeOffset time);
 
-    /// <summary>A learner's rows, without secrets.</summary>
+    /// <summary>Reads a learner's rows, excluding secrets.</summary>
     public abstract IAsyncEnumerable<object> Read(InterviewDb db, Guid learner);
 }
 
 /// <inheritdoc/>
-/// <param name="title">What a learner reads over it in their data.</param>
+/// <param name="title">The table's heading in the data export.</param>
 /// <param name="rowsOf">A learner's rows.</param>
-/// <param name="projection">What a learner is told of a row; null for all of it.</param>
-/// <param name="owner">The property that names the learner.</param>
+/// <param name="projection">Selects the columns to export, or null to export the whole row.</param>
+/// <param name="owner">The property that holds the learner's ID.</param>
 internal sealed class LearnerTable<T>(
     string title,
     Func<InterviewDb, Guid, IQueryable<T>> rowsOf,
@@ -43,7 +43,7 @@ internal sealed class LearnerTable<T>(
 
     /// <inheritdoc/>
     /// <remarks>
-    /// Rows that name no learner follow the row that they belong to. Where a learner has one row, the account's stays.
+    /// Rows without a learner ID follow their parent row. In tables with one row per learner, the account's row wins.
     /// </remarks>
     public override async Task Move(InterviewDb db, Guid visitor, Guid account)
     {

@@ -14,12 +14,12 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Accounts;
 
 /// <summary>
-/// Every table that holds something of learners. A new one is added here, and with that moves into an account, is
-/// deleted with it and is part of what a learner can download.
+/// The registry of tables that hold learner data. Add a new table here to include it in merges, account deletion, and
+/// data exports.
 /// </summary>
 internal static class LearnerTables
 {
-    /// <summary>In the order in which rows can be deleted: before the rows that they point at.</summary>
+    /// <summary>All tables in deletion order: dependent rows come before the rows they reference.</summary>
     public static readonly ImmutableArray<LearnerTable> All =
     [
         new LearnerTable<AttemptRow>("answers", (db, learner) => db.Attempts.Where(row => row.UserId == learner)),
@@ -80,7 +80,7 @@ internal static class LearnerTables
             "teams",
             (db, learner) => db.Members.Where(row => row.UserId == learner),
             row => new { row.OrganizationId, row.Role, row.JoinedAt }),
-        // What only the partner may see, or not yet the candidate, goes with the interview.
+        // Rows that are private to the partner, or not yet released, are deleted with the interview.
         new LearnerTable<MockPaperRow>("notes of mock interviews", LearnerMocks.QueryDocuments),
         new LearnerTable<MockVersionRow>("earlier notes of mock interviews", LearnerMocks.QueryVersions),
         new LearnerTable<MockEventRow>("events of mock interviews", LearnerMocks.QueryEvents),
@@ -159,8 +159,7 @@ internal static class LearnerTables
     ];
 
     /// <summary>
-    /// Moves all that a visitor did into an account, and ends the visitor. Somebody with an account of their own is
-    /// left alone.
+    /// Moves a visitor's data into an account and deletes the visitor. Does nothing if the visitor has an account.
     /// </summary>
     public static async Task Merge(InterviewDb db, Guid visitor, Guid account, DateTimeOffset now)
     {
@@ -175,7 +174,7 @@ internal static class LearnerTables
         await MergeLog.AddFormerId(db, account, visitor, now);
     }
 
-    /// <summary>Makes all that a learner did an account's.</summary>
+    /// <summary>Reassigns all of a learner's rows to an account.</summary>
     public static async Task MoveRows(InterviewDb db, Guid visitor, Guid account)
     {
         await AnswerRevision.Update(db, account);
@@ -206,7 +205,7 @@ internal static class LearnerTables
         }
     }
 
-    /// <summary>Deletes a learner and all that is theirs.</summary>
+    /// <summary>Deletes a learner and all of their data.</summary>
     public static async Task Delete(InterviewDb db, Guid learner)
     {
         await db.LockUser(learner);
@@ -218,7 +217,7 @@ internal static class LearnerTables
         await DeleteRows(db, learner);
     }
 
-    /// <summary>Deletes a learner's rows, and leaves the texts alone that others were asked, too.</summary>
+    /// <summary>Deletes a learner's rows, but keeps the question snapshots that other learners share.</summary>
     public static async Task DeleteRows(InterviewDb db, Guid learner)
     {
         foreach (var table in All)

@@ -1,8 +1,8 @@
 namespace Interview.Data.Accounts;
 
-/// <summary>A browser in which somebody is signed in.</summary>
-/// <param name="Id">Named by the cookie there.</param>
-/// <param name="Browser">In plain words.</param>
-/// <param name="At">When it began.</param>
-/// <param name="SeenAt">When it was last in use, to the hour.</param>
+/// <summary>A signed-in browser session.</summary>
+/// <param name="Id">The ID stored in the browser's cookie.</param>
+/// <param name="Browser">A readable description of the browser.</param>
+/// <param name="At">When the user signed in.</param>
+/// <param name="SeenAt">When the session was last used, to the hour.</param>
 public sealed record SignIn(Guid Id, string Browser, DateTimeOffset At, DateTimeOffset SeenAt);

@@ -4,13 +4,13 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Accounts;
 
-/// <summary>Who is signed in where.</summary>
+/// <summary>Tracks each account's signed-in browser sessions.</summary>
 public sealed class SignIns
 {
     /// <summary>How often a browser's last-seen time is updated. Each update costs a write.</summary>
     private static readonly TimeSpan LastSeenInterval = TimeSpan.FromHours(1);
 
-    /// <summary>A sign-in ends then, however often it is used: a stolen cookie does not work for ever.</summary>
+    /// <summary>The absolute lifetime of a sign-in, so that a stolen cookie eventually expires.</summary>
     private static readonly TimeSpan Lifetime = TimeSpan.FromDays(90);
 
     private readonly ITransactionRunner _transactions;
@@ -24,11 +24,10 @@ public sealed class SignIns
         _time = time;
     }
 
-    /// <summary>Notes a sign-in, and moves what the browser's visitor did so far into the account.</summary>
-    /// <param name="account">Who signs in.</param>
-    /// <param name="visitor">Who was there before, or null.</param>
-    /// <param name="replaced">The sign-in that this one takes the place of, or null.</param>
-    /// <param name="browser">The browser in plain words.</param>
+    /// <summary>Records a sign-in, and merges the browser's visitor data into the account.</summary>
+    /// <param name="visitor">The browser's previous user, if any.</param>
+    /// <param name="replaced">The sign-in to replace, if any.</param>
+    /// <param name="browser">A readable description of the browser.</param>
     /// <returns>The id of the sign-in, for the cookie.</returns>
     public Task<Guid> Begin(
         Guid account, Guid? visitor, Guid? replaced, string browser, CancellationToken cancel = default) =>
@@ -62,8 +61,8 @@ public sealed class SignIns
         }, cancel);
 
     /// <summary>
-    /// Whether a cookie still says who is there. A visitor's does until the visitor is part of an account; that of an
-    /// account does until its sign-in is ended, or 90 days old.
+    /// Determines whether a cookie is still valid. A visitor's is valid until the visitor becomes part of an account;
+    /// an account's is valid until its sign-in is ended or 90 days old.
     /// </summary>
     public async Task<bool> Holds(Guid user, Guid? signIn, CancellationToken cancel = default)
     {
@@ -86,7 +85,7 @@ public sealed class SignIns
         return seen is not null;
     }
 
-    /// <summary>Where somebody is signed in, the last used first.</summary>
+    /// <summary>Lists an account's active sign-ins, most recently used first.</summary>
     public async Task<IReadOnlyList<SignIn>> Of(Guid account, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -100,8 +99,8 @@ public sealed class SignIns
     public Task End(Guid account, Guid signIn, CancellationToken cancel = default) => _transactions.Run(
         db => db.SignIns.Where(row => row.AccountId == account && row.Id == signIn).ExecuteDeleteAsync(), cancel);
 
-    /// <summary>Deletes the sign-ins whose time is over.</summary>
-    /// <returns>How many there were.</returns>
+    /// <summary>Deletes expired sign-ins.</summary>
+    /// <returns>The number of sign-ins deleted.</returns>
     public Task<int> DeleteExpired(CancellationToken cancel = default)
     {
         var ended = _time.GetNow() - Lifetime;

@@ -5,13 +5,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Accounts;
 
-/// <summary>
-/// Lets each code from an authenticator app sign in once, on whichever server: whoever looks over a shoulder can't use
-/// it again.
-/// </summary>
+/// <summary>Prevents replay of authenticator codes: each code works once across all servers.</summary>
 public sealed class UsedCodes
 {
-    /// <summary>The name of the rows, which owners see in their data. The code is in the column beside it.</summary>
+    /// <summary>The token name, which appears in data exports. The code is stored in the provider column.</summary>
     private const string Name = "UsedCode";
 
     /// <summary>Longer than any code is valid, which is a minute at most.</summary>
@@ -25,10 +22,9 @@ public sealed class UsedCodes
         (_transactions, _time) = (transactions, time);
     }
 
-    /// <summary>Uses a code that is right. Of two sign-ins at the same moment, one has it.</summary>
-    /// <param name="account">Whose code it is.</param>
+    /// <summary>Marks a valid code as used. Only one of several concurrent calls succeeds.</summary>
     /// <param name="code">The code as it was typed.</param>
-    /// <returns>Whether this is the first time; false also where it is no number.</returns>
+    /// <returns>True on first use; false if the code was already used or isn't numeric.</returns>
     public Task<bool> Use(Guid account, string code, CancellationToken cancel = default) =>
         int.TryParse(code, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? _transactions.Run(db => TryMarkUsed(db, account, number), cancel)
@@ -36,7 +32,7 @@ public sealed class UsedCodes
 
     private async Task<bool> TryMarkUsed(InterviewDb db, Guid account, int number)
     {
-        // Kept as a number, so 012345 and 12345 are the same one.
+        // Stored as a number, so 012345 and 12345 are the same code.
         var code = number.ToString(CultureInfo.InvariantCulture);
         var now = _time.GetNow();
         var (at, oldest) = (FormatUnixSeconds(now), FormatUnixSeconds(now - Retention));

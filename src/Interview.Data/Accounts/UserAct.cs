@@ -1,38 +1,38 @@
 namespace Interview.Data.Accounts;
 
-/// <summary>What can be done to an account. The names are stored.</summary>
+/// <summary>An administrative action on an account. The member names are persisted.</summary>
 public enum UserAct
 {
-    /// <summary>It was created for someone.</summary>
+    /// <summary>The account was created on a user's behalf.</summary>
     Add,
 
-    /// <summary>It became an operator.</summary>
+    /// <summary>The operator role was granted.</summary>
     MakeOperator,
 
-    /// <summary>It stopped being an operator.</summary>
+    /// <summary>The operator role was revoked.</summary>
     RemoveOperator,
 
-    /// <summary>It can't sign in anymore.</summary>
+    /// <summary>The account was blocked from signing in.</summary>
     Block,
 
-    /// <summary>It can sign in again.</summary>
+    /// <summary>The account was unblocked.</summary>
     Unblock,
 
-    /// <summary>It was signed out everywhere.</summary>
+    /// <summary>The account was signed out everywhere.</summary>
     SignOut,
 
-    /// <summary>Its data was downloaded.</summary>
+    /// <summary>The account's data was exported.</summary>
     Export,
 
-    /// <summary>It was deleted with all of its data.</summary>
+    /// <summary>The account and all of its data were deleted.</summary>
     Delete,
 
-    /// <summary>A link to choose a new password was made for it.</summary>
+    /// <summary>A password reset link was created.</summary>
     ResetPassword,
 
-    /// <summary>It lost its authenticator app and its passkeys.</summary>
+    /// <summary>The account's authenticator app and passkeys were removed.</summary>
     ResetSecondFactor,
 
-    /// <summary>Its owner merged another account into it.</summary>
+    /// <summary>The owner merged another account into this one.</summary>
     Merge,
 }

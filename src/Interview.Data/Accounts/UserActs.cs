@@ -8,7 +8,7 @@ using Microsoft.EntityFrameworkCore.Query;
 
 namespace Interview.Data.Accounts;
 
-/// <summary>What operators do to accounts. Each act is logged in its transaction.</summary>
+/// <summary>Performs operator actions on accounts, and logs each action in the same transaction.</summary>
 public sealed class UserActs
 {
     private readonly ITransactionRunner _transactions;
@@ -20,10 +20,9 @@ public sealed class UserActs
     }
 
     /// <summary>Creates an account with a confirmed address, and with no way to sign in yet.</summary>
-    /// <param name="email">The address.</param>
     /// <param name="by">The operator; null for a command on the server.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>Its ID; null if the address already has an account.</returns>
+    /// <returns>The account's ID, or null if the email address is already registered.</returns>
     public Task<Guid?> Add(string email, Guid? by, CancellationToken cancel = default) => _transactions.Run(
         async db =>
         {
@@ -49,9 +48,9 @@ public sealed class UserActs
         },
         cancel);
 
-    /// <summary>Does something to an account. Exports and resets happen elsewhere, and are only logged.</summary>
-    /// <param name="act">What to do.</param>
-    /// <param name="account">To whom.</param>
+    /// <summary>
+    /// Performs and logs an action on an account. Exports and resets happen elsewhere and are only logged.
+    /// </summary>
     /// <param name="by">The operator; null for a command on the server.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>False if there's no such account, or if operators would lock themselves out.</returns>
@@ -71,7 +70,7 @@ public sealed class UserActs
             return true;
         }, cancel);
 
-    /// <summary>Carries out an act, without checking or logging it.</summary>
+    /// <summary>Applies an action without validating or logging it.</summary>
     internal static Task Apply(InterviewDb db, UserAct act, Guid account, DateTimeOffset now) => act switch
     {
         UserAct.MakeOperator => Update(db, account, row => row.SetProperty(user => user.IsOperator, true)),
@@ -94,7 +93,7 @@ public sealed class UserActs
         });
     }
 
-    /// <summary>Ends an account's sign-ins, and the links in its emails.</summary>
+    /// <summary>Invalidates an account's sign-ins and emailed links.</summary>
     internal static Task SignOut(InterviewDb db, Guid account)
     {
         var stamp = CreateStamp();

@@ -15,20 +15,20 @@ public sealed class UserDirectory
         _contexts = contexts;
     }
 
-    /// <summary>How many accounts match.</summary>
+    /// <summary>Counts the accounts that match a search.</summary>
     public async Task<int> Count(UserSearch search, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await QueryMatching(db, search).CountAsync(cancel);
     }
 
-    /// <summary>Some of the accounts that match.</summary>
+    /// <summary>Returns a page of the accounts that match a search.</summary>
     public async Task<IReadOnlyList<UserSummary>> Users(
         UserSearch search, int skip, int take, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
 
-        // An account that no one has used since the upgrade has only its sign-ins to tell.
+        // Accounts unused since the upgrade have no last-seen time, so fall back to their sign-ins.
         var seen = QueryMatching(db, search).Select(account => new
         {
             Account = account,
@@ -49,11 +49,11 @@ public sealed class UserDirectory
             .ToListAsync(cancel);
     }
 
-    /// <summary>The account with an ID, or null.</summary>
+    /// <summary>Returns an account's summary, or null if the account doesn't exist.</summary>
     public async Task<UserSummary?> User(Guid account, CancellationToken cancel = default) =>
         await Users(new UserSearch { Words = account.ToString() }, 0, 1, cancel) is [var user] ? user : null;
 
-    /// <summary>What was done to an account, the latest first. It outlives the account.</summary>
+    /// <summary>Lists an account's audit entries, newest first. They outlive the account.</summary>
     public async Task<IReadOnlyList<UserActEntry>> Acts(Guid account, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -112,7 +112,7 @@ public sealed class UserDirectory
             return accounts.Where(account => account.Id == id);
         }
 
-        // PostgreSQL takes no null character, and no address has one.
+        // PostgreSQL rejects null characters, and no email address contains one.
         var part = search.Words?.Trim().Replace('\0', ' ').ToUpperInvariant();
         return string.IsNullOrEmpty(part)
             ? accounts

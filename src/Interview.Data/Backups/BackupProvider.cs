@@ -10,7 +10,7 @@ internal abstract class BackupProvider
         ? new SqliteBackupProvider(SqliteFile.Of(database))
         : new PostgreSqlBackupProvider(PostgreSqlServer.Of(database.ConnectionString));
 
-    /// <summary>Writes a copy to a new file, and reads it to its end.</summary>
+    /// <summary>Writes a backup to a new file, and verifies it by reading it back.</summary>
     public abstract Task Write(string copy, CancellationToken cancel);
 
     /// <summary>Records the new backup, so that operators can see it.</summary>
@@ -20,7 +20,7 @@ internal abstract class BackupProvider
         await db.RecordBackup(cancel);
     }
 
-    /// <summary>Replaces the database with a copy, once the copy is known to be whole.</summary>
+    /// <summary>Verifies a backup, then replaces the database with it.</summary>
     public abstract Task<StoredData> Restore(string copy, CancellationToken cancel);
 
     /// <summary>Opens the database, without creating it.</summary>

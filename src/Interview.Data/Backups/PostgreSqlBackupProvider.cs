@@ -41,7 +41,7 @@ internal sealed class PostgreSqlBackupProvider(PostgreSqlServer server) : Backup
 
     /// <inheritdoc/>
     /// <remarks>
-    /// The copy becomes a script first, which reads it to its end. The script runs in one transaction.
+    /// Converting the backup to a script first verifies the whole file. The script runs in one transaction.
     /// </remarks>
     public override async Task<StoredData> Restore(string copy, CancellationToken cancel)
     {

@@ -7,8 +7,8 @@ namespace Interview.Data.Backups;
 /// <summary>Runs PostgreSQL's client tools, such as pg_dump, against a database.</summary>
 internal sealed class PostgreSqlTools(PostgreSqlServer server)
 {
-    /// <summary>Runs a program to its end.</summary>
-    /// <exception cref="DatabaseUnavailableException">It is missing, or has failed; the message says why.</exception>
+    /// <summary>Runs a program and waits for it to exit.</summary>
+    /// <exception cref="DatabaseUnavailableException">The program is missing or failed.</exception>
     public async Task Run(string program, IEnumerable<string> arguments, CancellationToken cancel)
     {
         using var environment = new LibpqEnvironment(server);

@@ -1,6 +1,6 @@
 namespace Interview.Data.Backups;
 
-/// <summary>The statements that pg_restore makes of a backup.</summary>
+/// <summary>Edits the SQL script that pg_restore generates from a backup.</summary>
 internal static class RestoreScript
 {
     /// <summary>The settings come first, before any data that might look like one.</summary>

@@ -22,12 +22,12 @@ internal sealed class SqliteBackupProvider(SqliteFile file) : BackupProvider
             throw new DatabaseUnavailableException($"{this} is damaged, so a copy would be too: restore a backup.");
         }
 
-        // Then the copy is one file, which also opens where nothing can be written beside it.
+        // Without a WAL, the backup is a single file that also opens in a read-only folder.
         await db.Database.ExecuteSqlRawAsync("PRAGMA journal_mode = DELETE", cancel);
     }
 
     /// <inheritdoc/>
-    /// <remarks>The database from before stays beside the new one, with the time at the end of its name.</remarks>
+    /// <remarks>The previous database is kept next to the new one, with a timestamp suffix.</remarks>
     public override async Task<StoredData> Restore(string copy, CancellationToken cancel)
     {
         if (SqliteLockProbe.IsInUse(file))
@@ -95,7 +95,7 @@ internal sealed class SqliteBackupProvider(SqliteFile file) : BackupProvider
 
     private void Replace(string next)
     {
-        // They belong to the old file, and exist only where it was not closed.
+        // These belong to the old database, and exist only if it wasn't closed cleanly.
         File.Delete(file.Path + "-wal");
         File.Delete(file.Path + "-shm");
         if (File.Exists(file.Path))

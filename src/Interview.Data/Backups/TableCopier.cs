@@ -21,7 +21,7 @@ internal abstract class TableCopier
 
     public abstract Task<long> Count(InterviewDb db, CancellationToken cancel);
 
-    /// <summary>Copies all rows, some at a time.</summary>
+    /// <summary>Copies all rows in batches.</summary>
     public abstract Task Copy(InterviewDb source, InterviewDb target, CancellationToken cancel);
 
     private static TableCopier Of(IEntityType type) =>

@@ -2,11 +2,9 @@ using System.Globalization;
 
 namespace Interview.Data.Backups;
 
-/// <summary>The backup before an upgrade. An upgrade that fails at every restart reuses its first one.</summary>
-/// <param name="options">The database.</param>
-/// <param name="from">The last migration that it has.</param>
-/// <param name="to">The last one that it gets.</param>
-/// <param name="time">The clock.</param>
+/// <summary>Backs up the database before an upgrade. A repeatedly failing upgrade reuses its first backup.</summary>
+/// <param name="from">The last migration applied so far.</param>
+/// <param name="to">The target migration.</param>
 internal sealed class UpgradeBackup(DatabaseOptions options, string from, string to, TimeProvider time)
 {
     private const string Prefix = "before-upgrade-";
@@ -26,7 +24,7 @@ internal sealed class UpgradeBackup(DatabaseOptions options, string from, string
     private string MarkerText => $"Upgrading {options.Place()} to {to}";
 
     /// <summary>Returns the path of the backup, or null if backups are off.</summary>
-    /// <exception cref="DatabaseUnavailableException">It can't be written.</exception>
+    /// <exception cref="DatabaseUnavailableException">The backup can't be written.</exception>
     public async Task<string?> GetOrCreate(CancellationToken cancel)
     {
         var setting = options.BackupFolder ?? (IsSqlite ? Path.GetDirectoryName(options.Place()) : null);

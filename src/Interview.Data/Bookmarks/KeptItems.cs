@@ -7,10 +7,10 @@ using Microsoft.EntityFrameworkCore.Query;
 
 namespace Interview.Data.Bookmarks;
 
-/// <summary>Bookmarks, private notes, and what was read: a learner's own, with or without an account.</summary>
+/// <summary>Stores bookmarks, private notes, and read marks for learners, with or without an account.</summary>
 public sealed class KeptItems
 {
-    /// <summary>The longest note, in characters.</summary>
+    /// <summary>The maximum length of a note, in characters.</summary>
     public const int NoteMost = 4000;
 
     private readonly ITransactionRunner _transactions;
@@ -42,8 +42,8 @@ public sealed class KeptItems
         _time = time;
     }
 
-    /// <summary>Everything that a learner keeps, the latest change first.</summary>
-    /// <param name="user">The learner, or null before there is one.</param>
+    /// <summary>Lists a learner's bookmarked, read, or annotated items, most recently changed first.</summary>
+    /// <param name="user">The learner's ID, or null if no learner exists yet.</param>
     public async Task<ImmutableArray<KeptItem>> Of(Guid? user, CancellationToken cancel = default)
     {
         if (user is null)
@@ -63,7 +63,7 @@ public sealed class KeptItems
         ];
     }
 
-    /// <summary>When each item with a read mark of its own was last changed.</summary>
+    /// <summary>Returns the last change time of each item that has a stored read mark.</summary>
     public async Task<IReadOnlyDictionary<string, DateTimeOffset>> GetReadTimes(
         Guid user, CancellationToken cancel = default)
     {
@@ -73,14 +73,16 @@ public sealed class KeptItems
             .ToDictionaryAsync(row => row.Item, row => row.ChangedAt, StringComparer.Ordinal, cancel);
     }
 
-    /// <summary>What a learner keeps on a question, or null.</summary>
+    /// <summary>
+    /// Returns a learner's bookmark, read mark, and note status for an item, or null if there's none.
+    /// </summary>
     public async Task<KeptItem?> Find(Guid user, string item)
     {
         await using var db = await _contexts.CreateDbContextAsync();
         return await _find(db, user, item);
     }
 
-    /// <summary>A learner's notes on some items, by item.</summary>
+    /// <summary>Returns a learner's notes on the given items, keyed by item.</summary>
     public async Task<IReadOnlyDictionary<string, string>> Notes(
         Guid user, IReadOnlyCollection<string> items, CancellationToken cancel = default)
     {
@@ -90,7 +92,7 @@ public sealed class KeptItems
             .ToDictionaryAsync(row => row.Item, row => row.Note!, StringComparer.Ordinal, cancel);
     }
 
-    /// <summary>Bookmarks an item, or takes the bookmark away.</summary>
+    /// <summary>Adds or removes a bookmark.</summary>
     public Task Bookmark(Guid user, string item, bool isBookmarked, CancellationToken cancel = default) =>
         _transactions.Run(
             db => Change(db, user, [item], row => row.SetProperty(kept => kept.IsBookmarked, isBookmarked)), cancel);
@@ -111,8 +113,8 @@ public sealed class KeptItems
             },
             cancel);
 
-    /// <summary>Keeps a note in the place of an earlier one; without words there is none.</summary>
-    /// <returns>False where the note is too long: then the earlier one stays.</returns>
+    /// <summary>Saves a note, replacing any previous one. Blank text deletes the note.</summary>
+    /// <returns>False, with nothing changed, if the note is too long.</returns>
     public async Task<bool> SaveNote(Guid user, string item, string note, CancellationToken cancel = default)
     {
         if (note.Length > NoteMost)
@@ -153,7 +155,7 @@ public sealed class KeptItems
     private async Task<int> Change(
         InterviewDb db, Guid user, IReadOnlyCollection<string> items, Action<UpdateSettersBuilder<KeptItemRow>> change)
     {
-        // Another device may keep the same item at the same moment.
+        // Another device may update the same item concurrently.
         await db.LockUser(user);
         var now = _time.GetNow();
         var rows = db.KeptItems.Where(row => row.UserId == user && items.Contains(row.Item));

@@ -3,10 +3,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Bookmarks;
 
-/// <summary>Read marks among a plan's ticks. Up to data format 3, plans stored them nowhere else.</summary>
+/// <summary>Read marks among a plan's completed tasks. Through data format 3, plans stored them only there.</summary>
 internal static class PlanReadMarks
 {
-    /// <summary>Gets the item that a tick marks as read or done, or null.</summary>
+    /// <summary>Returns the guide or scenario that a completed plan task refers to, or null.</summary>
     public static string? FindItem(string tick) => tick.Split(' ') switch
     {
         ["read" or "Read", .., var topic] => $"guide/{topic}",

@@ -2,8 +2,6 @@ using Interview.Judge;
 
 namespace Interview.Data.Code;
 
-/// <summary>Code that a learner has had judged.</summary>
-/// <param name="At">When.</param>
-/// <param name="Code">The code.</param>
-/// <param name="Verdict">The verdict that it got then.</param>
+/// <summary>A learner's judged submission for a coding exercise.</summary>
+/// <param name="Verdict">The verdict at the time of submission.</param>
 public sealed record CodeAttempt(DateTimeOffset At, string Code, Verdict Verdict);

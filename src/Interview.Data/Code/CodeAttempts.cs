@@ -7,10 +7,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Code;
 
-/// <summary>A learner's attempts at coding exercises. They're answers like all others, with their verdict.</summary>
+/// <summary>Stores learners' attempts at coding exercises, as ordinary answers with a verdict.</summary>
 public sealed class CodeAttempts
 {
-    /// <summary>How many attempts at one exercise are listed.</summary>
+    /// <summary>The maximum number of attempts listed per exercise.</summary>
     public const int MostListed = 50;
 
     /// <summary>Attempts closer together than this count as tries of one answer.</summary>
@@ -26,13 +26,10 @@ public sealed class CodeAttempts
     }
 
     /// <summary>
-    /// Commits judged code as an answer. False where it's none: it's refused, its verdict is unknown, or it's the same
-    /// as the attempt before.
+    /// Saves judged code as an answer. Returns false if the code was refused, has an unknown verdict, or repeats the
+    /// previous attempt.
     /// </summary>
-    /// <param name="user">Who wrote it.</param>
-    /// <param name="exercise">The exercise.</param>
     /// <param name="code">The code, as it was typed.</param>
-    /// <param name="verdict">What the judge said about it.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public async Task<bool> Record(
         Guid user, CodeQuestion exercise, string code, Verdict verdict, CancellationToken cancel = default) =>
@@ -40,8 +37,7 @@ public sealed class CodeAttempts
         && exercise.Read(code).Response is { } response
         && await _transactions.Run(db => Add(db, user, exercise, response, verdict), cancel);
 
-    /// <summary>The learner's latest attempts at an exercise, newest first.</summary>
-    /// <param name="user">The learner.</param>
+    /// <summary>Lists a learner's latest attempts at an exercise, newest first.</summary>
     /// <param name="exercise">The exercise's id.</param>
     public async Task<IReadOnlyList<CodeAttempt>> Attempts(
         Guid user, string exercise, CancellationToken cancel = default)
@@ -51,8 +47,7 @@ public sealed class CodeAttempts
         return rows.ConvertAll(row => new CodeAttempt(row.At, row.Response, StoredVerdicts.Find(row)!.Value));
     }
 
-    /// <summary>How far the learner has come with each exercise that they have tried, by its id.</summary>
-    /// <param name="user">The learner.</param>
+    /// <summary>Returns a learner's progress on each attempted exercise, keyed by exercise ID.</summary>
     public async Task<IReadOnlyDictionary<string, ExerciseStanding>> Standings(
         Guid user, CancellationToken cancel = default)
     {

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Caching.Memory;
 
 namespace Interview.Data.Code;
 
-/// <summary>Proves the exercises that teams write, as <c>lint</c> proves those of the bank.</summary>
+/// <summary>Validates teams' coding exercises with the judge, as <c>lint</c> does for the question bank.</summary>
 public sealed class ExerciseProofs : IDisposable
 {
     private const int MaxCacheSize = 1000;
@@ -18,9 +18,8 @@ public sealed class ExerciseProofs : IDisposable
         _queue = queue;
     }
 
-    /// <summary>What the judge contradicts in a question; nothing for one that isn't an exercise.</summary>
-    /// <param name="author">Who waits for it.</param>
-    /// <param name="question">The question.</param>
+    /// <summary>Returns the errors that the judge finds in a coding exercise; empty for other question types.</summary>
+    /// <param name="author">The user who's waiting for the result.</param>
     public async Task<ImmutableArray<Fault>> Faults(Guid author, Question question, CancellationToken cancel = default)
     {
         if (question is not CodeQuestion exercise)
@@ -35,7 +34,9 @@ public sealed class ExerciseProofs : IDisposable
             : [.. _proved.Set(exercise.ContentHash, faults, new MemoryCacheEntryOptions { Size = 1 })];
     }
 
-    /// <summary>One line for each error in the questions, or for each exercise that found the judge busy.</summary>
+    /// <summary>
+    /// Returns one message per error in the questions, and per exercise that the judge was too busy for.
+    /// </summary>
     public async Task<ImmutableArray<string>> DescribeFaults(
         Guid author, IEnumerable<Question> questions, CancellationToken cancel = default)
     {

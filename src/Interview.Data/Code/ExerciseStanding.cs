@@ -1,7 +1,7 @@
 namespace Interview.Data.Code;
 
-/// <summary>How far a learner has come with an exercise that they have tried.</summary>
-/// <param name="Attempts">How many attempts counted.</param>
-/// <param name="IsSolved">Whether one of them held.</param>
-/// <param name="LastAt">When the latest was made.</param>
+/// <summary>A learner's progress on an attempted coding exercise.</summary>
+/// <param name="Attempts">The number of recorded attempts.</param>
+/// <param name="IsSolved">Whether any attempt passed.</param>
+/// <param name="LastAt">The time of the latest attempt.</param>
 public sealed record ExerciseStanding(int Attempts, bool IsSolved, DateTimeOffset LastAt);

@@ -1,12 +1,12 @@
 namespace Interview.Data.Code;
 
-/// <summary>Where judging waits for its turn. It takes up to seconds, so it never runs in a transaction.</summary>
+/// <summary>Queues work for the code judge. Judging can take seconds, so it never runs in a transaction.</summary>
 public interface IJudgeQueue
 {
-    /// <summary>Does some judging; null where too much is waiting already.</summary>
-    /// <param name="asker">Who waits for it; null for scoring, which no one can repeat at will.</param>
+    /// <summary>Queues judging work and returns its result, or null if the queue is full.</summary>
+    /// <param name="asker">The requesting user, or null for scoring, which users can't trigger repeatedly.</param>
     /// <param name="work">The judging. It may be canceled and restarted.</param>
-    /// <param name="cancel">Ends it, while it waits and while it runs.</param>
+    /// <param name="cancel">Cancels the work, whether it's queued or running.</param>
     Task<T?> Run<T>(Guid? asker, Func<CancellationToken, T> work, CancellationToken cancel)
         where T : class;
 

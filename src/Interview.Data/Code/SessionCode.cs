@@ -9,8 +9,8 @@ using Microsoft.Extensions.Logging;
 namespace Interview.Data.Code;
 
 /// <summary>
-/// Judges the code of an assessment. It's saved while it's typed, and the text that stands at the end gets its verdict
-/// then, whether or not the candidate has tried it. If it doesn't hold, the last version that held in a test counts.
+/// Judges code answers in an assessment. Code is autosaved, and the final version is judged at the end, whether or not
+/// the candidate tested it. If it fails, the last version that passed a test counts.
 /// </summary>
 public sealed partial class SessionCode
 {
@@ -37,7 +37,7 @@ public sealed partial class SessionCode
         _log = log;
     }
 
-    /// <summary>Tests code during a session, and remembers it if it holds. Returns null if the judge is busy.</summary>
+    /// <summary>Tests code during a session, and saves it if it passes. Returns null if the judge is busy.</summary>
     public async Task<Judgment?> Test(
         Guid session, CodeQuestion exercise, string code, CancellationToken cancel = default)
     {
@@ -50,13 +50,12 @@ public sealed partial class SessionCode
         return judgment;
     }
 
-    /// <summary>Gives each answer of a session its verdict; false where the judge was too busy for one.</summary>
-    /// <param name="session">The session.</param>
+    /// <summary>Judges a session's pending code answers. Returns false if the judge was too busy to finish.</summary>
     public async Task<bool> Judge(Guid session, CancellationToken cancel = default)
     {
         foreach (var (row, exercise) in await LoadPending(session, cancel))
         {
-            // An exercise that can't be read anymore is for a reviewer.
+            // If the exercise can no longer be loaded, a reviewer decides.
             var judgment = exercise is null
                 ? new Judgment(Verdict.Unknown, "")
                 : await _queue.Run(asker: null, stop => exercise.Judge(row.Response, stop), cancel);

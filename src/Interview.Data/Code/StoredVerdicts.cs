@@ -3,13 +3,13 @@ using Interview.Judge;
 
 namespace Interview.Data.Code;
 
-/// <summary>The verdicts of answers, as their rows have them.</summary>
+/// <summary>The verdict values stored in answer rows.</summary>
 internal static class StoredVerdicts
 {
-    /// <summary>Code that was saved while it was typed, and isn't judged yet.</summary>
+    /// <summary>The value for autosaved code that hasn't been judged yet.</summary>
     public const string Pending = "pending";
 
-    /// <summary>The word of <see cref="Verdict.Unknown"/>, for queries.</summary>
+    /// <summary>The stored value of <see cref="Verdict.Unknown"/>, for use in queries.</summary>
     public const string Unknown = "unknown";
 
     /// <summary>Gets an answer's verdict, or null if it isn't code or hasn't been judged yet.</summary>

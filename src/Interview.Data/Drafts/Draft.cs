@@ -1,10 +1,9 @@
 namespace Interview.Data.Drafts;
 
-/// <summary>Text that is saved while it's typed.</summary>
-/// <param name="Text">The text.</param>
-/// <param name="Number">Grows with each change: a writer who names an older one has missed something.</param>
+/// <summary>The autosaved text of a form.</summary>
+/// <param name="Number">The version number, incremented on each change to detect stale writes.</param>
 public sealed record Draft(string Text, int Number)
 {
-    /// <summary>Before anything is typed.</summary>
+    /// <summary>The empty draft.</summary>
     public static Draft None { get; } = new("", 0);
 }

@@ -4,13 +4,13 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Drafts;
 
-/// <summary>Keeps what people have typed into forms until they send them. Only its writer sees a draft.</summary>
+/// <summary>Stores autosaved form input until it's submitted. A draft is visible only to its author.</summary>
 public sealed class FormDrafts
 {
-    /// <summary>The longest name, in characters.</summary>
+    /// <summary>The maximum length of a draft's name, in characters.</summary>
     public const int NameMost = 300;
 
-    /// <summary>The longest draft, in characters.</summary>
+    /// <summary>The maximum length of a draft, in characters.</summary>
     public const int TextMost = 500_000;
 
     private const int MaxDrafts = 2_000;
@@ -27,7 +27,7 @@ public sealed class FormDrafts
         (_transactions, _contexts, _time) = (transactions, contexts, time);
     }
 
-    /// <summary>A person's draft of a form; an empty one where there is none.</summary>
+    /// <summary>Returns a user's draft of a form, or an empty draft if there's none.</summary>
     public async Task<Draft> Find(Guid user, string name, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -38,11 +38,10 @@ public sealed class FormDrafts
     }
 
     /// <summary>Replaces a draft, unless it has changed since the writer saw it.</summary>
-    /// <param name="user">Who writes.</param>
     /// <param name="name">The form.</param>
-    /// <param name="draft">The new text, with the number of the one that it replaces.</param>
+    /// <param name="draft">The new text, with the version number of the draft it replaces.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>The draft that stands now; null where there is no room for this one.</returns>
+    /// <returns>The current draft, or null if the write would exceed a storage limit.</returns>
     public Task<Draft?> Write(Guid user, string name, Draft draft, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
@@ -79,7 +78,7 @@ public sealed class FormDrafts
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Text, "")),
         cancel);
 
-    /// <summary>Deletes the drafts that have not changed for 30 days, and says how many there were.</summary>
+    /// <summary>Deletes drafts unchanged for 30 days, and returns the number deleted.</summary>
     public Task<int> DeleteExpired(CancellationToken cancel = default)
     {
         var oldest = _time.GetNow() - RetentionPeriod;

@@ -1,23 +1,22 @@
 namespace Interview.Data.Emails;
 
 /// <summary>An email in plain text.</summary>
-/// <param name="Address">Whom it is for.</param>
-/// <param name="Subject">Its subject.</param>
-/// <param name="Text">Its text.</param>
-/// <param name="Unsubscribe">Where a mail program turns off more of the kind with one request, or null.</param>
+/// <param name="Address">The recipient's email address.</param>
+/// <param name="Text">The message body.</param>
+/// <param name="Unsubscribe">The one-click unsubscribe URL, if any.</param>
 public sealed record Email(string Address, string Subject, string Text, Uri? Unsubscribe = null)
 {
     /// <summary>Where replies go, or null for the sender.</summary>
     public string? ReplyTo { get; init; }
 
-    /// <summary>The company in whose name it's sent, or null for the site.</summary>
+    /// <summary>The company that the email is sent on behalf of, or null for the site.</summary>
     public string? Sender { get; init; }
 
-    /// <summary>What the addresses in the text are called; the first is the button. Null where it has none.</summary>
+    /// <summary>Labels for the URLs in the body, or null if it has none. The first is shown as a button.</summary>
     public IReadOnlyList<EmailLink>? Links { get; init; }
 }
 
-/// <summary>What to send now.</summary>
-/// <param name="Id">The same for every try.</param>
+/// <summary>An email that has been dequeued for sending.</summary>
+/// <param name="Id">The email's ID, which is stable across retries.</param>
 /// <param name="Email">The email; null where it has expired, or the key that encrypted it is gone.</param>
 public sealed record DueEmail(Guid Id, Email? Email);

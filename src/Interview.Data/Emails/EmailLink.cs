@@ -1,6 +1,6 @@
 namespace Interview.Data.Emails;
 
-/// <summary>An address in the text of an email.</summary>
-/// <param name="Label">What a button or a link says that leads there.</param>
-/// <param name="Address">The address, as the text has it.</param>
+/// <summary>A labeled URL in an email's body.</summary>
+/// <param name="Label">The text of the button or link.</param>
+/// <param name="Address">The URL, exactly as it appears in the body.</param>
 public sealed record EmailLink(string Label, string Address);

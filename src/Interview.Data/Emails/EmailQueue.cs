@@ -9,13 +9,13 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Emails;
 
-/// <summary>Emails on their way. Each reaches the mail server at least once, or is refused, or expires.</summary>
+/// <summary>The email outbox. Each email reaches the mail server at least once, is rejected, or expires.</summary>
 public sealed class EmailQueue
 {
-    /// <summary>How long an email is tried at most (RFC 5321, 4.5.4.1).</summary>
+    /// <summary>The maximum time for which delivery is retried (RFC 5321, 4.5.4.1).</summary>
     public static readonly TimeSpan LifetimeMost = TimeSpan.FromDays(4);
 
-    /// <summary>How long whoever takes an email has it alone; after a crash, it is sent again.</summary>
+    /// <summary>How long a sender holds a dequeued email exclusively. After a crash, the email is resent.</summary>
     public static readonly TimeSpan Lease = TimeSpan.FromMinutes(5);
 
     /// <summary>The delay in minutes after each failed attempt. The last one repeats.</summary>
@@ -36,10 +36,9 @@ public sealed class EmailQueue
         _protector = protection.CreateProtector("emails");
     }
 
-    /// <summary>Keeps an email until it is sent.</summary>
-    /// <param name="email">The email.</param>
-    /// <param name="account">The account with which it is deleted; null where there is none yet.</param>
-    /// <param name="lifetime">How long it is of use, such as how long the link in it works.</param>
+    /// <summary>Queues an email for sending.</summary>
+    /// <param name="account">The account whose deletion also deletes the email, or null if there's none yet.</param>
+    /// <param name="lifetime">How long the email stays useful, such as the lifetime of its link.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task Add(Email email, Guid? account, TimeSpan lifetime, CancellationToken cancel = default)
     {
@@ -51,7 +50,7 @@ public sealed class EmailQueue
         }, cancel);
     }
 
-    /// <summary>Writes to the disk as <see cref="Add"/> does, and leaves no email.</summary>
+    /// <summary>Performs a disk write like <see cref="Add"/>, without queuing an email.</summary>
     public Task Pretend(CancellationToken cancel = default) => _transactions.Run(async db =>
     {
         var row = CreateRow([], _time.GetNow(), TimeSpan.Zero);
@@ -60,8 +59,8 @@ public sealed class EmailQueue
         return await db.Emails.Where(emailRow => emailRow.Id == row.Id).ExecuteDeleteAsync();
     }, cancel);
 
-    /// <summary>Takes the next email to send; nobody else gets it meanwhile. Null where none is due.</summary>
-    /// <remarks>Invitations come last: they come by the hundred, and nobody sits and waits for one.</remarks>
+    /// <summary>Leases the next email to send, or returns null if none is due.</summary>
+    /// <remarks>Invitations come last, because they're sent in bulk and no user is actively waiting for one.</remarks>
     public async Task<DueEmail?> Take(CancellationToken cancel = default)
     {
         var now = _time.GetNow();
@@ -70,7 +69,7 @@ public sealed class EmailQueue
             .ThenBy(row => row.DueAt);
         while (await due.FirstOrDefaultAsync(cancel) is { } next)
         {
-            // Of two who take it at the same moment, one changes the row.
+            // If two senders race, only one updates the row.
             var taken = await _transactions.Run(
                 work => work.Emails.Where(row => row.Id == next.Id && row.Tries == next.Tries)
                     .ExecuteUpdateAsync(rows => rows
@@ -86,7 +85,7 @@ public sealed class EmailQueue
         return null;
     }
 
-    /// <summary>Notes how a try ended: an email that is delayed is due again later, and any other is deleted.</summary>
+    /// <summary>Records a send attempt's outcome. A delayed email is rescheduled; any other is deleted.</summary>
     public Task Note(Guid email, EmailState state, CancellationToken cancel = default) => _transactions.Run(async db =>
     {
         var own = db.Emails.Where(row => row.Id == email);
@@ -113,7 +112,7 @@ public sealed class EmailQueue
         return db.Emails.Where(row => row.Tries > 1 || (row.Tries == 1 && row.DueAt <= again));
     }
 
-    /// <summary>Deletes the queued invitations of those who participated from a browser.</summary>
+    /// <summary>Deletes the queued emails of candidates who used the given browser.</summary>
     internal static Task DeleteForBrowser(InterviewDb db, Guid browser) => db.Emails
         .Where(
             row => db.Candidates.Any(

@@ -1,26 +1,26 @@
 namespace Interview.Data.Emails;
 
-/// <summary>What has become of an email.</summary>
+/// <summary>The delivery status of an email.</summary>
 public enum EmailState
 {
-    /// <summary>It wasn't tried yet.</summary>
+    /// <summary>Delivery hasn't been attempted yet.</summary>
     Waiting,
 
-    /// <summary>The mail server is away, or wants it later.</summary>
+    /// <summary>The mail server is unreachable or deferred the email.</summary>
     Delayed,
 
-    /// <summary>The mail server took it.</summary>
+    /// <summary>The mail server accepted the email.</summary>
     Sent,
 
-    /// <summary>The mail server refused it for good.</summary>
+    /// <summary>The mail server rejected the email permanently.</summary>
     Refused,
 
-    /// <summary>The mail server didn't take it in time.</summary>
+    /// <summary>The email expired before the mail server accepted it.</summary>
     GivenUp,
 
-    /// <summary>It wasn't written, as the site has no mail server.</summary>
+    /// <summary>The email wasn't queued, because no mail server is configured.</summary>
     NoServer,
 
-    /// <summary>It wasn't written, as the team has sent too many.</summary>
+    /// <summary>The email wasn't queued, because the team reached its sending limit.</summary>
     OverLimit,
 }

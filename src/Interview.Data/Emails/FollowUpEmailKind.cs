@@ -3,9 +3,9 @@ namespace Interview.Data.Emails;
 /// <summary>The emails that a candidate gets after the invitation.</summary>
 internal enum FollowUpEmailKind
 {
-    /// <summary>The last start is near.</summary>
+    /// <summary>A reminder that the deadline to start is near.</summary>
     Reminder,
 
-    /// <summary>The team has decided.</summary>
+    /// <summary>The team's decision about the candidate.</summary>
     Decision,
 }

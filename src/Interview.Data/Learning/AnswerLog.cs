@@ -13,13 +13,13 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Learning;
 
-/// <summary>Reads what a learner has answered. All that is known of a learner follows from it.</summary>
+/// <summary>Reads a learner's answer history, from which all progress data is derived.</summary>
 public sealed class AnswerLog
 {
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly TimeProvider _time;
 
-    // Compiled, since every page of a learner asks for it. Max uses the index, where PostgreSQL may scan for Any.
+    // Compiled, because every learner page runs it. Max uses the index, whereas PostgreSQL may scan for Any.
     private readonly Func<InterviewDb, Guid, DateTimeOffset, DateTimeOffset, CancellationToken, Task<AnswerVersion?>>
         _version = EF.CompileAsyncQuery(
             (InterviewDb db, Guid user, DateTimeOffset since, DateTimeOffset now, CancellationToken _) => db.Users
@@ -45,13 +45,12 @@ public sealed class AnswerLog
         (_contexts, _time) = (contexts, time);
     }
 
-    /// <summary>The answers of a learner, oldest first.</summary>
+    /// <summary>Lists a learner's answers, oldest first.</summary>
     /// <remarks>
-    /// An exam that still runs says nothing. In one that has ended the last answer to a question counts, as if it had
-    /// been the only one; in practice the first try tells what was known, and the last what it was worth.
-    /// The attempts of one sitting at a coding exercise are one answer, the best: trying code is part of writing it.
+    /// Running exams are excluded. In a finished exam, only the last answer to each question counts. In practice, the
+    /// first try measures knowledge and the last sets the score. Attempts at a coding exercise in one sitting count as
+    /// one answer with the best score, because testing is part of writing code.
     /// </remarks>
-    /// <param name="user">The learner.</param>
     public async Task<IReadOnlyList<PastAnswer>> Of(Guid user, CancellationToken cancel = default) =>
         (await ReadFrom(user, DateTimeOffset.UnixEpoch, cancel)).Answers;
 
@@ -64,8 +63,7 @@ public sealed class AnswerLog
         return await _version(db, user, since, now, cancel) is { } version ? version with { Since = since } : null;
     }
 
-    /// <summary>The seeds with which a learner was asked a question, one for each answer.</summary>
-    /// <param name="user">The learner.</param>
+    /// <summary>Returns the seed of the question variant for each of a learner's answers to a question.</summary>
     /// <param name="question">The question's id.</param>
     public async Task<IReadOnlyList<ulong>> Seeds(Guid user, string question, CancellationToken cancel = default)
     {

@@ -4,9 +4,7 @@ using Microsoft.Extensions.Caching.Memory;
 namespace Interview.Data.Learning;
 
 /// <summary>Keeps a checkpoint of each learner's old answers in memory, so that only the recent are read.</summary>
-/// <typeparam name="TState">What the answers add up to. Requests share it, so it must not change.</typeparam>
-/// <param name="log">The answers.</param>
-/// <param name="time">The clock.</param>
+/// <typeparam name="TState">The aggregated state. It's shared between requests, so it must be immutable.</typeparam>
 /// <param name="getSize">Counts a state's entries, each of a few hundred bytes.</param>
 public sealed class AnswerProjection<TState>(AnswerLog log, TimeProvider time, Func<TState, int> getSize) : IDisposable
 {
@@ -18,7 +16,6 @@ public sealed class AnswerProjection<TState>(AnswerLog log, TimeProvider time, F
     private readonly MemoryCache _checkpoints = new(new MemoryCacheOptions { SizeLimit = MaxSize });
 
     /// <summary>Gets the state after a learner's old answers, and the answers that follow, oldest first.</summary>
-    /// <param name="user">The learner.</param>
     /// <param name="inputs">Everything else that the state depends on. If it changes, the state is rebuilt.</param>
     /// <param name="empty">The state before any answer.</param>
     /// <param name="apply">Returns a new state with more answers.</param>

@@ -9,10 +9,13 @@ namespace Interview.Data.Learning;
 /// <param name="Attempts">The number of attempts, counted only while an older node that doesn't write it runs.</param>
 internal sealed record AnswerRevision(DateTimeOffset UserCreatedAt, Guid? Id, int? Attempts)
 {
-    /// <summary>Younger answers are in no checkpoint, even if the nodes' clocks differ by a day.</summary>
+    /// <summary>The minimum age of a checkpointed answer, even if node clocks differ by a day.</summary>
     public static readonly TimeSpan MinAge = TimeSpan.FromDays(1);
 
-    /// <summary>Call this in any transaction that adds, moves, or deletes attempts that may be that old.</summary>
+    /// <summary>
+    /// Invalidates a learner's checkpoints. Call it in any transaction that adds, moves, or deletes attempts that may
+    /// be older than <see cref="MinAge"/>.
+    /// </summary>
     public static Task Update(InterviewDb db, Guid user)
     {
         Guid? revision = Guid.NewGuid();

@@ -6,7 +6,7 @@ using Interview.Practice.Ratings;
 
 namespace Interview.Data.Learning;
 
-/// <summary>What a learner's answers add up to, by question, day, and confidence. It's immutable.</summary>
+/// <summary>An immutable aggregate of a learner's answers by question, day, and confidence.</summary>
 /// <param name="settings">The learner's settings.</param>
 /// <param name="days">The learner's time zone history.</param>
 /// <param name="timeZone">The time zone for dates, if that history is empty.</param>
@@ -30,13 +30,13 @@ public sealed class AnswerSummary(LearnerSettings settings, LearnerDays days, Ti
     /// <summary>The correct first tries at each level of confidence.</summary>
     public IReadOnlyDictionary<Certainty, Tally> ByCertainty => _byCertainty;
 
-    /// <summary>When reviews are due.</summary>
+    /// <summary>The spaced repetition scheduler.</summary>
     public SpacedRepetition Schedule { get; } = new(FsrsParameters.Default, settings.DesiredRetention);
 
     /// <summary>A key for everything that the summary depends on, besides answers.</summary>
     public object Inputs => (settings.DesiredRetention, settings.TimeZone, days.Source, timeZone.Id);
 
-    /// <summary>The number of entries that it holds.</summary>
+    /// <summary>The total number of entries, used for cache sizing.</summary>
     public int Size => _skills.Count + _questions.Count + _byDay.Count + _latest.Length;
 
     /// <summary>Gets the learner's date at a moment.</summary>

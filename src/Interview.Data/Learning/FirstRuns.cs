@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Learning;
 
-/// <summary>What people scored in a quiz the first time, without saying who: later runs have learned from it.</summary>
+/// <summary>Reads anonymous scores from users' first runs of a quiz. Later runs are biased by practice.</summary>
 public sealed class FirstRuns
 {
     private readonly IDbContextFactory<InterviewDb> _contexts;
@@ -15,7 +15,7 @@ public sealed class FirstRuns
         (_contexts, _time) = (contexts, time);
     }
 
-    /// <summary>The scores of each person who has finished the quiz of today, one for each question.</summary>
+    /// <summary>Returns each user's per-question scores from their first run of the quiz's current version.</summary>
     /// <param name="quiz">The quiz's slug.</param>
     /// <param name="questions">The ids of its questions, in order.</param>
     public async Task<IReadOnlyList<IReadOnlyList<double>>> Scores(

@@ -5,8 +5,8 @@ using Microsoft.Extensions.Caching.Memory;
 namespace Interview.Data.Learning;
 
 /// <summary>
-/// How learners stand with each question, for pages that show it beside other things. Every answer counts at once; what
-/// else changes it, such as a new setting, does within a minute.
+/// Caches learners' per-question skill records for display. New answers apply immediately; other changes, such as
+/// settings, apply within a minute.
 /// </summary>
 public sealed class KnownSkills : IDisposable
 {
@@ -23,8 +23,8 @@ public sealed class KnownSkills : IDisposable
         (_log, _learners) = (log, learners);
     }
 
-    /// <summary>What is known of a learner's skill in each question that they answered, by its id.</summary>
-    /// <param name="user">The learner, or null before there is one.</param>
+    /// <summary>Returns a learner's skill record for each answered question, keyed by question ID.</summary>
+    /// <param name="user">The learner's ID, or null if no learner exists yet.</param>
     public async Task<IReadOnlyDictionary<string, SkillRecord>> Of(Guid? user, CancellationToken cancel = default)
     {
         if (user is not { } learner || await _log.GetVersion(learner, cancel) is not { } version)

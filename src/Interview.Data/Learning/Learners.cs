@@ -3,7 +3,7 @@ using Interview.Practice.Learning;
 
 namespace Interview.Data.Learning;
 
-/// <summary>Reads what is known of a learner from a projection of their answers.</summary>
+/// <summary>Loads learners' progress from a projection of their answers.</summary>
 public sealed class Learners : IDisposable
 {
     private readonly AnswerProjection<AnswerSummary> _projection;
@@ -17,8 +17,7 @@ public sealed class Learners : IDisposable
         _settings = settings;
     }
 
-    /// <summary>What is known of a learner now.</summary>
-    /// <param name="user">The learner.</param>
+    /// <summary>Loads a learner's current settings, answer summary, and skill record.</summary>
     public async Task<Learner> Read(Guid user, CancellationToken cancel = default)
     {
         var (settings, days) = await _settings.Load(user, cancel);
@@ -33,8 +32,6 @@ public sealed class Learners : IDisposable
     public void Dispose() => _projection.Dispose();
 }
 
-/// <summary>A learner as practice and progress see them.</summary>
-/// <param name="Settings">What they have chosen.</param>
-/// <param name="Answers">What they have answered.</param>
-/// <param name="Record">What follows from it.</param>
+/// <summary>A learner's settings and history, as used by the practice and progress pages.</summary>
+/// <param name="Record">The skill record derived from the answers.</param>
 public sealed record Learner(LearnerSettings Settings, AnswerSummary Answers, LearnerRecord Record);

@@ -7,7 +7,7 @@ internal sealed partial class QuestionRatingService(
     QuestionRatings ratings, TimeProvider time, ILogger<QuestionRatingService> log)
     : PeriodicService(TimeSpan.FromDays(1), time)
 {
-    /// <summary>Soon enough for an app that is started every day, and not while it starts.</summary>
+    /// <summary>A delay that avoids startup, but is short enough for an app that's restarted daily.</summary>
     protected override TimeSpan InitialDelay => TimeSpan.FromMinutes(30);
 
     /// <inheritdoc/>

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Learning;
 
-/// <summary>How hard the questions have proved to be. It follows from all answers and can be rebuilt.</summary>
+/// <summary>Stores question difficulty ratings, which are derived from all answers and can be rebuilt.</summary>
 public sealed class QuestionRatings
 {
     /// <summary>The level of a question that's no longer in the bank.</summary>
@@ -36,19 +36,19 @@ public sealed class QuestionRatings
         _logger = logger;
     }
 
-    /// <summary>The rating of a question by its id: what its answers say, or else what its level says.</summary>
+    /// <summary>Returns a lookup of difficulty by question ID. An unrated question gets its level's default.</summary>
     public async Task<Func<string, Rating>> Read(CancellationToken cancel = default)
     {
         var known = _known ??= await ReadAll(cancel);
         return question => known.TryGetValue(question, out var rating) ? rating : GetInitialRating(question);
     }
 
-    /// <summary>Rates every question anew from all answers; gives how many ratings are other than before.</summary>
+    /// <summary>Recomputes every question's rating from all answers, and returns the number that changed.</summary>
     /// <remarks>
-    /// Learners are taken one after the other, each with their answers in order: a question does not learn, so it does
-    /// not matter who came first. It takes about a minute for ten million answers.
+    /// Learners are processed one at a time, each with their answers in order. A question's difficulty is constant, so
+    /// the order of learners doesn't matter. Ten million answers take about a minute.
     /// </remarks>
-    /// <param name="cancel">Stops it; nothing is changed then.</param>
+    /// <param name="cancel">Cancels the rebuild, leaving the ratings unchanged.</param>
     public async Task<int> Rebuild(CancellationToken cancel = default)
     {
         var rated = new Dictionary<string, Rating>(StringComparer.Ordinal);

@@ -5,12 +5,12 @@ namespace Interview.Data.Live;
 /// <summary>
 /// A subscription to one entity. Changes that arrive while the subscriber isn't waiting count as one.
 /// </summary>
-/// <param name="end">Takes it off the list of followers.</param>
+/// <param name="end">The callback that unsubscribes.</param>
 internal sealed class ChangeSubscription(Action<ChangeSubscription> end) : IDisposable
 {
     private readonly Channel<bool> _news = Channel.CreateBounded<bool>(1);
 
-    /// <summary>Whether a change has come that <see cref="WaitForChange"/> hasn't told yet.</summary>
+    /// <summary>Whether there's a change that <see cref="WaitForChange"/> hasn't reported yet.</summary>
     public bool HasNews => _news.Reader.Count > 0;
 
     /// <summary>Completes at the next change, or immediately if there has been one since the last call.</summary>

@@ -11,7 +11,7 @@ internal sealed class PostgreSqlChangeListener(
     PostgreSqlServer server, ChangeNotifier changes, ILogger<PostgreSqlChangeListener> log)
     : BackgroundService
 {
-    /// <summary>The channel; a notice holds the id of what has changed.</summary>
+    /// <summary>The notification channel. Each payload is the ID of the changed entity.</summary>
     public const string Channel = "interview_changes";
 
     private const int KeepAliveSeconds = 3;

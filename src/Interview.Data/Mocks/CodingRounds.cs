@@ -8,12 +8,12 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Mocks;
 
 /// <summary>
-/// Coding rounds: mock interviews that name an exercise by its id. The first stage is the code, and the second its
+/// Runs coding rounds: mock interviews based on an exercise. The first stage is writing the code, and the second is a
 /// follow-up question.
 /// </summary>
 public sealed class CodingRounds
 {
-    /// <summary>The most attempts of a round.</summary>
+    /// <summary>The maximum number of attempts per round.</summary>
     public const int AttemptsMost = 100;
 
     private readonly MockSessions _sessions;
@@ -32,11 +32,13 @@ public sealed class CodingRounds
         (_sessions, _attempts, _queue, _bank, _contexts) = (sessions, attempts, queue, bank, contexts);
     }
 
-    /// <summary>Judges the candidate's code, and notes the attempt in the round and among their answers.</summary>
+    /// <summary>
+    /// Judges the candidate's code, and records the attempt in the round and in their answer history.
+    /// </summary>
     /// <param name="user">The candidate.</param>
     /// <param name="id">The round.</param>
     /// <param name="typed">The code.</param>
-    /// <returns>Why it wasn't judged, as a sentence; null if it was.</returns>
+    /// <returns>An error message if the code wasn't judged; otherwise, null.</returns>
     public async Task<string?> Try(Guid user, Guid id, string typed, CancellationToken cancel = default)
     {
         const string Closed = "This round doesn't accept any more attempts.";
@@ -70,7 +72,7 @@ public sealed class CodingRounds
             : Closed;
     }
 
-    /// <summary>The ids of a person's rounds in which an attempt held.</summary>
+    /// <summary>Returns the IDs of a user's coding rounds that have a passing attempt.</summary>
     /// <param name="user">The candidate or the interviewer.</param>
     public async Task<IReadOnlySet<Guid>> Solved(Guid user, CancellationToken cancel = default)
     {

@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Mocks;
 
-/// <summary>What mock interviews hold of a learner, to be downloaded, deleted, or moved into an account.</summary>
+/// <summary>Exports, deletes, and reassigns a learner's mock interview data.</summary>
 internal static class LearnerMocks
 {
     /// <summary>
@@ -14,17 +14,17 @@ internal static class LearnerMocks
     public static IQueryable<MockSessionRow> QueryAsCandidate(InterviewDb db, Guid learner) =>
         db.MockSessions.Where(row => row.CandidateId == learner);
 
-    /// <summary>The documents of those interviews that the candidate can read.</summary>
+    /// <summary>Queries the documents that a learner can read in their interviews as the candidate.</summary>
     public static IQueryable<MockPaperRow> QueryDocuments(InterviewDb db, Guid learner) => db.MockPapers.Where(
         row => row.Paper != MockPaper.Private
             && QueryAsCandidate(db, learner).Select(sessionRow => sessionRow.Id).Contains(row.SessionId));
 
-    /// <summary>The earlier versions of those documents.</summary>
+    /// <summary>Queries earlier document versions from a learner's interviews as the candidate.</summary>
     public static IQueryable<MockVersionRow> QueryVersions(InterviewDb db, Guid learner) =>
         db.MockVersions.Where(
             row => QueryAsCandidate(db, learner).Select(sessionRow => sessionRow.Id).Contains(row.SessionId));
 
-    /// <summary>The events of those interviews that the candidate can see.</summary>
+    /// <summary>Queries the events that a learner can see in their interviews as the candidate.</summary>
     public static IQueryable<MockEventRow> QueryEvents(InterviewDb db, Guid learner) =>
         from row in db.MockEvents
         where QueryAsCandidate(db, learner).Select(session => session.Id).Contains(row.SessionId)
@@ -34,7 +34,7 @@ internal static class LearnerMocks
                     && !db.MockSessions.Any(session => session.Id == row.SessionId && session.IsAssessed)))
         select row;
 
-    /// <summary>What a learner said, asked, and marked as the interviewer.</summary>
+    /// <summary>Queries a learner's messages, questions, and grades as the interviewer.</summary>
     public static IQueryable<MockEventRow> ListEventsAsInterviewer(InterviewDb db, Guid learner) =>
         db.MockEvents.Where(row => row.By == MockRole.Interviewer && ListLedBy(db, learner).Contains(row.SessionId));
 
@@ -68,7 +68,7 @@ internal static class LearnerMocks
         .Where(row => row.InterviewerId == visitor)
         .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.InterviewerId, account));
 
-    /// <summary>A hiring team's interviews are left out once the learner may no longer review there.</summary>
+    /// <summary>Queries the interviews a learner conducted, except for teams they can no longer review for.</summary>
     private static IQueryable<Guid> ListLedBy(InterviewDb db, Guid learner) => db.MockSessions
         .Where(row => row.InterviewerId == learner && !TeamOffboarding.QueryRevokedRooms(db).Contains(row.Id))
         .Select(row => row.Id);

@@ -12,14 +12,14 @@ internal static class MockDocumentStore
     /// <summary>Covers saves in flight: while someone types, their page waits up to five seconds to save.</summary>
     private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(10);
 
-    /// <summary>The last text that was saved, as the version that it becomes if it's overwritten now.</summary>
+    /// <summary>Returns a document's latest text as a version that ends now, or null if none was saved.</summary>
     public static async Task<MockVersionRow?> FindLatest(
         InterviewDb db, Guid id, MockPaper paper, DateTimeOffset now) =>
         await Query(db, id, paper).SingleOrDefaultAsync() is { } row
             ? new() { SessionId = id, Paper = paper, Number = row.Number, Text = row.LateText ?? row.Text, Until = now }
             : null;
 
-    /// <summary>Saves a text. The caller has locked the round.</summary>
+    /// <summary>Saves a document. The caller must hold the round's lock.</summary>
     public static async Task Save(InterviewDb db, Guid id, MockPaper paper, PaperText saved, DateTimeOffset now)
     {
         var isLate = paper != MockPaper.Private && await IsFinal(db, id, now);
@@ -37,7 +37,10 @@ internal static class MockDocumentStore
         }
     }
 
-    /// <summary>A review ends the grace period early, since its stored result is based on the papers.</summary>
+    /// <summary>
+    /// Determines whether the round's documents are final. A review ends the grace period early, because its stored
+    /// result is based on them.
+    /// </summary>
     private static Task<bool> IsFinal(InterviewDb db, Guid id, DateTimeOffset now)
     {
         var cutoff = now - GracePeriod;

@@ -2,9 +2,9 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Data.Mocks;
 
-/// <summary>What the link to a mock interview invites a person to.</summary>
+/// <summary>The details shown for a mock interview's invitation link.</summary>
 /// <param name="Mock">The slug of the mock interview in the bank, or the id of an exercise.</param>
-/// <param name="Role">Who they are in it.</param>
-/// <param name="Level">The level that the candidate rehearses for.</param>
-/// <param name="Minutes">How long it lasts.</param>
+/// <param name="Role">The invitee's role.</param>
+/// <param name="Level">The candidate's target level.</param>
+/// <param name="Minutes">The duration in minutes.</param>
 public sealed record MockInvitation(string Mock, MockRole Role, InterviewLevel Level, int Minutes);

@@ -7,7 +7,7 @@ namespace Interview.Data.Mocks;
 /// <summary>Records an outage as a pause in the mock rounds that it interrupted.</summary>
 internal static class MockOutages
 {
-    /// <summary>A round that had been silent for longer was abandoned.</summary>
+    /// <summary>The idle time after which a round counts as abandoned.</summary>
     private static readonly TimeSpan MaxIdleTime = TimeSpan.FromHours(1);
 
     private static readonly List<MockEventKind> ClockEvents =

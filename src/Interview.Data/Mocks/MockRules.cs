@@ -3,7 +3,7 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Data.Mocks;
 
-/// <summary>What can happen in a mock interview, when, and by whom.</summary>
+/// <summary>The rules for which events are allowed in a mock interview, when, and from which role.</summary>
 internal static class MockRules
 {
     /// <summary>The maximum length of a message, in characters.</summary>
@@ -19,23 +19,24 @@ internal static class MockRules
 
     private const int MaxPositionLength = 10;
 
-    /// <summary>Whether something can happen now.</summary>
+    /// <summary>Determines whether an event is allowed in the session's current state.</summary>
     public static bool Allows(MockSession session, NewMockEvent next) =>
         session.Events.Length < MaxEvents
             && HasValidText(next)
             && IsAllowedNow(session, next)
             && IsAllowedForRole(session, next);
 
-    /// <summary>Whether a paper is the person's to write; both see the others, but for the private one.</summary>
+    /// <summary>Determines whether a role can edit a document. Interviewers edit only their private notes.</summary>
     public static bool CanWrite(MockRole role, MockPaper paper) =>
         Enum.IsDefined(paper) && paper == MockPaper.Private == (role == MockRole.Interviewer);
 
-    /// <summary>Whether a person can read a paper.</summary>
+    /// <summary>Determines whether a role can read a document.</summary>
     public static bool CanRead(MockRole role, MockPaper paper) =>
         paper != MockPaper.Private || role == MockRole.Interviewer;
 
     /// <summary>
-    /// Whether a person can see an event: what the partner marks is told at the end, but for a candidate who applies.
+    /// Determines whether the viewer can see an event. The partner's grades are revealed at the end, except to a job
+    /// applicant.
     /// </summary>
     public static bool CanSee(MockSession session, MockEvent mockEvent) =>
         mockEvent.Kind != MockEventKind.Marked

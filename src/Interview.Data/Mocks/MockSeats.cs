@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Mocks;
 
-/// <summary>Who is in which interview, and who can come in.</summary>
+/// <summary>Queries the mock interviews that a user participates in or can join.</summary>
 internal static class MockSeats
 {
     /// <summary>The interviews in which a user has a seat. No lookup for that user returns any others.</summary>
@@ -30,7 +30,7 @@ internal static class MockSeats
     /// <summary>Notifies the interviews' open pages to refresh their participants.</summary>
     public static async Task NotifyRooms(InterviewDb db, IQueryable<MockSessionRow> sessions)
     {
-        // Who practices alone follows no changes.
+        // Solo rounds have no subscribers.
         var followed = sessions.Where(row => row.InviteKey != null);
         await followed.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LastChange, row => row.LastChange + 1));
         foreach (var id in await followed.Select(row => row.Id).ToListAsync())

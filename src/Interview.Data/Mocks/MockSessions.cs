@@ -14,15 +14,15 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Mocks;
 
 /// <summary>
-/// Mock interviews, alone or with a partner. Each change has the next number of its interview: who has read as far as a
-/// number reads on from there, on any server.
+/// Stores solo and partner mock interviews. Each change gets a per-interview sequence number, so a client can resume
+/// from its last number on any server.
 /// </summary>
 public sealed class MockSessions
 {
-    /// <summary>The longest paper, in characters: some 30,000 words.</summary>
+    /// <summary>The maximum length of a document, in characters (about 30,000 words).</summary>
     public const int PaperMost = MockRules.MaxDocumentLength;
 
-    /// <summary>The longest text that can be said, in characters.</summary>
+    /// <summary>The maximum length of a message, in characters.</summary>
     public const int SaidMost = MockRules.MaxMessageLength;
 
     private readonly ITransactionRunner _transactions;
@@ -42,14 +42,15 @@ public sealed class MockSessions
         _bank = bank;
     }
 
-    /// <summary>Sets up an interview; its clock stands until it is started.</summary>
-    /// <param name="user">Who sets it up.</param>
+    /// <summary>Creates a mock interview. The clock doesn't run until the interview is started.</summary>
     /// <param name="mock">The slug of the mock interview in the bank.</param>
-    /// <param name="level">The level to rehearse for.</param>
-    /// <param name="minutes">How long it lasts.</param>
-    /// <param name="partner">Whether a partner joins by link; else the app asks.</param>
+    /// <param name="level">The candidate's target level.</param>
+    /// <param name="minutes">The duration in minutes.</param>
+    /// <param name="partner">
+    /// The settings for a partner who joins by link, or null for the built-in interviewer.
+    /// </param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>Its id.</returns>
+    /// <returns>The interview's ID.</returns>
     public Task<Guid> Create(
         Guid user, string mock, InterviewLevel level, int minutes, Partner? partner, CancellationToken cancel = default)
     {
@@ -75,12 +76,12 @@ public sealed class MockSessions
         }, cancel);
     }
 
-    /// <summary>Takes the free seat of an interview; who has one already keeps it.</summary>
-    /// <returns>The interview's id, or null where there is none or both seats are taken.</returns>
+    /// <summary>Joins an interview in its open seat. A user who already has a seat keeps it.</summary>
+    /// <returns>The interview's ID, or null if it doesn't exist or both seats are taken.</returns>
     public Task<Guid?> Join(Guid user, string inviteKey, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
-            // A row that changes is locked until the transaction ends, so a seat is taken once.
+            // An update locks the row until the transaction ends, so only one user gets the seat.
             var open = MockSeats.QueryJoinable(db, inviteKey);
             _ = await open.Where(row => row.InterviewerId == null && row.CandidateId != user)
                     .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.InterviewerId, user)) == 1
@@ -100,7 +101,7 @@ public sealed class MockSessions
                 && await MockSeats.QueryForUser(db, person).AnyAsync(row => row.InviteKey == inviteKey, cancel));
     }
 
-    /// <summary>What a link invites a person to: the seat that they have, or else the free one.</summary>
+    /// <summary>Returns an invitation link's details, with the user's seat or the open one; null if unknown.</summary>
     public async Task<MockInvitation?> Invitation(Guid? user, string inviteKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -116,7 +117,7 @@ public sealed class MockSessions
             invited.Mock, isCandidate ? MockRole.Candidate : MockRole.Interviewer, invited.Level, invited.Minutes);
     }
 
-    /// <summary>The hiring team that holds the interview to which a link invites; null where none does.</summary>
+    /// <summary>Returns the hiring team that hosts an invitation link's interview, or null if there's none.</summary>
     public async Task<MockHost?> Host(string inviteKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -125,7 +126,7 @@ public sealed class MockSessions
             : null;
     }
 
-    /// <summary>When an interview to which a link invites is to be held; null where that was not agreed.</summary>
+    /// <summary>Returns the schedule of an invitation link's interview, or null if it isn't scheduled.</summary>
     public async Task<MockAppointment?> Appointment(string inviteKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -135,7 +136,7 @@ public sealed class MockSessions
             .SingleOrDefaultAsync(cancel);
     }
 
-    /// <summary>An interview as this person may see it; null where they have no seat in it.</summary>
+    /// <summary>Returns a user's view of an interview, or null if they aren't a participant.</summary>
     public async Task<MockSession?> Find(Guid? user, Guid id, CancellationToken cancel = default)
     {
         if (user is not { } person)
@@ -147,7 +148,9 @@ public sealed class MockSessions
         return await LoadSession(db, person, id, cancel);
     }
 
-    /// <summary>The interview whose report was shared under a key, if its candidate may read it.</summary>
+    /// <summary>
+    /// Returns the interview for a report's share key, or null unless its candidate can see the report.
+    /// </summary>
     public async Task<MockSession?> Shared(string shareKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -158,7 +161,7 @@ public sealed class MockSessions
             : null;
     }
 
-    /// <summary>A person's interviews, the latest first, without what happened in them.</summary>
+    /// <summary>Lists summaries of a user's interviews, newest first.</summary>
     public async Task<ImmutableArray<MockSummary>> Of(Guid? user, CancellationToken cancel = default)
     {
         if (user is not { } person)
@@ -216,7 +219,9 @@ public sealed class MockSessions
         }
     }
 
-    /// <summary>The marks and results of a person's interviews that are over, in order, by interview.</summary>
+    /// <summary>
+    /// Returns the grade and result events of a user's finished interviews, in order, by interview ID.
+    /// </summary>
     public async Task<ILookup<Guid, MockEvent>> Marks(Guid person, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -239,11 +244,10 @@ public sealed class MockSessions
     /// Adds events. They're computed outside the transaction, since that can take a simulation or a whole review. If
     /// another event gets in first, they're computed again, so two clicks ask one question.
     /// </summary>
-    /// <param name="user">Who does it.</param>
     /// <param name="id">The interview.</param>
-    /// <param name="next">What happens, given the interview as it is; nothing where nothing should.</param>
+    /// <param name="next">Returns the events to add, if any, given the interview's current state.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>False where the person has no seat, or something of it cannot happen: then nothing is noted.</returns>
+    /// <returns>False, with nothing added, if the user isn't a participant or any event isn't allowed.</returns>
     public async Task<bool> Add(
         Guid user, Guid id, Func<MockSession, IEnumerable<NewMockEvent>> next, CancellationToken cancel = default)
     {
@@ -264,23 +268,21 @@ public sealed class MockSessions
         return false;
     }
 
-    /// <summary>Notes what happens, within a transaction that does more.</summary>
+    /// <summary>Adds events within the caller's transaction.</summary>
     internal static async Task<bool> Add(
         InterviewDb db, Guid user, Guid id, Func<MockSession, IEnumerable<NewMockEvent>> next, DateTimeOffset now) =>
         await Lock(db, user, id)
         && await LoadSession(db, user, id, CancellationToken.None) is { } session
         && await Append(db, session, [.. next(session)], now);
 
-    /// <summary>Writes a paper. After the end, that only changes its <see cref="PaperText.LateText"/>.</summary>
-    /// <param name="user">Who writes.</param>
+    /// <summary>Saves a document. After the interview ends, only <see cref="PaperText.LateText"/> changes.</summary>
     /// <param name="id">The interview.</param>
-    /// <param name="paper">The paper.</param>
-    /// <param name="text">All that stands on it from now on.</param>
-    /// <param name="basedOn">The number of the text that was changed; null to write over whatever is there.</param>
+    /// <param name="text">The document's full new text.</param>
+    /// <param name="basedOn">The version that was edited, or null to overwrite unconditionally.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>
-    /// What stands on the paper now: another text than the given one where it was changed elsewhere in the meantime.
-    /// Null where it isn't the person's to write, or the text is too long.
+    /// The document's current text, which differs from the given text after a conflicting edit. Null if the user can't
+    /// edit the document or the text is too long.
     /// </returns>
     public async Task<PaperText?> Write(
         Guid user, Guid id, MockPaper paper, string text, int? basedOn, CancellationToken cancel = default)
@@ -313,9 +315,9 @@ public sealed class MockSessions
         }, cancel);
     }
 
-    /// <summary>Up to 20 earlier texts of one's own notes, estimates, or whiteboard, the latest first.</summary>
+    /// <summary>Lists up to 20 earlier versions of the user's notes, estimates, or whiteboard, newest first.</summary>
     /// <param name="session">The interview, as the person sees it.</param>
-    /// <param name="paper">The paper; only the one who writes it gets its versions.</param>
+    /// <param name="paper">The document. Only its author can list its versions.</param>
     public async Task<ImmutableArray<PaperVersion>> Versions(
         MockSession session, MockPaper paper, CancellationToken cancel = default)
     {
@@ -329,8 +331,8 @@ public sealed class MockSessions
         return [.. await versions.Select(row => new PaperVersion(row.Number, row.Text, row.Until)).ToListAsync(cancel)];
     }
 
-    /// <summary>Puts an earlier text back on a paper. What stood there becomes a version.</summary>
-    /// <returns>What stands on the paper now; null where the person has no such version.</returns>
+    /// <summary>Restores an earlier version of a document, and saves the current text as a version.</summary>
+    /// <returns>The restored text, or null if the user has no such version.</returns>
     public Task<PaperText?> Restore(
         Guid user, Guid id, MockPaper paper, int version, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
@@ -349,9 +351,9 @@ public sealed class MockSessions
             return (PaperText?)await SaveDocument(db, id, paper, text, _time.GetNow());
         }, cancel);
 
-    /// <summary>What stands on the papers that a person can read; an empty one is left out.</summary>
+    /// <summary>Returns the documents that the viewer can read, omitting any that were never saved.</summary>
     /// <param name="session">The interview, as the person sees it.</param>
-    /// <param name="after">The number up to which they have read.</param>
+    /// <param name="after">The last change number seen. Only documents changed since then are returned.</param>
     public async Task<IReadOnlyDictionary<MockPaper, PaperText>> Papers(
         MockSession session, int after = 0, CancellationToken cancel = default)
     {
@@ -366,14 +368,12 @@ public sealed class MockSessions
             });
     }
 
-    /// <summary>The numbers of an interview's changes as they come, the present one first.</summary>
-    /// <param name="user">Who follows it.</param>
+    /// <summary>Streams an interview's change numbers, starting with the current one.</summary>
     /// <param name="id">The interview.</param>
-    /// <param name="cancel">Ends it.</param>
     public async IAsyncEnumerable<int> Follow(
         Guid user, Guid id, [EnumeratorCancellation] CancellationToken cancel)
     {
-        // Watched before reading: a change between the two is not missed.
+        // Subscribe before reading, so that no change is missed in between.
         using var watch = _changes.Subscribe(id);
         int? last = null;
         while (await FindLastChange(user, id, cancel) is { } seen)
@@ -388,8 +388,10 @@ public sealed class MockSessions
         }
     }
 
-    /// <summary>Sets up a second round in which the two have swapped their roles, with another interview.</summary>
-    /// <returns>Its id, which both find in the first; null where there is one already, or no partner.</returns>
+    /// <summary>Creates a second round with the participants' roles swapped and another mock interview.</summary>
+    /// <returns>
+    /// The new round's ID, also recorded in the first round; null if one exists or there's no partner.
+    /// </returns>
     public async Task<Guid?> Swap(Guid user, Guid id, string mock, CancellationToken cancel = default)
     {
         var now = _time.GetNow();
@@ -424,8 +426,8 @@ public sealed class MockSessions
         }, cancel);
     }
 
-    /// <summary>Makes a link to the report, or withdraws it.</summary>
-    /// <returns>What the link names; null where there is none now.</returns>
+    /// <summary>Creates or revokes the share link for an interview's report.</summary>
+    /// <returns>The link's key, or null if no link was created.</returns>
     public Task<string?> Share(Guid candidate, Guid id, bool isShared, CancellationToken cancel = default)
     {
         var key = isShared ? CreateKey() : null;
@@ -439,10 +441,11 @@ public sealed class MockSessions
     }
 
     /// <summary>
-    /// Deletes an interview for both people: the candidate can, or an interviewer without one. A hiring team deletes
-    /// its own with what else it has about the candidate. A match's round has to be over first.
+    /// Deletes an interview for both participants. The candidate can do this, or the interviewer if there's no
+    /// candidate. A hiring team's interview is deleted with its candidate data instead. A matched round must have
+    /// ended.
     /// </summary>
-    /// <returns>Whether there was one, and it was theirs to delete.</returns>
+    /// <returns>True if the interview existed and the user was allowed to delete it.</returns>
     public Task<bool> Delete(Guid user, Guid id, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
@@ -527,7 +530,7 @@ public sealed class MockSessions
     /// <param name="role">The reader's role.</param>
     /// <param name="events">What happened, in order.</param>
     /// <param name="isClosed">Whether its interviewer can no longer review for the team.</param>
-    /// <param name="host">The team that holds it; null for a rehearsal.</param>
+    /// <param name="host">The hosting team, or null for a practice interview.</param>
     internal static MockSession ToSession(
         MockSessionRow row, MockRole role, IEnumerable<MockEvent> events, bool isClosed, MockHost? host) => new(
         row.Id,
@@ -546,7 +549,7 @@ public sealed class MockSessions
             Match = row.MatchId,
         };
 
-    /// <summary>Adds events, or none where one of them cannot happen.</summary>
+    /// <summary>Appends all events, or none if any isn't allowed.</summary>
     private static async Task<bool> Append(
         InterviewDb db, MockSession session, ImmutableArray<NewMockEvent> events, DateTimeOffset now)
     {
@@ -593,7 +596,9 @@ public sealed class MockSessions
             ? MockRole.Candidate
             : MockRole.Interviewer;
 
-    /// <summary>Lets nobody else change the interview until the transaction ends; false without a seat.</summary>
+    /// <summary>
+    /// Locks the interview until the transaction ends. Returns false if the user isn't a participant.
+    /// </summary>
     private static async Task<bool> Lock(InterviewDb db, Guid user, Guid id) => await MockSeats.QueryForUser(db, user)
         .Where(row => row.Id == id)
         .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LastChange, row => row.LastChange)) == 1;

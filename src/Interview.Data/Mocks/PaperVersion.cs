@@ -1,7 +1,6 @@
 namespace Interview.Data.Mocks;
 
-/// <summary>What stood on a paper earlier.</summary>
+/// <summary>An earlier version of a mock interview document.</summary>
 /// <param name="Number">The number of the change that wrote it.</param>
-/// <param name="Text">The text.</param>
-/// <param name="Until">When it was written over.</param>
+/// <param name="Until">When the version was overwritten.</param>
 public sealed record PaperVersion(int Number, string Text, DateTimeOffset Until);

@@ -2,7 +2,7 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Data.Mocks;
 
-/// <summary>How a mock interview with a partner is set up.</summary>
-/// <param name="OwnRole">The role of the one who sets it up; the partner has the other.</param>
-/// <param name="ScheduledFor">When it is to be held; null for now.</param>
+/// <summary>The settings for a mock interview with a partner.</summary>
+/// <param name="OwnRole">The creator's role. The partner takes the other role.</param>
+/// <param name="ScheduledFor">The scheduled start, or null to meet now.</param>
 public sealed record Partner(MockRole OwnRole, DateTimeOffset? ScheduledFor = null);

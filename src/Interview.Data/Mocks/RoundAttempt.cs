@@ -7,13 +7,11 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Data.Mocks;
 
-/// <summary>An attempt of a coding round. It keeps what the judge said then, so a report needs no judging.</summary>
-/// <param name="Verdict">The verdict.</param>
-/// <param name="Code">The code.</param>
-/// <param name="Message">Why it doesn't hold; empty if it does.</param>
-/// <param name="Line">The line of the code that's to blame, or null.</param>
-/// <param name="Run">The run that breaks it.</param>
-/// <param name="Mistake">The title of the named mistake that it is, or null.</param>
+/// <summary>A submission in a coding round. It stores the judge's output, so reports needn't rerun the judge.</summary>
+/// <param name="Message">The failure message, or empty if the code passed.</param>
+/// <param name="Line">The line of code that caused the failure, if known.</param>
+/// <param name="Run">The failing execution trace.</param>
+/// <param name="Mistake">The title of the known mistake that the code matches, if any.</param>
 public sealed record RoundAttempt(
     Verdict Verdict, string Code, string Message, int? Line, ImmutableArray<ToldStep> Run, string? Mistake)
 {
@@ -54,8 +52,8 @@ public sealed record RoundAttempt(
     private static int? GetLineNumber(Place? place) => place is { Source: Source.Code } ? place.Value.Line : null;
 }
 
-/// <summary>A sentence of a run.</summary>
-/// <param name="Line">Its line of the candidate's code; null for what the check does or says.</param>
+/// <summary>A step in an execution trace, described in one sentence.</summary>
+/// <param name="Line">The line in the candidate's code, or null for a step or message from the check.</param>
 /// <param name="Text">The sentence, with code between backticks.</param>
-/// <param name="Matters">Whether a reader needs it to understand the run.</param>
+/// <param name="Matters">Whether the step is needed to understand the trace.</param>
 public sealed record ToldStep(int? Line, string Text, bool Matters);

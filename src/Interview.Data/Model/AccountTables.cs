@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Model;
 
-/// <summary>The tables around an account, as ASP.NET Core Identity wants them, without what is not used here.</summary>
+/// <summary>Configures the ASP.NET Core Identity tables, omitting the unused parts.</summary>
 internal static class AccountTables
 {
     public static void Configure(ModelBuilder model)

@@ -1,6 +1,6 @@
 namespace Interview.Data.Model;
 
-/// <summary>What operators tell everyone. The latest one counts.</summary>
+/// <summary>A site-wide announcement from the operators. Only the latest applies.</summary>
 internal sealed class AnnouncementRow
 {
     public required Guid Id { get; init; }

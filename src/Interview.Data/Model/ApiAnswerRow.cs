@@ -1,17 +1,17 @@
 namespace Interview.Data.Model;
 
-/// <summary>An answer that is given again where its request comes a second time.</summary>
+/// <summary>A stored API response that's replayed when its request is retried.</summary>
 internal sealed class ApiAnswerRow
 {
-    /// <summary>The id of the key, or of the member, that asked.</summary>
+    /// <summary>The ID of the calling API key or member.</summary>
     public required Guid By { get; init; }
 
-    /// <summary>The hash of what only the one who asks knows.</summary>
+    /// <summary>The hash of a secret known only to the caller.</summary>
     public required string RequestHash { get; init; }
 
     public required Guid OrganizationId { get; init; }
 
-    /// <summary>Locked with the same secret: who reads the database learns no link that works.</summary>
+    /// <summary>The response, encrypted with the caller's secret so that a database leak exposes no links.</summary>
     public required byte[] Answer { get; init; }
 
     public required DateTimeOffset At { get; init; }

@@ -2,7 +2,7 @@ using Interview.Data.Teams.Keys;
 
 namespace Interview.Data.Model;
 
-/// <summary>A key by which another program works for an organization.</summary>
+/// <summary>An organization's API key.</summary>
 internal sealed class ApiKeyRow
 {
     public required Guid Id { get; init; }
@@ -13,7 +13,7 @@ internal sealed class ApiKeyRow
 
     public required ApiScopes Scopes { get; init; }
 
-    /// <summary>The hash of the key; null where it is withdrawn. The name stays: the audit log shows it.</summary>
+    /// <summary>The key's hash, or null if revoked. The row is kept so that the audit log can show its name.</summary>
     public required string? KeyHash { get; init; }
 
     public required DateTimeOffset CreatedAt { get; init; }

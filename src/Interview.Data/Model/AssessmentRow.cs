@@ -2,7 +2,7 @@ using Interview.Data.Teams.Assessing;
 
 namespace Interview.Data.Model;
 
-/// <summary>A version of a question set that candidates are asked.</summary>
+/// <summary>An assessment, which gives one version of a question set to candidates.</summary>
 internal sealed class AssessmentRow
 {
     public required Guid Id { get; init; }
@@ -16,27 +16,27 @@ internal sealed class AssessmentRow
 
     public required AssessmentTerms Terms { get; init; }
 
-    /// <summary>The passing score that the team typed, or null.</summary>
+    /// <summary>The manually entered passing score, if any.</summary>
     public double? PassingScore { get; init; }
 
-    /// <summary>What the team last wrote to candidates who advance, or null.</summary>
+    /// <summary>The team's most recent message to advancing candidates, if any.</summary>
     public string? AdvanceMessage { get; init; }
 
-    /// <summary>What the team last wrote to candidates whom it declined, or null.</summary>
+    /// <summary>The team's most recent message to declined candidates, if any.</summary>
     public string? DeclineMessage { get; init; }
 
-    /// <summary>Whether a written answer needs one mark; else it needs two, and a third where they differ.</summary>
+    /// <summary>Whether a written answer needs only one grade, instead of two plus a third if they differ.</summary>
     public bool HasOneReviewer { get; init; }
 
-    /// <summary>The date of deletion of which the owners were warned, or null.</summary>
+    /// <summary>The deletion date that the owners were last warned about, if any.</summary>
     public DateTimeOffset? DeletionWarnedOf { get; init; }
 
-    /// <summary>The hash of the key of the link that anybody can use; null where there is none.</summary>
+    /// <summary>The hash of the public link's key, or null if there's no public link.</summary>
     public string? OpenKeyHash { get; init; }
 
-    /// <summary>How many candidates that link can bring.</summary>
+    /// <summary>The maximum number of candidates who can join through the public link.</summary>
     public int OpenMost { get; init; }
 
-    /// <summary>Whether it was told that nobody can start any more.</summary>
+    /// <summary>Whether the event that the assessment has closed was published.</summary>
     public bool IsClosed { get; init; }
 }

@@ -2,10 +2,10 @@ using Interview.Practice;
 
 namespace Interview.Data.Model;
 
-/// <summary>An answer. A trigger refuses to change a row, but for whose it is.</summary>
+/// <summary>An answer. A database trigger rejects updates to anything but its owner.</summary>
 internal sealed record AttemptRow
 {
-    /// <summary>The response of who had the answer shown before any try; no kind of question takes it.</summary>
+    /// <summary>The response stored when a learner reveals the answer without trying. No question accepts it.</summary>
     public const string GaveUp = "";
 
     public required Guid Id { get; init; }
@@ -24,36 +24,36 @@ internal sealed record AttemptRow
 
     public required long Seed { get; init; }
 
-    /// <summary>Which try it is, from 1; the last try of an item is the one that counts.</summary>
+    /// <summary>The one-based try number. An item's last try counts.</summary>
     public required int Try { get; init; }
 
     public required string Response { get; init; }
 
-    /// <summary>From 0 to 1.</summary>
+    /// <summary>The score, from 0 to 1.</summary>
     public required double Score { get; init; }
 
     public required Certainty? Certainty { get; init; }
 
     public required DateTimeOffset At { get; init; }
 
-    /// <summary>How many hints were given before this try.</summary>
+    /// <summary>The number of hints shown before this try.</summary>
     public required int Hints { get; init; }
 
-    /// <summary>How long the question was looked at before this try; null where nobody measured.</summary>
+    /// <summary>The time spent on the question before this try, or null if it wasn't measured.</summary>
     public required int? TookMs { get; init; }
 
-    /// <summary>Whether the schedule of reviews takes notice: not where the learner crams.</summary>
+    /// <summary>Whether the answer affects the review schedule. False when the learner is cramming.</summary>
     public required bool MovesSchedule { get; init; }
 
     /// <summary>
-    /// What a candidate's response was meant to be, where an earlier version misread it; it counts once their team has
-    /// re-scored the question. Null for any other answer.
+    /// The corrected parse of a candidate's response that an earlier release misread; otherwise, null. It applies once
+    /// the team rescores the question.
     /// </summary>
     public string? Reread { get; init; }
 
     /// <summary>
-    /// The judge's word for code, such as <c>holds</c>, or <c>pending</c>; null for any other answer. With
-    /// <c>pending</c> or <c>unknown</c>, the score says nothing.
+    /// The judge's verdict, such as <c>holds</c> or <c>pending</c>, or null if the answer isn't code. The score is
+    /// meaningless for <c>pending</c> and <c>unknown</c>.
     /// </summary>
     public string? Verdict { get; init; }
 }

@@ -2,12 +2,12 @@ using Interview.Data.Teams;
 
 namespace Interview.Data.Model;
 
-/// <summary>Something that a member did. It holds no name: see <see cref="TeamTables"/>.</summary>
+/// <summary>An entry in a team's audit log. It contains no names; see <see cref="TeamTables"/>.</summary>
 internal sealed class AuditEntryRow
 {
     public required Guid OrganizationId { get; init; }
 
-    /// <summary>In the order in which things were done.</summary>
+    /// <summary>A time-ordered ID.</summary>
     public required Guid Id { get; init; }
 
     public required DateTimeOffset At { get; init; }
@@ -17,13 +17,13 @@ internal sealed class AuditEntryRow
 
     public required TeamAct Act { get; init; }
 
-    /// <summary>The id of what it was done to.</summary>
+    /// <summary>The ID of the action's target.</summary>
     public required Guid Subject { get; init; }
 
     /// <summary>What changed, in a few words; may be empty.</summary>
     public required string Detail { get; init; }
 
-    /// <summary>The assessment that it's about, or null.</summary>
+    /// <summary>The related assessment, if any.</summary>
     public Guid? AssessmentId { get; init; }
 
     /// <summary>The number of the candidate who is the subject, or null.</summary>
@@ -33,9 +33,9 @@ internal sealed class AuditEntryRow
 
     public string? After { get; init; }
 
-    /// <summary>Why, in the member's words. A reason about a candidate is deleted with the candidate.</summary>
+    /// <summary>The member's stated reason. A reason about a candidate is deleted with the candidate.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>How many people it affects, or null.</summary>
+    /// <summary>The number of people affected, if applicable.</summary>
     public int? Affected { get; init; }
 }

@@ -11,9 +11,9 @@ internal sealed class CandidateInterviewRow
     /// <summary>The member who interviews.</summary>
     public required Guid InterviewerId { get; init; }
 
-    /// <summary>What the interviewer writes for the report; may be empty.</summary>
+    /// <summary>The interviewer's notes for the report; may be empty.</summary>
     public string Notes { get; init; } = "";
 
-    /// <summary>How the candidate did when asked about their own answers, as JSON; null without such marks.</summary>
+    /// <summary>Grades for the follow-up questions on the candidate's own answers, as JSON, or null if none.</summary>
     public string? OpenerMarks { get; init; }
 }

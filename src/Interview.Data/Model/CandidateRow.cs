@@ -5,10 +5,10 @@ using Interview.Data.Teams.Trackers;
 
 namespace Interview.Data.Model;
 
-/// <summary>Somebody who is invited to an assessment.</summary>
+/// <summary>A person invited to an assessment.</summary>
 /// <remarks>
-/// The answers belong to a learner that is made for this attempt alone. So none of the person's own pages finds the
-/// questions, their account can go without the team's records, and the team never gets near what they practice.
+/// The answers belong to a learner created only for this attempt. That keeps the questions off the person's own pages,
+/// lets them delete their account without deleting the team's records, and hides their practice from the team.
 /// </remarks>
 internal sealed record CandidateRow
 {
@@ -16,13 +16,13 @@ internal sealed record CandidateRow
 
     public required Guid AssessmentId { get; init; }
 
-    /// <summary>From 1; it stands for the name before those who must not know it.</summary>
+    /// <summary>The one-based candidate number, shown to members who must not see the name.</summary>
     public required int Number { get; init; }
 
-    /// <summary>Null where the person has deleted their data.</summary>
+    /// <summary>The name, or null if the candidate deleted their data.</summary>
     public required string? Name { get; init; }
 
-    /// <summary>Null as above.</summary>
+    /// <summary>The email address, or null if the candidate deleted their data.</summary>
     public required string? Email { get; init; }
 
     public required int ExtraMinutes { get; init; }
@@ -33,52 +33,52 @@ internal sealed record CandidateRow
     /// <summary>The status that was last published. Null if an earlier release created the invitation.</summary>
     public InvitationStatus? PublishedStatus { get; init; }
 
-    /// <summary>The hash of the link's key; null where the invitation is withdrawn.</summary>
+    /// <summary>The hash of the link's key, or null if the invitation was withdrawn.</summary>
     public required string? KeyHash { get; init; }
 
-    /// <summary>What has become of the email with this link; null where none was wanted.</summary>
+    /// <summary>The invitation email's delivery status, or null if no email was requested.</summary>
     public EmailState? EmailState { get; init; }
 
-    /// <summary>The link's key, encrypted like an email, for later emails; null where it wasn't emailed.</summary>
+    /// <summary>The link's key, encrypted for use in follow-up emails, or null if the link wasn't emailed.</summary>
     public byte[]? LockedKey { get; init; }
 
     /// <summary>Whether the person was invited early enough for a reminder, and hasn't had it.</summary>
     public bool AwaitsReminder { get; init; }
 
-    /// <summary>Whether it's a colleague who tries the questions: they're in no ranking and no statistic.</summary>
+    /// <summary>Whether this is a colleague trying out the questions, excluded from rankings and statistics.</summary>
     public bool IsColleague { get; init; }
 
-    /// <summary>Whether the person came by the link that anybody can use.</summary>
+    /// <summary>Whether the candidate joined through the public link.</summary>
     public bool IsFromOpenLink { get; init; }
 
-    /// <summary>The id that the team's own system has for the person, or null.</summary>
+    /// <summary>The candidate's ID in the team's own system, if any.</summary>
     public string? ExternalId { get; init; }
 
     /// <summary>The applicant tracking system that waits for the result, or null.</summary>
     public Tracker? Tracker { get; init; }
 
-    /// <summary>Where that system wants to be told, if it said so.</summary>
+    /// <summary>The applicant tracking system's callback URL, if it provided one.</summary>
     public string? TrackerAddress { get; init; }
 
-    /// <summary>Since when the result may differ from <see cref="ToldResult"/>; null once that was checked.</summary>
+    /// <summary>When the result may have diverged from <see cref="ToldResult"/>, or null once checked.</summary>
     public DateTimeOffset? ResultDueAt { get; init; }
 
-    /// <summary>The points that other systems were last told to be final, or null.</summary>
+    /// <summary>The final score last published to external systems, if any.</summary>
     public string? ToldResult { get; init; }
 
-    /// <summary>Whether the person has answered the questions on groups. The answers are only counted.</summary>
+    /// <summary>Whether the candidate answered the demographic questions. Only aggregate counts are stored.</summary>
     public bool HasAnsweredGroups { get; init; }
 
-    /// <summary>The learner in whose browser it is taken; with another device, another one.</summary>
+    /// <summary>The learner ID of the browser used for the attempt. It changes with the device.</summary>
     public Guid? BrowserId { get; init; }
 
     /// <summary>The learner to whom the answers belong; null before the start.</summary>
     public Guid? LearnerId { get; init; }
 
-    /// <summary>Null before the start.</summary>
+    /// <summary>The attempt's session, or null before the start.</summary>
     public Guid? SessionId { get; init; }
 
-    /// <summary>Whether the end of the attempt was told.</summary>
+    /// <summary>Whether the event that the attempt has finished was published.</summary>
     public bool IsFinished { get; init; }
 
     /// <summary>The time that the candidate gets if they continue a finished attempt, or null if they can't.</summary>
@@ -89,16 +89,18 @@ internal sealed record CandidateRow
     /// <summary>When the team last sent its decision to the person, or null.</summary>
     public DateTimeOffset? DecisionSentAt { get; init; }
 
-    /// <summary>Which decision that was; the team may have changed its mind since.</summary>
+    /// <summary>The decision last sent to the candidate, which may differ from the current one.</summary>
     public Decision? SentDecision { get; init; }
 
-    /// <summary>What the team wrote to the person then. It's never the reason of the decision.</summary>
+    /// <summary>The message sent with the decision. It's never the internal reason.</summary>
     public string? DecisionMessage { get; init; }
 
-    /// <summary>What has become of the email with that message.</summary>
+    /// <summary>The decision email's delivery status.</summary>
     public EmailState? DecisionEmailState { get; init; }
 
-    /// <summary>The places of the answers that an interview opens with, as JSON; null for the suggested ones.</summary>
+    /// <summary>
+    /// The positions of the answers to open an interview with, as JSON, or null to use the suggestions.
+    /// </summary>
     public string? Openers { get; init; }
 
     /// <summary>When the person asked the organization to delete their data, or null.</summary>

@@ -10,6 +10,6 @@ internal sealed class ContentRow
 
     public required string Source { get; init; }
 
-    /// <summary>How the answers to it were read: 0 until those of an earlier version are checked, then 1.</summary>
+    /// <summary>The answer parser's version: 0 until an earlier release's answers are rechecked, then 1.</summary>
     public required int ReaderVersion { get; init; }
 }

@@ -1,18 +1,18 @@
 namespace Interview.Data.Model;
 
-/// <summary>A question whose answers in an assessment are marked by a corrected text.</summary>
+/// <summary>A correction that regrades a question's answers in an assessment.</summary>
 internal sealed class CorrectionRow
 {
     public required Guid AssessmentId { get; init; }
 
-    /// <summary>The text that candidates were asked.</summary>
+    /// <summary>The hash of the question text that candidates saw.</summary>
     public required string ContentHash { get; init; }
 
     public required string QuestionId { get; init; }
 
-    /// <summary>The text that marks their answers: that of the last entry.</summary>
+    /// <summary>The hash of the question text used for grading, from the latest correction.</summary>
     public required string CorrectedHash { get; init; }
 
-    /// <summary>Each correction so far, as JSON; null where an earlier version made the only one.</summary>
+    /// <summary>The correction history as JSON, or null if an earlier release made the only correction.</summary>
     public required string? Entries { get; init; }
 }

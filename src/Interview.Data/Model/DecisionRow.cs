@@ -2,7 +2,7 @@ using Interview.Data.Teams.Reports;
 
 namespace Interview.Data.Model;
 
-/// <summary>What was decided about a candidate, and why; the newest one counts.</summary>
+/// <summary>A hiring decision and its reason. A candidate's latest decision applies.</summary>
 internal sealed class DecisionRow
 {
     public required Guid CandidateId { get; init; }

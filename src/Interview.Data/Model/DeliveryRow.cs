@@ -1,9 +1,9 @@
 namespace Interview.Data.Model;
 
-/// <summary>An event on its way to an address.</summary>
+/// <summary>The delivery of one event to a webhook endpoint.</summary>
 internal sealed class DeliveryRow
 {
-    /// <summary>In the order in which things happened; the receiver recognizes a retry by it.</summary>
+    /// <summary>A time-ordered ID, which the receiver uses to detect retries.</summary>
     public required Guid Id { get; init; }
 
     public required Guid WebhookId { get; init; }
@@ -11,17 +11,17 @@ internal sealed class DeliveryRow
     /// <summary>The kind of event, such as <c>candidate.finished</c>.</summary>
     public required string Event { get; init; }
 
-    /// <summary>What is sent, as JSON; ids only.</summary>
+    /// <summary>The JSON payload, which contains only IDs.</summary>
     public required string Body { get; init; }
 
     public required DateTimeOffset CreatedAt { get; init; }
 
-    /// <summary>When it is sent next; null once it has arrived, or after the last try.</summary>
+    /// <summary>The time of the next attempt, or null after delivery or the final attempt.</summary>
     public required DateTimeOffset? DueAt { get; init; }
 
     public int Tries { get; init; }
 
-    /// <summary>How the last try ended, in a few words; null before the first.</summary>
+    /// <summary>A short description of the last attempt's outcome, or null before the first attempt.</summary>
     public string? Outcome { get; init; }
 
     public DateTimeOffset? DeliveredAt { get; init; }

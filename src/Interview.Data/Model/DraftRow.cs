@@ -1,17 +1,19 @@
 namespace Interview.Data.Model;
 
-/// <summary>What a person has typed into a form, and not yet sent.</summary>
+/// <summary>A user's unsubmitted form input.</summary>
 internal sealed class DraftRow
 {
     public required Guid UserId { get; init; }
 
-    /// <summary>Names the form, usually by its address.</summary>
+    /// <summary>The form's name, usually its URL.</summary>
     public required string Name { get; init; }
 
-    /// <summary>Empty once the form is sent. The row stays, so that an older page still meets a conflict.</summary>
+    /// <summary>
+    /// The text, or empty once submitted. The row is kept so that a stale page still gets a conflict.
+    /// </summary>
     public required string Text { get; init; }
 
-    /// <summary>How often it was written.</summary>
+    /// <summary>The version number, incremented on each write.</summary>
     public required int Number { get; init; }
 
     public required DateTimeOffset ChangedAt { get; init; }

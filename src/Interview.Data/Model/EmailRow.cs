@@ -2,29 +2,29 @@ using Interview.Data.Emails;
 
 namespace Interview.Data.Model;
 
-/// <summary>An email that waits for the mail server. It is deleted once it is sent or given up.</summary>
+/// <summary>A queued email. It's deleted once it's sent or abandoned.</summary>
 internal sealed class EmailRow
 {
     public required Guid Id { get; init; }
 
-    /// <summary>The account that it is about, and with which it is deleted; or null.</summary>
+    /// <summary>The related account, if any. Deleting the account deletes the email.</summary>
     public Guid? AccountId { get; init; }
 
-    /// <summary>The candidate whom it is for, and with whom it is deleted; or null.</summary>
+    /// <summary>The recipient candidate, if any. Deleting the candidate deletes the email.</summary>
     public Guid? CandidateId { get; init; }
 
-    /// <summary>What it tells that candidate; null for their invitation.</summary>
+    /// <summary>The kind of follow-up email to a candidate, or null for an invitation.</summary>
     public FollowUpEmailKind? Later { get; init; }
 
-    /// <summary>Address, subject, and text, encrypted: a link in it opens an account or an assessment.</summary>
+    /// <summary>The recipient, subject, and body, encrypted because links can open an account or assessment.</summary>
     public required byte[] Locked { get; init; }
 
-    /// <summary>When it is tried next.</summary>
+    /// <summary>The time of the next send attempt.</summary>
     public required DateTimeOffset DueAt { get; init; }
 
-    /// <summary>When it is of no use anymore.</summary>
+    /// <summary>The time after which the email is no longer worth sending.</summary>
     public required DateTimeOffset ExpiresAt { get; init; }
 
-    /// <summary>How often it was taken to be sent.</summary>
+    /// <summary>The number of send attempts.</summary>
     public int Tries { get; init; }
 }

@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Model;
 
-/// <summary>Describes the table of emails that wait; each goes with the person whom it is for.</summary>
+/// <summary>Configures the email outbox table. Emails are deleted with their recipient.</summary>
 internal static class EmailTable
 {
     public static void Configure(ModelBuilder model) => model.Entity<EmailRow>(emails =>

@@ -1,6 +1,6 @@
 namespace Interview.Data.Model;
 
-/// <summary>How many of ten people who are just good enough get a question right, as one member expects.</summary>
+/// <summary>A member's estimate of how many of ten borderline candidates would answer a question correctly.</summary>
 internal sealed class EstimateRow
 {
     public required Guid AssessmentId { get; init; }
@@ -13,6 +13,6 @@ internal sealed class EstimateRow
 
     public required int Estimate { get; init; }
 
-    /// <summary>Whether any candidate had finished by then, so that the member may have seen scores.</summary>
+    /// <summary>Whether a candidate finished before the estimate, so the member may have seen scores.</summary>
     public required bool FollowsScores { get; init; }
 }

@@ -2,19 +2,19 @@ using Interview.Data.Teams.Assessing;
 
 namespace Interview.Data.Model;
 
-/// <summary>Something that happened during an attempt, apart from answers.</summary>
+/// <summary>An event during a candidate's attempt, other than an answer.</summary>
 internal sealed class EvidenceRow
 {
     public required Guid CandidateId { get; init; }
 
-    /// <summary>In the order in which it happened.</summary>
+    /// <summary>A time-ordered ID.</summary>
     public required Guid Id { get; init; }
 
     public required DateTimeOffset At { get; init; }
 
     public required EvidenceKind Kind { get; init; }
 
-    /// <summary>The amount that the kind defines, or 0.</summary>
+    /// <summary>A quantity whose meaning depends on <see cref="Kind"/>, or 0.</summary>
     public required int Size { get; init; }
 
     public static EvidenceRow Create(Guid candidate, EvidenceKind kind, int size, DateTimeOffset at) =>

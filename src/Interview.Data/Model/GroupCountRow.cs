@@ -1,6 +1,8 @@
 namespace Interview.Data.Model;
 
-/// <summary>How many candidates said that they belong to a group. It has no time, and leads to no person.</summary>
+/// <summary>
+/// The anonymous count of candidates who self-identified with a demographic group. It has no timestamp.
+/// </summary>
 internal sealed class GroupCountRow
 {
     public required Guid AssessmentId { get; init; }

@@ -2,7 +2,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Model;
 
-/// <summary>Describes the tables for programs that work with hiring teams; all rows of a team go with it.</summary>
+/// <summary>Configures the API and webhook tables. Their rows are deleted with the team.</summary>
 internal static class IntegrationTables
 {
     public static void Configure(ModelBuilder model)
@@ -34,7 +34,7 @@ internal static class IntegrationTables
                 .OnDelete(DeleteBehavior.Cascade);
             deliveries.HasIndex(delivery => new { delivery.WebhookId, delivery.Id });
 
-            // The few that are on their way are found without a look at those that have arrived.
+            // A partial index finds the few pending deliveries without scanning the completed ones.
             deliveries.HasIndex(delivery => delivery.DueAt).HasFilter("due_at IS NOT NULL");
         });
         ConfigureCandidates(model);

@@ -7,7 +7,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Conventions;
 
 namespace Interview.Data.Model;
 
-/// <summary>The tables. Each provider has a context of its own, because each has its own migrations.</summary>
+/// <summary>The base EF Core context. Each provider has a subclass, because each has its own migrations.</summary>
 internal abstract class InterviewDb(DbContextOptions options) : DbContext(options), IDataProtectionKeyContext
 {
     public DbSet<UserRow> Users => Set<UserRow>();
@@ -112,19 +112,21 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
 
     public DbSet<AnnouncementRow> Announcements => Set<AnnouncementRow>();
 
-    /// <summary>The keys that protect cookies: a restart or another server logs no one out.</summary>
+    /// <summary>
+    /// The keys that protect cookies, stored so that sign-ins survive restarts and work on any server.
+    /// </summary>
     public DbSet<DataProtectionKey> DataProtectionKeys => Set<DataProtectionKey>();
 
-    /// <summary>Collects what the present transaction announces.</summary>
+    /// <summary>The IDs of the entities whose changes the current transaction has published.</summary>
     public List<Guid>? Announced { get; set; }
 
-    /// <summary>Lets nobody else change a session until the transaction ends.</summary>
+    /// <summary>Locks a session until the transaction ends.</summary>
     public abstract Task LockSession(Guid session);
 
-    /// <summary>Lets nobody else add to what a learner has until the transaction ends.</summary>
+    /// <summary>Locks a user, blocking concurrent additions to their data until the transaction ends.</summary>
     public abstract Task LockUser(Guid user);
 
-    /// <summary>Lets no one else change partners and their matches until the transaction ends.</summary>
+    /// <summary>Locks all partner profiles and matches until the transaction ends.</summary>
     public abstract Task LockMatches();
 
     /// <summary>Blocks other nodes' heartbeats until the transaction ends.</summary>
@@ -153,7 +155,7 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
     /// <summary>Converts a time to its stored form, for raw SQL.</summary>
     public abstract object ToColumnValue(DateTimeOffset time);
 
-    /// <summary>A time as a statement written by hand gives it.</summary>
+    /// <summary>Reads a time from a column of a raw SQL result.</summary>
     public abstract DateTimeOffset ReadTime(DbDataReader reader, int column);
 
     /// <summary>Notifies other servers of a change once the transaction commits.</summary>
@@ -161,7 +163,7 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
 
     /// <inheritdoc/>
     protected override void ConfigureConventions(ModelConfigurationBuilder configurationBuilder) =>
-        // An index costs every writer: there are those that a query needs, named below.
+        // Every index slows writes, so only the indexes that queries need are declared, below.
         configurationBuilder.Conventions.Remove<ForeignKeyIndexConvention>();
 
     /// <inheritdoc/>
@@ -226,13 +228,13 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
         attempts.HasOne<SessionItemRow>().WithMany().HasForeignKey(attempt => new { attempt.SessionId, attempt.Place })
             .OnDelete(DeleteBehavior.Restrict);
 
-        // Two tabs cannot both give the same try, even if every other guard failed.
+        // A last line of defense against two tabs submitting the same try.
         attempts.HasIndex(attempt => new { attempt.SessionId, attempt.Place, attempt.Try }).IsUnique();
 
         attempts.HasIndex(attempt => new { attempt.UserId, attempt.SessionId, attempt.QuestionId })
             .HasFilter("verdict IS NOT NULL");
 
-        // Progress and practice read a learner's whole past: all that they need of it lies together, in its order.
+        // A covering index for progress and practice, which read a learner's entire history in order.
         attempts.HasIndex(attempt => new
         {
             attempt.UserId,
@@ -260,7 +262,7 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
             chosen.Property(all => all.Level).HasConversion<string>();
         });
 
-        // The few who want emails are found without a look at everyone.
+        // A partial index finds the few learners who want emails without a full scan.
         settings.HasIndex(row => row.RemindedAt).HasFilter("emails_reviews");
     }
 

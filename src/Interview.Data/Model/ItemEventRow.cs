@@ -2,12 +2,12 @@ using Interview.Data.Teams.Items;
 
 namespace Interview.Data.Model;
 
-/// <summary>Something that happened to a question of an organization, or to a question set.</summary>
+/// <summary>An event in the history of an organization's question or question set.</summary>
 internal sealed class ItemEventRow
 {
     public required Guid ItemId { get; init; }
 
-    /// <summary>In the order in which it happened.</summary>
+    /// <summary>A time-ordered ID.</summary>
     public required Guid Id { get; init; }
 
     public required Guid OrganizationId { get; init; }
@@ -19,9 +19,9 @@ internal sealed class ItemEventRow
 
     public required ItemStep Step { get; init; }
 
-    /// <summary>Which text it is about.</summary>
+    /// <summary>The hash of the text that the event refers to.</summary>
     public required string ContentHash { get; init; }
 
-    /// <summary>What the member says to it; may be empty.</summary>
+    /// <summary>The member's comment; may be empty.</summary>
     public required string Comment { get; init; }
 }

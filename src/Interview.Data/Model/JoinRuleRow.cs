@@ -2,7 +2,7 @@ using Interview.Data.Teams;
 
 namespace Interview.Data.Model;
 
-/// <summary>Makes members of those who sign in with an address of a company.</summary>
+/// <summary>A rule that grants team membership to users who sign in with a company email address.</summary>
 internal sealed class JoinRuleRow
 {
     public required Guid Id { get; init; }

@@ -1,6 +1,6 @@
 namespace Interview.Data.Model;
 
-/// <summary>What a learner keeps on an item of the bank; without anything to keep there is no row.</summary>
+/// <summary>A learner's bookmark, read mark, and note for an item. The row is deleted when all are empty.</summary>
 internal sealed class KeptItemRow
 {
     public required Guid UserId { get; init; }

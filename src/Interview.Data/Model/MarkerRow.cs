@@ -1,6 +1,6 @@
 namespace Interview.Data.Model;
 
-/// <summary>Whether a member marks an assessment. Without a row, reviewers do and others don't.</summary>
+/// <summary>Overrides whether a member grades an assessment. By default, only reviewers do.</summary>
 internal sealed class MarkerRow
 {
     public required Guid AssessmentId { get; init; }

@@ -3,7 +3,7 @@ using Interview.Practice.Partners;
 
 namespace Interview.Data.Model;
 
-/// <summary>Two people who are asked to meet, will meet, or have met.</summary>
+/// <summary>A proposed, scheduled, or past match between two practice partners.</summary>
 internal sealed class MatchRow
 {
     public required Guid Id { get; init; }
@@ -14,19 +14,19 @@ internal sealed class MatchRow
 
     public DateTimeOffset StartsAt { get; set; }
 
-    /// <summary>Two if they interview each other, or else one.</summary>
+    /// <summary>The number of rounds: two if the partners interview each other; otherwise, one.</summary>
     public required int Rounds { get; init; }
 
-    /// <summary>How long each round is meant to be.</summary>
+    /// <summary>The planned duration of each round.</summary>
     public int Minutes { get; set; }
 
-    /// <summary>Until when it stays proposed.</summary>
+    /// <summary>The deadline for accepting the proposal.</summary>
     public DateTimeOffset AnswerBy { get; set; }
 
-    /// <summary>How often it has moved, for calendars.</summary>
+    /// <summary>The number of times the match was rescheduled, for calendar updates.</summary>
     public int Moves { get; set; }
 
-    /// <summary>Names their room on the operator's meeting server.</summary>
+    /// <summary>The room name on the operator's meeting server.</summary>
     public required string CallKey { get; init; }
 
     /// <summary>The meeting link that a colleague has pasted; it's deleted at the end.</summary>
@@ -35,20 +35,20 @@ internal sealed class MatchRow
     /// <summary>Whether both have been in the room at the same time.</summary>
     public bool HasBegun { get; set; }
 
-    /// <summary>Since when the clock waits for someone who's gone; null while it doesn't.</summary>
+    /// <summary>When the clock was paused for an absent partner, or null if it isn't waiting.</summary>
     public DateTimeOffset? WaitsSince { get; set; }
 
-    /// <summary>Null while it's proposed or agreed.</summary>
+    /// <summary>When the match ended, or null while it's proposed or agreed.</summary>
     public DateTimeOffset? EndedAt { get; set; }
 
-    /// <summary>Two, until one of them deletes their account.</summary>
+    /// <summary>The participants: two, unless one has deleted their account.</summary>
     public List<MatchSeatRow> Seats { get; init; } = [];
 
     public Slot Slot => new(StartsAt, Rounds, Minutes);
 
-    /// <summary>Whether both have said yes at some point, and so know each other's names.</summary>
+    /// <summary>Whether both partners ever accepted the match, and so know each other's names.</summary>
     public bool WasAgreed => Seats.Exists(seat => seat.Mock is not null);
 
-    /// <summary>Whether it's over, and both were there.</summary>
+    /// <summary>Whether the match is over and both partners attended.</summary>
     public bool HaveMet => State is MatchState.Held or MatchState.Left;
 }

@@ -4,7 +4,7 @@ using Interview.Practice.Partners;
 
 namespace Interview.Data.Model;
 
-/// <summary>One of the two people of a match.</summary>
+/// <summary>One of the two participants in a match.</summary>
 internal sealed class MatchSeatRow
 {
     public required Guid MatchId { get; init; }
@@ -15,86 +15,90 @@ internal sealed class MatchSeatRow
 
     public required InterviewLevel Level { get; init; }
 
-    /// <summary>Whether they were looking for a partner, and so look again if this one falls through.</summary>
+    /// <summary>
+    /// Whether the user was looking for a partner, and so resumes looking if the match falls through.
+    /// </summary>
     public required bool WasLooking { get; init; }
 
-    /// <summary>Whether they interview in the first round.</summary>
+    /// <summary>Whether the user is the interviewer in the first round.</summary>
     public bool AsksFirst { get; set; }
 
-    /// <summary>The design that they're asked; null until both agree, and for someone who only interviews.</summary>
+    /// <summary>The user's design problem, or null until both accept or if the user only interviews.</summary>
     public string? Mock { get; set; }
 
-    /// <summary>The mock interview in which they're the candidate; null before the room was opened.</summary>
+    /// <summary>The mock interview in which the user is the candidate, or null until the room is opened.</summary>
     public Guid? RoundId { get; set; }
 
     public bool HasAgreed { get; set; }
 
-    /// <summary>When they're asked "Still good?"; null once they've said so, or if they needn't.</summary>
+    /// <summary>When to ask the user to confirm ("Still good?"), or null if confirmed or not needed.</summary>
     public DateTimeOffset? RemindAt { get; set; }
 
     public bool IsReminded { get; set; }
 
-    /// <summary>Whether the match is off unless they say "Still good".</summary>
+    /// <summary>Whether the match is canceled unless the user confirms.</summary>
     public bool MustConfirm { get; set; }
 
-    /// <summary>What they've told their partner.</summary>
+    /// <summary>The user's status message to their partner, if any.</summary>
     public PartnerNote? Note { get; set; }
 
-    /// <summary>What they still have to be emailed about.</summary>
+    /// <summary>The user's pending email notification, if any.</summary>
     public MatchNews? News { get; set; }
 
     public DateTimeOffset? ArrivedAt { get; set; }
 
-    /// <summary>When a page of theirs last said that they're there.</summary>
+    /// <summary>The time of the last presence heartbeat from the user's page.</summary>
     public DateTimeOffset? SeenAt { get; set; }
 
-    /// <summary>Whether it was they who said no, canceled, or left.</summary>
+    /// <summary>Whether this user declined, canceled, or left the match.</summary>
     public bool HasEnded { get; set; }
 
-    /// <summary>Whether it was called off, and they haven't opened its page since.</summary>
+    /// <summary>Whether the match was canceled and the user hasn't opened its page since.</summary>
     public bool IsUnaware { get; set; }
 
-    /// <summary>Whether they left after their own round had begun, and before they had interviewed.</summary>
+    /// <summary>Whether the user left after their own round began but before interviewing their partner.</summary>
     public bool OwesInterview { get; set; }
 
-    /// <summary>Whether they kept the match; null where that doesn't count.</summary>
+    /// <summary>Whether the user honored the match, or null if it doesn't count toward attendance.</summary>
     public bool? IsKept { get; set; }
 
-    /// <summary>What they said happened, after a miss.</summary>
+    /// <summary>The user's stated reason for missing the match, if any.</summary>
     public Excuse? Excuse { get; set; }
 
     public bool IsNeverAgain { get; set; }
 
     public bool HasSentFeedback { get; set; }
 
-    /// <summary>The <see cref="PartnerFeedback"/> that they got, as JSON.</summary>
+    /// <summary>The <see cref="PartnerFeedback"/> that the user received, as JSON.</summary>
     public string? Feedback { get; set; }
 
-    /// <summary>When it's shown at the latest; null once it is.</summary>
+    /// <summary>The deadline for revealing the feedback, or null once it's revealed.</summary>
     public DateTimeOffset? FeedbackDueAt { get; set; }
 
     public DateTimeOffset? FeedbackShownAt { get; set; }
 
-    /// <summary>What they've reported about their partner.</summary>
+    /// <summary>The reason the user reported their partner, if they did.</summary>
     public ReportReason? Report { get; set; }
 
     public string? ReportText { get; set; }
 
-    /// <summary>Whether no operator has read that yet.</summary>
+    /// <summary>Whether the report is still unread by the operators.</summary>
     public bool IsReportUnread { get; set; }
 
     /// <summary>The partner; null if they've deleted their account.</summary>
     public MatchSeatRow? Other => Match.Seats.Find(seat => seat.UserId != UserId);
 
-    /// <summary>Whether they were there at the start or later. A look at the room before that doesn't count.</summary>
+    /// <summary>Whether the user was present at or after the start time. Earlier visits don't count.</summary>
     public bool HasCome => SeenAt >= Match.StartsAt;
 
-    /// <summary>Whether it was booked on short notice, and they've never confirmed it: they may not know.</summary>
+    /// <summary>
+    /// Whether the user may be unaware of the match: it was booked on short notice and never confirmed.
+    /// </summary>
     public bool MayNotKnow => RemindAt > Match.StartsAt - Deadlines.ToCancel;
 
-    /// <summary>Whether they interview in one of the rounds.</summary>
+    /// <summary>Whether the user is the interviewer in any round.</summary>
     public bool Asks => AsksFirst || Match.Rounds == 2;
 
-    /// <summary>Whether they're the candidate in one of the rounds.</summary>
+    /// <summary>Whether the user is the candidate in any round.</summary>
     public bool Answers => !AsksFirst || Match.Rounds == 2;
 }

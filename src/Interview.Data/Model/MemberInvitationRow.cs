@@ -2,14 +2,14 @@ using Interview.Data.Teams;
 
 namespace Interview.Data.Model;
 
-/// <summary>A link that makes one account a member; the row goes when it is used or withdrawn.</summary>
+/// <summary>A single-use invitation to join a team. The row is deleted when it's used or withdrawn.</summary>
 internal sealed class MemberInvitationRow
 {
     public required Guid Id { get; init; }
 
     public required Guid OrganizationId { get; init; }
 
-    /// <summary>The hash of the link's key: who reads the database learns no link that works.</summary>
+    /// <summary>The link's key, hashed so that a database leak exposes no working links.</summary>
     public required string KeyHash { get; init; }
 
     public required TeamRole Role { get; init; }

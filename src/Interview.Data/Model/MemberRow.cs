@@ -12,14 +12,14 @@ internal sealed class MemberRow
 
     public required TeamRole Role { get; init; }
 
-    /// <summary>The ids of the only assessments that they see as a viewer, as JSON; null for all.</summary>
+    /// <summary>The IDs of the assessments that a viewer is restricted to, as JSON, or null for all.</summary>
     public string? Assessments { get; init; }
 
     public required DateTimeOffset JoinedAt { get; init; }
 
-    /// <summary>What the member wants emails about; null until they choose.</summary>
+    /// <summary>The member's email notification preferences, or null if they haven't set any.</summary>
     public News? Wanted { get; init; }
 
-    /// <summary>When the member last got such an email, or null.</summary>
+    /// <summary>When the member was last sent a notification email, or null if never.</summary>
     public DateTimeOffset? ToldAt { get; init; }
 }

@@ -2,7 +2,7 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Data.Model;
 
-/// <summary>Something that happened in a mock interview; never changed.</summary>
+/// <summary>An immutable event in a mock interview.</summary>
 internal sealed class MockEventRow
 {
     public required Guid SessionId { get; init; }

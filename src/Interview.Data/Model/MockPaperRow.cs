@@ -2,7 +2,7 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Data.Model;
 
-/// <summary>What stands on a paper of a mock interview.</summary>
+/// <summary>The current text of a mock interview document.</summary>
 internal sealed class MockPaperRow
 {
     public required Guid SessionId { get; init; }
@@ -11,9 +11,9 @@ internal sealed class MockPaperRow
 
     public required string Text { get; init; }
 
-    /// <summary>The last text that was saved after the interview ended, if any. It never counts.</summary>
+    /// <summary>The last text saved after the interview ended, if any. It's never graded.</summary>
     public string? LateText { get; init; }
 
-    /// <summary>The number of the change that wrote it.</summary>
+    /// <summary>The sequence number of the change that saved the text.</summary>
     public required int Number { get; init; }
 }

@@ -2,7 +2,7 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Data.Model;
 
-/// <summary>A mock interview that is held, was held or will be.</summary>
+/// <summary>A past, current, or scheduled mock interview.</summary>
 internal sealed class MockSessionRow
 {
     public required Guid Id { get; init; }
@@ -17,28 +17,30 @@ internal sealed class MockSessionRow
 
     public required int Minutes { get; init; }
 
-    /// <summary>Null until somebody takes the seat, and after they deleted what they have here.</summary>
+    /// <summary>The candidate, or null if the seat is open or the user deleted their data.</summary>
     public Guid? CandidateId { get; init; }
 
-    /// <summary>Null where the app asks, until a partner joins, and after they deleted what they have here.</summary>
+    /// <summary>
+    /// The interviewer, or null in a solo round, if the seat is open, or if the user deleted their data.
+    /// </summary>
     public Guid? InterviewerId { get; init; }
 
-    /// <summary>What a partner's link names; null for an interview alone.</summary>
+    /// <summary>The key in the partner's invitation link, or null for a solo interview.</summary>
     public string? InviteKey { get; init; }
 
-    /// <summary>What a link to the report names; null where there is none.</summary>
+    /// <summary>The key in the report's share link, or null if it isn't shared.</summary>
     public string? ShareKey { get; init; }
 
     public DateTimeOffset? ScheduledFor { get; init; }
 
     public required DateTimeOffset CreatedAt { get; init; }
 
-    /// <summary>Whether it is held for a hiring team, which keeps the interviewer's marks to itself.</summary>
+    /// <summary>Whether this is a hiring team's interview, whose grades are hidden from the candidate.</summary>
     public bool IsAssessed { get; init; }
 
-    /// <summary>The match that it's a round of; null unless the app found the partner.</summary>
+    /// <summary>The match that this round belongs to, or null unless the app matched the partners.</summary>
     public Guid? MatchId { get; init; }
 
-    /// <summary>The number of its latest change, of events and papers alike.</summary>
+    /// <summary>The sequence number of the latest change to the interview's events or documents.</summary>
     public int LastChange { get; init; }
 }

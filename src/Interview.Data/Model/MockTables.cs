@@ -2,7 +2,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Model;
 
-/// <summary>The tables of mock interviews.</summary>
+/// <summary>Configures the mock interview tables.</summary>
 internal static class MockTables
 {
     public static void Configure(ModelBuilder model)

@@ -2,7 +2,7 @@ using Interview.Data.Teams.Messages;
 
 namespace Interview.Data.Model;
 
-/// <summary>Something that a member's next email tells. It names no candidate, and is deleted once it's told.</summary>
+/// <summary>A pending item for a member's next email digest. It names no candidate and is deleted once sent.</summary>
 internal sealed class NoticeRow
 {
     public required Guid OrganizationId { get; init; }
@@ -17,6 +17,6 @@ internal sealed class NoticeRow
     /// <summary>The assessment, the question set, or the question.</summary>
     public required Guid Subject { get; init; }
 
-    /// <summary>When it's told at the latest.</summary>
+    /// <summary>The deadline for sending the notification.</summary>
     public required DateTimeOffset DueAt { get; init; }
 }

@@ -2,7 +2,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Model;
 
-/// <summary>Describes the table of what members are still to be told; each row goes with its membership.</summary>
+/// <summary>Configures the table of pending notifications. Rows are deleted with their membership.</summary>
 internal static class NoticeTable
 {
     public static void Configure(ModelBuilder model) => model.Entity<NoticeRow>(notices =>

@@ -12,7 +12,7 @@ internal sealed class OwnPictureRow
     /// <summary>The learner's id.</summary>
     public required Guid OwnerId { get; init; }
 
-    /// <summary>The name of the file, as the texts have it.</summary>
+    /// <summary>The file name by which questions refer to the picture.</summary>
     public required string Name { get; init; }
 
     public required byte[] Bytes { get; init; }

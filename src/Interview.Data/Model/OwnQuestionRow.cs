@@ -3,10 +3,10 @@ using Interview.Data.Teams.Items;
 
 namespace Interview.Data.Model;
 
-/// <summary>A question that is not the bank's: only its owner meets it.</summary>
+/// <summary>A custom question, visible only to its owner.</summary>
 internal sealed class OwnQuestionRow
 {
-    /// <summary>In the order in which the questions were added.</summary>
+    /// <summary>A time-ordered ID.</summary>
     public required Guid Id { get; init; }
 
     public required OwnerKind OwnerKind { get; init; }
@@ -14,7 +14,7 @@ internal sealed class OwnQuestionRow
     /// <summary>The id of the learner or the organization.</summary>
     public required Guid OwnerId { get; init; }
 
-    /// <summary>The text, as a file of the bank would have it.</summary>
+    /// <summary>The question's source, in the question bank's file format.</summary>
     public required string Source { get; init; }
 
     /// <summary>SHA-256 of the text in lower-case hexadecimal.</summary>
@@ -22,6 +22,6 @@ internal sealed class OwnQuestionRow
 
     public required DateTimeOffset ChangedAt { get; init; }
 
-    /// <summary>How far an organization is with it; null for a learner's.</summary>
+    /// <summary>The review status of an organization's question, or null for a learner's question.</summary>
     public ItemState? State { get; init; }
 }

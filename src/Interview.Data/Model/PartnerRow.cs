@@ -3,12 +3,12 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Data.Model;
 
-/// <summary>Someone who practices with partners, and when they can.</summary>
+/// <summary>A user's partner practice profile and availability.</summary>
 internal sealed class PartnerRow
 {
     public required Guid UserId { get; init; }
 
-    /// <summary>The name that they typed for this.</summary>
+    /// <summary>The display name shown to partners.</summary>
     public required string Name { get; set; }
 
     public InterviewLevel Level { get; set; }
@@ -17,40 +17,40 @@ internal sealed class PartnerRow
 
     public Turns Turns { get; set; }
 
-    /// <summary>The design that they want to be asked; null for a surprise.</summary>
+    /// <summary>The user's preferred design problem, or null for any.</summary>
     public string? Wish { get; set; }
 
-    /// <summary>Whether they've said that they're 18.</summary>
+    /// <summary>Whether the user has confirmed being at least 18.</summary>
     public bool IsAdult { get; set; }
 
-    /// <summary>Whether they may be asked for times that they haven't marked.</summary>
+    /// <summary>Whether the user accepts proposals outside their available hours.</summary>
     public bool TakesQuestions { get; set; }
 
-    /// <summary>The zone whose clocks show <see cref="Hours"/>.</summary>
+    /// <summary>The time zone of <see cref="Hours"/>.</summary>
     public string TimeZone { get; set; } = "UTC";
 
-    /// <summary>When they can: see <see cref="MarkedHours"/>.</summary>
+    /// <summary>The user's available hours, in the format of <see cref="MarkedHours"/>.</summary>
     public string Hours { get; set; } = "";
 
     public bool IsLooking { get; set; }
 
-    /// <summary>Since when they've waited for a partner; null once they've had one.</summary>
+    /// <summary>When the user started waiting for a partner, or null once they've had one.</summary>
     public DateTimeOffset? WaitsSince { get; set; }
 
-    /// <summary>Until when they can be matched or asked: a week after they last looked.</summary>
+    /// <summary>When the user stops being eligible for matches and proposals: a week after they last looked.</summary>
     public DateTimeOffset ActiveUntil { get; set; }
 
-    /// <summary>When they were last asked for a time that they haven't marked.</summary>
+    /// <summary>When the user last received a proposal outside their available hours.</summary>
     public DateTimeOffset AskedAt { get; set; }
 
-    /// <summary>When others were last asked for one of their times.</summary>
+    /// <summary>When one of the user's hours was last proposed to others.</summary>
     public DateTimeOffset AskedAroundAt { get; set; }
 
     public DateTimeOffset InLineSince { get; set; }
 
-    /// <summary>Until when they're in line for a partner right now; their open page keeps extending it.</summary>
+    /// <summary>When the user's place in the instant match queue expires. Their open page keeps extending it.</summary>
     public DateTimeOffset InLineUntil { get; set; }
 
-    /// <summary>Names their calendar to programs that can't sign in.</summary>
+    /// <summary>The secret key in the calendar feed's URL, for clients that can't sign in.</summary>
     public required string CalendarKey { get; set; }
 }

@@ -2,7 +2,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Model;
 
-/// <summary>The tables of those who practice with partners.</summary>
+/// <summary>Configures the tables for partner practice.</summary>
 internal static class PartnerTables
 {
     public static void Configure(ModelBuilder model)

@@ -5,10 +5,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Model;
 
-/// <summary>The tables on a PostgreSQL server.</summary>
+/// <summary>The EF Core context for PostgreSQL.</summary>
 internal sealed class PostgreSqlDb(DbContextOptions<PostgreSqlDb> options) : InterviewDb(options)
 {
-    /// <summary>Opens a database outside the app, as its commands do.</summary>
+    /// <summary>Creates a standalone context, for use by command-line commands.</summary>
     public static PostgreSqlDb Open(PostgreSqlServer server)
     {
         var options = new DbContextOptionsBuilder<PostgreSqlDb>();
@@ -46,7 +46,7 @@ internal sealed class PostgreSqlDb(DbContextOptions<PostgreSqlDb> options) : Int
         .SingleAsync(cancel);
 
     /// <inheritdoc/>
-    /// <remarks>In the comment on the database: the tables are part of each backup, and this isn't.</remarks>
+    /// <remarks>Stored in the database's comment, which, unlike the tables, isn't part of a backup.</remarks>
     public override Task RecordBackup(CancellationToken cancel) => Database.ExecuteSqlRawAsync(
         """
         DO $$ BEGIN

@@ -2,7 +2,7 @@ using Interview.Data.Problems;
 
 namespace Interview.Data.Model;
 
-/// <summary>What somebody found wrong with an item of the bank; it does not say who.</summary>
+/// <summary>An anonymous report of a problem with an item in the question bank.</summary>
 internal sealed class ProblemReportRow
 {
     public required Guid Id { get; init; }
@@ -16,6 +16,6 @@ internal sealed class ProblemReportRow
 
     public required DateTimeOffset At { get; init; }
 
-    /// <summary>When a curator was done with it; null while it is open.</summary>
+    /// <summary>When a curator closed the report, or null while it's open.</summary>
     public DateTimeOffset? ClosedAt { get; init; }
 }

@@ -1,6 +1,6 @@
 namespace Interview.Data.Model;
 
-/// <summary>How hard a question has proved to be; follows from the attempts.</summary>
+/// <summary>A question's difficulty rating, derived from attempts.</summary>
 internal sealed class QuestionRatingRow
 {
     public required string QuestionId { get; init; }

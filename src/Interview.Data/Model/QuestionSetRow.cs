@@ -9,14 +9,14 @@ internal sealed class QuestionSetRow
 
     public required string Title { get; init; }
 
-    /// <summary>What the next version is to ask, as JSON.</summary>
+    /// <summary>The draft of the next version, as JSON.</summary>
     public required string Draft { get; init; }
 
     public required DateTimeOffset ChangedAt { get; init; }
 
-    /// <summary>Who changed the draft last; null in sets that are older than their reviews.</summary>
+    /// <summary>The member who last edited the draft, or null for sets that predate reviews.</summary>
     public Guid? ChangedBy { get; init; }
 
-    /// <summary>Whether the draft waits for a second person.</summary>
+    /// <summary>Whether the draft is awaiting another member's approval.</summary>
     public bool IsInReview { get; init; }
 }

@@ -2,7 +2,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Model;
 
-/// <summary>Describes what hiring teams keep to account for their decisions.</summary>
+/// <summary>Configures the records that hiring teams keep to justify their decisions.</summary>
 internal static class RecordTables
 {
     public static void Configure(ModelBuilder model)

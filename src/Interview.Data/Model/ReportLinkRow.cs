@@ -1,13 +1,13 @@
 namespace Interview.Data.Model;
 
-/// <summary>A link by which people outside an organization read the results of an assessment.</summary>
+/// <summary>A link that shares an assessment's results with people outside the organization.</summary>
 internal sealed class ReportLinkRow
 {
     public required Guid Id { get; init; }
 
     public required Guid AssessmentId { get; init; }
 
-    /// <summary>The hash of the link's key: who reads the database learns no link that works.</summary>
+    /// <summary>The link's key, hashed so that a database leak exposes no working links.</summary>
     public required string KeyHash { get; init; }
 
     public required DateTimeOffset ExpiresAt { get; init; }

@@ -1,6 +1,6 @@
 namespace Interview.Data.Model;
 
-/// <summary>How a member marked some or all of a candidate's answers.</summary>
+/// <summary>A member's grades for some or all of a candidate's answers.</summary>
 internal sealed class ReviewRow
 {
     public required Guid CandidateId { get; init; }
@@ -8,7 +8,7 @@ internal sealed class ReviewRow
     /// <summary>The member's id.</summary>
     public required Guid ReviewerId { get; init; }
 
-    /// <summary>The points of the rubrics that were found, as JSON.</summary>
+    /// <summary>The rubric points that the answers met, as JSON.</summary>
     public required string Marks { get; init; }
 
     public required string Comment { get; init; }

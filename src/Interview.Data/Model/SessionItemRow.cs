@@ -1,6 +1,6 @@
 namespace Interview.Data.Model;
 
-/// <summary>A frozen question of a session.</summary>
+/// <summary>A question in a session, pinned to a content snapshot.</summary>
 internal sealed class SessionItemRow
 {
     public required Guid SessionId { get; init; }
@@ -16,32 +16,32 @@ internal sealed class SessionItemRow
 
     public required string ContentHash { get; init; }
 
-    /// <summary>The seed of the option order: the bits of an unsigned number, as a signed one.</summary>
+    /// <summary>The seed for the option order: an unsigned value stored as signed.</summary>
     public required long Seed { get; init; }
 
     public bool IsFlagged { get; init; }
 
-    /// <summary>Why it was chosen, as a sentence; null in a quiz.</summary>
+    /// <summary>A sentence explaining why the question was selected, or null in a quiz.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>How many hints were given.</summary>
+    /// <summary>The number of hints shown.</summary>
     public int Hints { get; init; }
 
-    /// <summary>Whether the learner had the answer shown: it takes no more tries.</summary>
+    /// <summary>Whether the learner revealed the answer, which prevents further tries.</summary>
     public bool IsShown { get; init; }
 
     /// <summary>The text in the field of a typed answer; null before anything is typed.</summary>
     public string? Draft { get; init; }
 
-    /// <summary>How often the draft was written.</summary>
+    /// <summary>The draft's version number.</summary>
     public int DraftNumber { get; init; }
 
-    /// <summary>How long after the end of the session the draft arrived; null where it came in time.</summary>
+    /// <summary>The number of seconds after the session's end that the draft arrived, or null if on time.</summary>
     public int? DraftLateSeconds { get; init; }
 
-    /// <summary>The last code that held when it was tested during the session, or null.</summary>
+    /// <summary>The last code that passed a test during the session, if any.</summary>
     public string? PassingCode { get; init; }
 
-    /// <summary>The final code, if it didn't hold and <see cref="PassingCode"/> became the answer instead.</summary>
+    /// <summary>The final code, if it failed and <see cref="PassingCode"/> became the answer instead.</summary>
     public string? FailedCode { get; init; }
 }

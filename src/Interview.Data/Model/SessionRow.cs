@@ -26,7 +26,7 @@ internal sealed record SessionRow
 
     public required DateTimeOffset? Deadline { get; init; }
 
-    /// <summary>When it was handed in, at the deadline at the latest; null where no page was open by then.</summary>
+    /// <summary>The submission time, capped at the deadline, or null if no page has submitted the session.</summary>
     public DateTimeOffset? FinishedAt { get; init; }
 
     /// <summary>How long the clock was stopped, by outages or until a reopened attempt continued.</summary>
@@ -34,19 +34,21 @@ internal sealed record SessionRow
 
     public int Position { get; init; }
 
-    /// <summary>What the learner wants of a practice session, as JSON; null in a quiz.</summary>
+    /// <summary>The practice session's options as JSON, or null in a quiz.</summary>
     public string? Wishes { get; init; }
 
-    /// <summary>Whether the schedule of reviews takes notice of the answers: not where the learner crams.</summary>
+    /// <summary>Whether the answers affect the review schedule. False when the learner is cramming.</summary>
     public bool MovesSchedule => Wishes is null || PracticeWishes.FromJson(Wishes).Wish != Wish.Cram;
 
-    /// <summary>When the session ended as seen at a given time, or null while it runs.</summary>
+    /// <summary>Returns the session's end time, or null if it's still running at the given time.</summary>
     public DateTimeOffset? EndedAt(DateTimeOffset now) => FinishedAt ?? (Deadline <= now ? Deadline : null);
 
-    /// <summary>Whether typed text that arrives at a given time counts.</summary>
+    /// <summary>Determines whether typed text that arrives at the given time still counts.</summary>
     public bool TakesText(DateTimeOffset now) => EndedAt(now - TypedAnswers.Grace) is null;
 
-    /// <summary>Whether an answer counts that reached a node at one time, and is saved at another.</summary>
+    /// <summary>
+    /// Determines whether an answer is on time, given when it was received and when it's being saved.
+    /// </summary>
     public bool AcceptsAnswer(DateTimeOffset receivedAt, DateTimeOffset now) =>
         EndedAt(now) is not { } end || (end == Deadline && receivedAt < end && now < end + Submission.MaxSaveDelay);
 

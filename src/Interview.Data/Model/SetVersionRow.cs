@@ -5,10 +5,10 @@ internal sealed class SetVersionRow
 {
     public required Guid SetId { get; init; }
 
-    /// <summary>From 1.</summary>
+    /// <summary>The one-based version number.</summary>
     public required int Number { get; init; }
 
-    /// <summary>What it asks, with the content hash of every question, as JSON.</summary>
+    /// <summary>The set's contents, including each question's content hash, as JSON.</summary>
     public required string Frozen { get; init; }
 
     public required DateTimeOffset PublishedAt { get; init; }

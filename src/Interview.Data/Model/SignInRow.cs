@@ -1,25 +1,25 @@
 namespace Interview.Data.Model;
 
-/// <summary>A browser in which somebody is signed in; the cookie there names the row.</summary>
+/// <summary>A signed-in browser session. The browser's cookie holds the row's ID.</summary>
 internal sealed class SignInRow
 {
     public required Guid Id { get; init; }
 
     public required Guid AccountId { get; init; }
 
-    /// <summary>The account's security stamp then: a new password changes it and so ends the sign-in.</summary>
+    /// <summary>The account's security stamp at sign-in. A password change replaces it, ending the sign-in.</summary>
     public required string Stamp { get; init; }
 
-    /// <summary>In plain words, such as <c>Firefox on Linux</c>.</summary>
+    /// <summary>A readable description of the browser, such as <c>Firefox on Linux</c>.</summary>
     public required string Browser { get; init; }
 
     public required DateTimeOffset At { get; init; }
 
     public required DateTimeOffset SeenAt { get; init; }
 
-    /// <summary>The name of the provider that has verified an address of a company; null for any other way.</summary>
+    /// <summary>The provider that verified a company email address, or null for other sign-in methods.</summary>
     public string? Provider { get; init; }
 
-    /// <summary>The domain of that address, in ASCII and lower case; null as above.</summary>
+    /// <summary>The verified company email domain in lowercase ASCII, or null for other sign-in methods.</summary>
     public string? Domain { get; init; }
 }

@@ -5,12 +5,12 @@ using Microsoft.EntityFrameworkCore.Metadata;
 
 namespace Interview.Data.Model;
 
-/// <summary>Names tables, columns and indexes as SQL is written by hand: <c>session_items.content_hash</c>.</summary>
+/// <summary>Converts table, column, and index names to snake case, as in <c>session_items.content_hash</c>.</summary>
 internal static class SnakeCase
 {
     public static void Apply(IMutableModel model)
     {
-        // What lies in a JSON column has no names of its own in the database.
+        // Entities mapped to a JSON column have no tables or columns to rename.
         foreach (var entity in model.GetEntityTypes().Where(entity => !entity.IsMappedToJson()))
         {
             entity.SetTableName(ToSnakeCase(entity.GetTableName()!));

@@ -6,12 +6,12 @@ using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 
 namespace Interview.Data.Model;
 
-/// <summary>The tables in a SQLite file.</summary>
+/// <summary>The EF Core context for SQLite.</summary>
 internal sealed class SqliteDb(DbContextOptions<SqliteDb> options) : InterviewDb(options)
 {
     private string LastBackupMarkerPath => Database.GetDbConnection().DataSource + ".last-backup";
 
-    /// <summary>Opens a file outside the app, as its commands do.</summary>
+    /// <summary>Creates a standalone context, for use by command-line commands.</summary>
     public static SqliteDb Open(SqliteFile file)
     {
         var options = new DbContextOptionsBuilder<SqliteDb>();
@@ -44,7 +44,7 @@ internal sealed class SqliteDb(DbContextOptions<SqliteDb> options) : InterviewDb
     public override Task LockHeartbeat() => Task.CompletedTask;
 
     /// <inheritdoc/>
-    /// <remarks>There is one server, which knows already.</remarks>
+    /// <remarks>SQLite has a single server, so there are no others to notify.</remarks>
     protected override Task NotifyOtherServers(Guid id) => Task.CompletedTask;
 
     /// <inheritdoc/>
@@ -54,7 +54,7 @@ internal sealed class SqliteDb(DbContextOptions<SqliteDb> options) : InterviewDb
         .SingleAsync(cancel);
 
     /// <inheritdoc/>
-    /// <remarks>In a file beside the database: a restored backup replaces the database itself.</remarks>
+    /// <remarks>Stored in a file next to the database, because a restore replaces the database itself.</remarks>
     public override Task RecordBackup(CancellationToken cancel) => File.WriteAllTextAsync(
         LastBackupMarkerPath, DateTimeOffset.UtcNow.ToString("O", CultureInfo.InvariantCulture), cancel);
 

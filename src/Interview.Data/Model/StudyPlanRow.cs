@@ -8,7 +8,7 @@ internal sealed class StudyPlanRow
 {
     public required Guid UserId { get; init; }
 
-    /// <summary>New with every start: it names the plan's entries in calendars.</summary>
+    /// <summary>An ID that's regenerated each time a plan starts, and identifies its calendar entries.</summary>
     public required Guid Id { get; init; }
 
     /// <summary>The plan's slug.</summary>
@@ -22,16 +22,16 @@ internal sealed class StudyPlanRow
 
     public DateOnly? Until { get; init; }
 
-    /// <summary>The minutes a day in a plan for an interview; null where the learner hasn't chosen.</summary>
+    /// <summary>The daily study minutes in an interview plan, or null if the learner hasn't chosen.</summary>
     public int? Minutes { get; init; }
 
-    /// <summary>Where the learner's days begin, for calendars, which tell no time zone.</summary>
+    /// <summary>The learner's time zone, stored because calendar clients don't send one.</summary>
     public required string TimeZone { get; init; }
 
-    /// <summary>What was ticked by hand, and when.</summary>
+    /// <summary>The tasks that were manually checked off, with their completion times.</summary>
     public required ImmutableSortedDictionary<string, DateTimeOffset> Ticks { get; init; }
 
-    /// <summary>Names the learner's calendar to programs that cannot sign in.</summary>
+    /// <summary>The secret key in the calendar feed's URL, for clients that can't sign in.</summary>
     public required string CalendarKey { get; init; }
 
     public bool IsStopped { get; init; }

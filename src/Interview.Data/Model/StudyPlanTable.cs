@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore.ChangeTracking;
 
 namespace Interview.Data.Model;
 
-/// <summary>Describes the table of study plans.</summary>
+/// <summary>Configures the study plan table.</summary>
 internal static class StudyPlanTable
 {
     public static void Configure(ModelBuilder model)

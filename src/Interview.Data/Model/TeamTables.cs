@@ -2,10 +2,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Model;
 
-/// <summary>Describes the tables of hiring teams; all rows of an organization go with it.</summary>
+/// <summary>Configures the hiring team tables. Their rows are deleted with the organization.</summary>
 /// <remarks>
-/// Only a membership points at a learner, and is deleted with the account. Everything else names people by an id
-/// without a foreign key: the team's records outlive the account, and the id that is left in them leads to nobody.
+/// Only memberships reference a user by foreign key, and they're deleted with the account. Other rows store plain user
+/// IDs, so the team's records outlive the account, and the leftover IDs identify no one.
 /// </remarks>
 internal static class TeamTables
 {

@@ -2,7 +2,7 @@ using Interview.Data.Teams.Trackers;
 
 namespace Interview.Data.Model;
 
-/// <summary>An address that an organization has told of events.</summary>
+/// <summary>A webhook endpoint that receives an organization's events.</summary>
 internal sealed class WebhookRow
 {
     public required Guid Id { get; init; }
@@ -11,11 +11,12 @@ internal sealed class WebhookRow
 
     public required string Address { get; init; }
 
-    /// <summary>Signs what is sent there. A hash would not do: the signature needs the secret itself.</summary>
+    /// <summary>The secret that signs deliveries. It can't be hashed, because signing needs the original.</summary>
     public required string Secret { get; init; }
 
     /// <summary>
-    /// Null for a webhook. An applicant tracking system has the id of its API key, and its secret is encrypted.
+    /// The applicant tracking system, or null for a plain webhook. If set, the row shares its API key's ID, and the
+    /// secret is encrypted.
     /// </summary>
     public Tracker? Tracker { get; init; }
 

@@ -4,13 +4,13 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Operating;
 
-/// <summary>Keeps the site's one announcement. Nodes read it with <see cref="SiteStates"/>.</summary>
+/// <summary>Stores the site's single announcement. Nodes read it through <see cref="SiteStates"/>.</summary>
 public sealed class Announcements
 {
-    /// <summary>The longest text, in characters.</summary>
+    /// <summary>The maximum length of an announcement, in characters.</summary>
     public const int TextMost = 300;
 
-    /// <summary>How many days ahead it can end.</summary>
+    /// <summary>The maximum number of days until an announcement ends.</summary>
     public const int DaysMost = 90;
 
     private readonly ITransactionRunner _transactions;
@@ -22,7 +22,7 @@ public sealed class Announcements
     }
 
     /// <summary>Replaces the announcement.</summary>
-    /// <returns>What to change about it; null if it was stored.</returns>
+    /// <returns>A validation error, or null if the announcement was saved.</returns>
     public async Task<string?> Set(Announcement announcement, CancellationToken cancel = default)
     {
         var now = _time.GetNow();
@@ -51,7 +51,7 @@ public sealed class Announcements
         return null;
     }
 
-    /// <summary>Takes it down before its end.</summary>
+    /// <summary>Removes the current announcement.</summary>
     public Task Remove(CancellationToken cancel = default) =>
         _transactions.Run(db => db.Announcements.ExecuteDeleteAsync(), cancel);
 }

@@ -1,41 +1,41 @@
 namespace Interview.Data.Operating;
 
-/// <summary>What a database holds, and what has become of it lately.</summary>
+/// <summary>Database size and recent activity statistics.</summary>
 public sealed record DatabaseFigures
 {
-    /// <summary>How much room it takes, without what still lies in logs beside it.</summary>
+    /// <summary>The size of the database, excluding its log files.</summary>
     public required long Bytes { get; init; }
 
-    /// <summary>How many migrations it has.</summary>
+    /// <summary>The number of applied migrations.</summary>
     public required int Migrations { get; init; }
 
     /// <summary>The latest migration.</summary>
     public required string LastMigration { get; init; }
 
-    /// <summary>When the last backup was made and verified; null where none is known.</summary>
+    /// <summary>When the last backup was created and verified, or null if unknown.</summary>
     public required DateTimeOffset? LastBackup { get; init; }
 
-    /// <summary>Learners with an account.</summary>
+    /// <summary>The number of learners with an account.</summary>
     public required int Accounts { get; init; }
 
-    /// <summary>Learners without one.</summary>
+    /// <summary>The number of learners without an account.</summary>
     public required int Visitors { get; init; }
 
-    /// <summary>Answers of the last hour.</summary>
+    /// <summary>The number of answers in the last hour.</summary>
     public required int AnswersOfHour { get; init; }
 
-    /// <summary>Answers of the last 24 hours.</summary>
+    /// <summary>The number of answers in the last 24 hours.</summary>
     public required int AnswersOfDay { get; init; }
 
-    /// <summary>Quiz runs that were started in the last 24 hours and have not ended.</summary>
+    /// <summary>The number of unfinished quiz runs started in the last 24 hours.</summary>
     public required int RunningSessions { get; init; }
 
-    /// <summary>Emails that the mail server has not taken yet.</summary>
+    /// <summary>The number of emails that the mail server hasn't accepted yet.</summary>
     public required int WaitingEmails { get; init; }
 
-    /// <summary>Webhook deliveries that failed and are tried again.</summary>
+    /// <summary>The number of failed webhook deliveries that are being retried.</summary>
     public required int LateDeliveries { get; init; }
 
-    /// <summary>Webhook deliveries that were given up after the last try.</summary>
+    /// <summary>The number of webhook deliveries abandoned after the final attempt.</summary>
     public required int LostDeliveries { get; init; }
 }

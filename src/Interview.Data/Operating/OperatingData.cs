@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Operating;
 
-/// <summary>Counts what an operator asks about. It reads a lot, so it is for people, and not for monitors.</summary>
+/// <summary>Computes database statistics for operators. The queries are too expensive for automated polling.</summary>
 public sealed class OperatingData
 {
     private readonly IDbContextFactory<InterviewDb> _contexts;
@@ -14,7 +14,7 @@ public sealed class OperatingData
         (_contexts, _time) = (contexts, time);
     }
 
-    /// <summary>Counts now.</summary>
+    /// <summary>Computes the current database statistics.</summary>
     public async Task<DatabaseFigures> Read(CancellationToken cancel = default)
     {
         var now = _time.GetNow();

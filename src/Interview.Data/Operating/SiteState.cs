@@ -1,9 +1,11 @@
 namespace Interview.Data.Operating;
 
-/// <summary>What every node keeps in memory about the whole site.</summary>
+/// <summary>The site-wide state that every node caches in memory.</summary>
 public sealed record SiteState
 {
-    /// <summary>How far this node's clock is ahead of the database's, at least; negative if it's behind.</summary>
+    /// <summary>
+    /// A conservative estimate of how far this node's clock is ahead of the database's; negative if behind.
+    /// </summary>
     public required TimeSpan ClockAhead { get; init; }
 
     /// <summary>The nodes, by name.</summary>
@@ -12,13 +14,13 @@ public sealed record SiteState
     /// <summary>The latest announcement, which may have ended; or null.</summary>
     public required Announcement? Announcement { get; init; }
 
-    /// <summary>Emails that the mail server didn't take, and that are tried again.</summary>
+    /// <summary>The number of emails that failed to send and are being retried.</summary>
     public required int DelayedEmails { get; init; }
 
-    /// <summary>Webhook deliveries that are still tried, five minutes or more after their event.</summary>
+    /// <summary>The number of webhook deliveries still pending five minutes or more after their event.</summary>
     public required int LateWebhooks { get; init; }
 
-    /// <summary>When the last backup was made and verified; null where none is known.</summary>
+    /// <summary>When the last backup was created and verified, or null if unknown.</summary>
     public required DateTimeOffset? LastBackup { get; init; }
 
     /// <summary>When a backup was last restored, or null.</summary>

@@ -8,7 +8,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Operating;
 
-/// <summary>How nodes learn of each other and of the site. It reads little, so they can ask all the time.</summary>
+/// <summary>Shares node and site status through the database. The queries are cheap enough to poll.</summary>
 public sealed class SiteStates
 {
     /// <summary>How often a node reports.</summary>
@@ -30,7 +30,7 @@ public sealed class SiteStates
         (_transactions, _contexts, _signIns, _time) = (transactions, contexts, signIns, time);
     }
 
-    /// <summary>Reads the state now.</summary>
+    /// <summary>Reads the current site state.</summary>
     public async Task<SiteState> Read(CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -54,8 +54,8 @@ public sealed class SiteStates
         };
     }
 
-    /// <summary>Where operators are signed in now.</summary>
-    /// <param name="named">The normalized addresses of those whom the settings name; only confirmed ones count.</param>
+    /// <summary>Returns the IDs of all operators' active sign-ins.</summary>
+    /// <param name="named">The normalized operator emails from configuration. Only confirmed addresses count.</param>
     public async Task<ImmutableHashSet<Guid>> OperatorSignIns(
         IReadOnlyList<string> named, CancellationToken cancel = default)
     {
@@ -74,7 +74,7 @@ public sealed class SiteStates
         return found;
     }
 
-    /// <summary>Keeps what a node says about itself, and forgets the process that had its name before.</summary>
+    /// <summary>Saves a node's status report, and removes any stale process with the same name.</summary>
     public Task Report(Guid node, string name, string figures, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
@@ -87,7 +87,7 @@ public sealed class SiteStates
             return await db.SaveChangesAsync();
         }, cancel);
 
-    /// <summary>Takes a node off the list, because it was told to stop.</summary>
+    /// <summary>Removes a node from the list on graceful shutdown.</summary>
     public Task Leave(Guid node, CancellationToken cancel = default) =>
         _transactions.Run(db => db.Nodes.Where(row => row.Id == node).ExecuteDeleteAsync(), cancel);
 

@@ -1,4 +1,4 @@
 namespace Interview.Data.Outages;
 
-/// <summary>A period in which this node couldn't reach its database. It has no end while it lasts.</summary>
+/// <summary>A period in which this node couldn't reach its database. The end is null while it's ongoing.</summary>
 internal sealed record Outage(string Reason, DateTimeOffset StartedAt, DateTimeOffset? EndedAt);

@@ -14,7 +14,7 @@ internal sealed class PoolSwitchInterceptor(PostgreSqlServer server) : DbConnect
 {
     private string _spare = CreateSecondConnectionString(server);
 
-    /// <summary>Null until the first outage.</summary>
+    /// <summary>The active pool's connection string, or null until the first outage.</summary>
     private volatile string? _active;
 
     /// <summary>Opens all later connections from the other pool.</summary>
@@ -26,7 +26,7 @@ internal sealed class PoolSwitchInterceptor(PostgreSqlServer server) : DbConnect
         _spare = previous;
     }
 
-    /// <summary>Closes what the last users of the previous pool have left open.</summary>
+    /// <summary>Closes the connections left open in the previous pool.</summary>
     public void ClearSpare()
     {
         if (_active is null)

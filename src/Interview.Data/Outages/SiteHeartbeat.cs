@@ -52,7 +52,9 @@ internal sealed class SiteHeartbeat(
     private static IQueryable<SessionRow> QueryRunning(InterviewDb db, DateTimeOffset at) =>
         db.Sessions.Where(row => row.FinishedAt == null && row.Deadline > at);
 
-    /// <summary>A backup's age isn't an outage: the attempts that it shows as running have gone on since.</summary>
+    /// <summary>
+    /// Detects a restore, because a backup's age isn't an outage: its running attempts have since continued.
+    /// </summary>
     private static async Task<bool> WasRestoredSince(InterviewDb db, DateTimeOffset at) =>
         await RestoreLog.GetLastTime(db, CancellationToken.None) > at;
 

@@ -3,12 +3,12 @@ namespace Interview.Data.Partners;
 /// <summary>Why someone missed a match.</summary>
 public enum Excuse
 {
-    /// <summary>They forgot.</summary>
+    /// <summary>The user forgot.</summary>
     Forgot,
 
     /// <summary>Something came up.</summary>
     Busy,
 
-    /// <summary>Their connection failed, so it doesn't count.</summary>
+    /// <summary>The user's connection failed, so the miss doesn't count.</summary>
     Connection,
 }

@@ -3,12 +3,12 @@ namespace Interview.Data.Partners;
 /// <summary>Whether an interviewer would hire the candidate at their level. The names are stored.</summary>
 public enum HireCall
 {
-    /// <summary>They would.</summary>
+    /// <summary>Would hire.</summary>
     Yes,
 
-    /// <summary>They probably would.</summary>
+    /// <summary>Would probably hire.</summary>
     LeanYes,
 
-    /// <summary>They wouldn't yet.</summary>
+    /// <summary>Wouldn't hire yet.</summary>
     NotYet,
 }

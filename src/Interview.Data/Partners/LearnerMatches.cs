@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Partners;
 
-/// <summary>What happens to matches when one of their people is deleted, or merged into another.</summary>
+/// <summary>Updates matches when a participant is deleted or merged into another account.</summary>
 internal static class LearnerMatches
 {
     /// <summary>The partners' seats that hold feedback from a learner.</summary>

@@ -2,15 +2,15 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Data.Partners;
 
-/// <summary>Where someone stands in the line.</summary>
-/// <param name="Level">Their level.</param>
-/// <param name="Others">How many others are in line who would fit at any level.</param>
-/// <param name="Match">The match that they have to go to; null while they wait.</param>
+/// <summary>A user's status in the queue for an instant partner match.</summary>
+/// <param name="Level">The user's level.</param>
+/// <param name="Others">The number of other queued users who are compatible, ignoring level.</param>
+/// <param name="Match">The match to join, or null while the user is waiting.</param>
 public sealed record LinePlace(InterviewLevel Level, int Others, Guid? Match)
 {
-    /// <summary>How many levels away their partner may be by now.</summary>
+    /// <summary>The maximum level difference currently allowed for a partner.</summary>
     public int Reach { get; init; }
 
-    /// <summary>Whether they want to be interviewed at all.</summary>
+    /// <summary>Whether the user wants a turn as the candidate.</summary>
     public bool WantsToAnswer { get; init; }
 }

@@ -2,7 +2,7 @@ using Interview.Data.Teams;
 
 namespace Interview.Data.Backups.Losses;
 
-/// <summary>How far a candidate has come in one copy of the database.</summary>
+/// <summary>A candidate's progress in one copy of the database.</summary>
 internal sealed record CandidateProgress(Guid Id, Guid TeamId, Guid AssessmentId, int Number)
 {
     public required bool HasLink { get; init; }
@@ -13,7 +13,7 @@ internal sealed record CandidateProgress(Guid Id, Guid TeamId, Guid AssessmentId
 
     public required DateTimeOffset? LastAnswerAt { get; init; }
 
-    /// <summary>What's lost if another copy replaces this one, or null if nothing is.</summary>
+    /// <summary>Returns the loss caused by replacing this copy with another, or null if nothing is lost.</summary>
     public TeamAct? FindLoss(CandidateProgress? replacement) => replacement switch
     {
         null => TeamAct.LostInvitation,

@@ -7,7 +7,7 @@ namespace Interview.Data.Backups.Losses;
 
 /// <summary>Logs a restore and its losses for each team, and withdraws the invitations of lost attempts.</summary>
 /// <param name="oldTeams">The teams in the replaced database. Empty if it couldn't be read.</param>
-/// <param name="time">Dates the entries.</param>
+/// <param name="time">The clock for the entries' timestamps.</param>
 internal sealed class LossRecorder(Dictionary<Guid, TeamSnapshot> oldTeams, TimeProvider time)
 {
     /// <summary>One line for each loss, even if it couldn't be logged.</summary>
@@ -15,7 +15,7 @@ internal sealed class LossRecorder(Dictionary<Guid, TeamSnapshot> oldTeams, Time
 
     public List<string> Warnings { get; } = [];
 
-    /// <summary>Call it after the revocations, which can bring back links and aren't losses.</summary>
+    /// <summary>Logs the losses. Call it after the revocations, which can restore links and aren't losses.</summary>
     public async Task Record(InterviewDb db)
     {
         var now = time.GetNow();
@@ -50,7 +50,7 @@ internal sealed class LossRecorder(Dictionary<Guid, TeamSnapshot> oldTeams, Time
     private (List<AuditEntryRow> Entries, List<AuditEntryRow> Withdrawals) Compare(
         Dictionary<Guid, TeamSnapshot> teams, DateTimeOffset now)
     {
-        // A failed transaction is tried again.
+        // Reset, because a failed transaction is retried.
         Warnings.Clear();
         Losses.Clear();
 

@@ -99,7 +99,7 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
     private bool HasNoAttempt(Guid candidateId) =>
         restored.Candidates.GetValueOrDefault(candidateId) is { HasStarted: false };
 
-    /// <summary>Whether this backup has more of a candidate than an earlier restore left.</summary>
+    /// <summary>Determines whether this backup has candidate progress that an earlier restore lost.</summary>
     private bool IsRecovered(AuditEntryRow loss) =>
         restored.Candidates.TryGetValue(loss.Subject, out var candidate)
         && candidate.FindLoss(old.Candidates.GetValueOrDefault(loss.Subject)) is not null;

@@ -39,7 +39,7 @@ internal sealed class CredentialRevocations(
         db.AddRange(tokens[latest.Id]);
         await RemoveLoginsAndPasskeys(db, latest.Id);
 
-        // Whoever reads the mail of a former address could reset the password.
+        // Anyone with access to a former email address could reset the password.
         if (!await db.Accounts.AnyAsync(account => account.NormalizedEmail == latest.NormalizedEmail
             && account.NormalizedEmail != null && account.Id != latest.Id))
         {

@@ -73,7 +73,7 @@ internal static class MergeRevocations
             return await AccountRevocations.Apply(db, receipt, teams);
         });
 
-    /// <summary>Leaves the user no more access to a team than the merged account had last.</summary>
+    /// <summary>Limits a user's team access to the merged account's most recent access.</summary>
     private static Revocation LimitMembership(Guid formerId, AuditEntryRow entry, MemberRow? latest) =>
         new($"{entry.Act} for {formerId} in team {entry.OrganizationId}", async db =>
         {

@@ -8,8 +8,8 @@ namespace Interview.Data.Backups.Revocations;
 
 /// <summary>Reads revocations from the database that a restore replaces, and applies them to the backup.</summary>
 /// <remarks>
-/// A missing row is never taken for a deletion: the old database may be empty, damaged, or older than the backup.
-/// Neither database is migrated, so that a restore can roll back an upgrade. What doesn't fit becomes a warning.
+/// A missing row is never treated as a deletion: the old database may be empty, damaged, or older than the backup.
+/// Neither database is migrated, so a restore can roll back an upgrade. Failures become warnings.
 /// </remarks>
 internal sealed class RevocationReplay
 {

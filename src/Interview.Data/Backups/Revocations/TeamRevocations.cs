@@ -93,7 +93,7 @@ internal sealed class TeamRevocations(
         return true;
     }
 
-    /// <summary>Gives a user the membership that they had last, or none.</summary>
+    /// <summary>Restores a user's most recent membership, or removes the user if they had none.</summary>
     private async Task UpdateMember(InterviewDb db, AuditEntryRow entry)
     {
         var team = entry.OrganizationId;
