@@ -2,24 +2,22 @@ using Microsoft.Extensions.Hosting;
 
 namespace Interview.Data;
 
-/// <summary>Work that's repeated while the app runs. A round that fails is logged, and the next one runs.</summary>
-/// <param name="between">From the start of a round to that of the next; two never run at the same time.</param>
-/// <param name="time">The clock.</param>
+/// <summary>A background service that runs at a fixed interval. A failed run is logged, and runs continue.</summary>
+/// <param name="between">The interval between the starts of runs. Runs never overlap.</param>
 public abstract class PeriodicService(TimeSpan between, TimeProvider time) : BackgroundService
 {
-    /// <summary>The clock.</summary>
     protected TimeProvider Time => time;
 
-    /// <summary>The pause before the first round.</summary>
+    /// <summary>The delay before the first run.</summary>
     protected virtual TimeSpan InitialDelay => between;
 
-    /// <summary>Does one round.</summary>
+    /// <summary>Performs one run of the periodic work.</summary>
     protected abstract Task RunOnce(CancellationToken cancel);
 
-    /// <summary>Says what is late, and when it's tried again.</summary>
+    /// <summary>Logs a failed run, including what's delayed and when it will be retried.</summary>
     protected abstract void LogFailure(Exception reason);
 
-    /// <summary>Waits for the next round; it may end sooner if there is work.</summary>
+    /// <summary>Waits until the next run. Overrides may return early when there's work.</summary>
     protected virtual Task Wait(TimeSpan pause, CancellationToken cancel) => Task.Delay(pause, time, cancel);
 
     /// <inheritdoc/>
@@ -45,7 +43,7 @@ public abstract class PeriodicService(TimeSpan between, TimeProvider time) : Bac
             }
             catch (Exception reason) when (DatabaseUnavailableException.IsOutage(reason))
             {
-                // The log has an outage once, not once for each round that it holds up.
+                // An outage is logged once elsewhere, instead of once per failed run.
             }
             catch (Exception reason)
             {

@@ -6,7 +6,7 @@ namespace Interview.Data;
 /// <param name="Warnings">What the operator has to check or repeat, one line each.</param>
 public sealed record RestoreResult(StoredData Data, IReadOnlyList<string> Reapplied, IReadOnlyList<string> Warnings)
 {
-    /// <summary>What teams and their candidates did after the backup, one line each.</summary>
+    /// <summary>The team and candidate activity lost by the restore, one line each.</summary>
     public IReadOnlyList<string> Losses { get; init; } = [];
 
     /// <inheritdoc/>

@@ -3,15 +3,15 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data;
 
-/// <summary>How much a database holds, for an operator who compares.</summary>
-/// <param name="Learners">The learners, with and without an account.</param>
-/// <param name="Answers">The answers of all of them.</param>
+/// <summary>Row counts that let an operator compare two databases.</summary>
+/// <param name="Learners">The number of learners, with or without an account.</param>
+/// <param name="Answers">The total number of answers.</param>
 public sealed record StoredData(long Learners, long Answers)
 {
     /// <inheritdoc/>
     public override string ToString() => $"Learners: {Learners}. Answers: {Answers}.";
 
-    /// <summary>Counts; it works on databases of earlier versions, too.</summary>
+    /// <summary>Counts learners and answers. Also works on databases from earlier releases.</summary>
     internal static async Task<StoredData> Count(InterviewDb db, CancellationToken cancel) =>
         new(await db.Users.LongCountAsync(cancel), await db.Attempts.LongCountAsync(cancel));
 }

@@ -9,12 +9,10 @@ namespace Interview.Data.Partners;
 /// <summary>Proposes, books, and cancels matches.</summary>
 internal static class MatchBooking
 {
-    /// <summary>Asks two people to meet.</summary>
-    /// <param name="work">The change.</param>
-    /// <param name="kind">How it came about.</param>
-    /// <param name="people">The one for whom it was found, and the other one.</param>
-    /// <param name="slot">When.</param>
-    /// <param name="isWanted">Whether the first has said yes already.</param>
+    /// <summary>Creates a proposed match between two users.</summary>
+    /// <param name="kind">How the match originated.</param>
+    /// <param name="people">The user who was searching, and the partner found for them.</param>
+    /// <param name="isWanted">Whether the first user has already accepted.</param>
     public static MatchRow Propose(
         MatchContext work, MatchOrigin kind, (PartnerUser, PartnerUser) people, Slot slot, bool isWanted)
     {
@@ -77,13 +75,11 @@ internal static class MatchBooking
         await Book(work, own, seat);
         await Book(work, partner, other);
 
-        // The first yes may be hours old, or the app's in their name.
+        // The first acceptance may be hours old, or made by the app on the user's behalf.
         other.RemindAt ??= match.Kind == MatchOrigin.Now ? null : work.Now;
     }
 
-    /// <summary>
-    /// Ends a match. If it fell through, those who were looking look again, but not the one who ended it.
-    /// </summary>
+    /// <summary>Ends a match. If it fell through, users resume searching, except the user who ended it.</summary>
     public static async Task End(MatchContext work, MatchRow match, MatchState state, MatchSeatRow? by = null)
     {
         var isCalledOff = state == MatchState.Canceled || match is { State: MatchState.Proposed, WasAgreed: true };
@@ -117,7 +113,7 @@ internal static class MatchBooking
         (match.Kind == MatchOrigin.Now || person.CanBook) && !person.Seats.Any(
             seat => seat.Match.State == MatchState.Agreed && seat.Match.Slot.Period.Overlaps(match.Slot.Period));
 
-    /// <summary>They stop looking, their other proposals are off, and they'll be asked "Still good?".</summary>
+    /// <summary>Stops a user's search, withdraws their other proposals, and schedules a confirmation request.</summary>
     private static async Task Book(MatchContext work, PartnerUser person, MatchSeatRow seat)
     {
         var (match, record) = (seat.Match, person.Reliability);

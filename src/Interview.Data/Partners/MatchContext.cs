@@ -40,7 +40,7 @@ internal sealed class MatchContext(
     public Task<(PartnerUser Own, PartnerUser Other)?> FindPair(MatchSeatRow seat) =>
         FindPair(seat.UserId, seat.Other?.UserId);
 
-    /// <summary>Two people, in the given order; null if either has no profile.</summary>
+    /// <summary>Returns two users in the given order, or null if either has no profile.</summary>
     public async Task<(PartnerUser Own, PartnerUser Other)?> FindPair(Guid own, Guid? other) =>
         await People.Read(row => row.UserId == own || row.UserId == other) is [var first, var two]
             ? first.Id == own ? (first, two) : (two, first)

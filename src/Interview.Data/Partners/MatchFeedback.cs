@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Partners;
 
-/// <summary>Feedback between partners. Each sees theirs once both have sent it, or after a day.</summary>
+/// <summary>Exchanges feedback between partners. It's revealed once both have sent it, or after a day.</summary>
 public sealed class MatchFeedback
 {
     private readonly MatchStore _store;
@@ -14,8 +14,8 @@ public sealed class MatchFeedback
         _store = store;
     }
 
-    /// <summary>Sends feedback on the round that someone has led, once.</summary>
-    /// <returns>False if they owe none, or if it isn't whole.</returns>
+    /// <summary>Submits a user's feedback on the round they conducted. It can be sent only once.</summary>
+    /// <returns>False if no feedback is due from the user or the feedback is incomplete.</returns>
     public Task<bool> Send(Guid user, Guid match, PartnerFeedback feedback, CancellationToken cancel = default) =>
         _store.Update(user, match, async (work, seat) =>
         {
@@ -41,7 +41,7 @@ public sealed class MatchFeedback
             return true;
         }, cancel);
 
-    /// <summary>The feedback that someone can read, oldest first, each with when it was shown.</summary>
+    /// <summary>Lists the feedback revealed to a user, oldest first, with the time each was revealed.</summary>
     public async Task<IReadOnlyList<(DateTimeOffset At, PartnerFeedback Feedback)>> Received(
         Guid user, CancellationToken cancel = default) => await _store.Read(
         async work => (await work.Db.MatchSeats

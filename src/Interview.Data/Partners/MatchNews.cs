@@ -1,17 +1,17 @@
 namespace Interview.Data.Partners;
 
-/// <summary>What someone is emailed about.</summary>
+/// <summary>The kinds of email notifications about a match.</summary>
 public enum MatchNews
 {
-    /// <summary>They're asked to meet.</summary>
+    /// <summary>A match was proposed.</summary>
     Proposed,
 
-    /// <summary>Their partner has said yes, too.</summary>
+    /// <summary>Both partners accepted.</summary>
     Agreed,
 
-    /// <summary>It's soon.</summary>
+    /// <summary>The match starts soon, and the user is asked to confirm.</summary>
     StillGood,
 
-    /// <summary>It's off.</summary>
+    /// <summary>The match was canceled.</summary>
     Canceled,
 }

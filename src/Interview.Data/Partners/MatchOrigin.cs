@@ -3,12 +3,12 @@ namespace Interview.Data.Partners;
 /// <summary>How a match came about.</summary>
 public enum MatchOrigin
 {
-    /// <summary>Both had marked the time.</summary>
+    /// <summary>Both users had marked the time as available.</summary>
     Paired,
 
-    /// <summary>One had marked it, and the other is one of three who were asked.</summary>
+    /// <summary>One user was available, and the other was one of three users invited to that time.</summary>
     Asked,
 
-    /// <summary>Both were in line.</summary>
+    /// <summary>Both users were in the instant match queue.</summary>
     Now,
 }

@@ -3,7 +3,7 @@ using Interview.Practice.Partners;
 
 namespace Interview.Data.Partners;
 
-/// <summary>Coming to a match, being there, and leaving it.</summary>
+/// <summary>Handles entering and leaving a match's room, and tracks presence.</summary>
 public sealed class MatchRooms
 {
     private readonly MatchStore _store;
@@ -13,8 +13,8 @@ public sealed class MatchRooms
         _store = store;
     }
 
-    /// <summary>Lets someone into the room, from ten minutes before the start.</summary>
-    /// <returns>The round that's on; null if the room isn't open.</returns>
+    /// <summary>Admits a user to a match's room, which opens ten minutes before the start.</summary>
+    /// <returns>The current round's ID, or null if the room isn't open.</returns>
     public Task<Guid?> Enter(Guid user, Guid match, CancellationToken cancel = default) =>
         _store.Update(user, match, async (work, seat) =>
         {
@@ -36,9 +36,8 @@ public sealed class MatchRooms
         }, cancel);
 
     /// <summary>
-    /// Notes that someone's page is open, so they know how the match stands. If their partner's has gone silent, the
-    /// clock stops, and after three minutes
-    /// the app takes over.
+    /// Records a presence heartbeat, and marks the match's status as seen. If the partner's heartbeats have stopped,
+    /// the clock pauses, and after three minutes the app takes over.
     /// </summary>
     public Task Pulse(Guid user, Guid match, CancellationToken cancel = default) =>
         _store.Update(user, match, async (work, seat) =>
@@ -53,7 +52,7 @@ public sealed class MatchRooms
             return true;
         }, cancel);
 
-    /// <summary>Says no to a proposal, cancels a match, stops waiting for a partner, or leaves the room.</summary>
+    /// <summary>Declines a proposal, cancels a match, stops waiting for a partner, or leaves the room.</summary>
     public Task Leave(Guid user, Guid match, CancellationToken cancel = default) =>
         _store.Update(user, match, async (work, seat) =>
         {
@@ -61,7 +60,7 @@ public sealed class MatchRooms
             return true;
         }, cancel);
 
-    /// <summary>Cancels a match whose partner hasn't said "Still good", and looks for someone else.</summary>
+    /// <summary>Cancels a match whose partner is overdue to confirm, and resumes the user's search.</summary>
     public Task GiveUp(Guid user, Guid match, CancellationToken cancel = default) =>
         _store.Update(user, match, async (work, seat) =>
         {
@@ -79,7 +78,8 @@ public sealed class MatchRooms
     internal static bool IsPresent(MatchSeatRow? seat, DateTimeOffset now) => now < seat?.SeenAt + Deadlines.Silence;
 
     /// <summary>
-    /// Whether canceling now is a miss. It's not if the partner hasn't said "Still good" for an hour.
+    /// Determines whether canceling now counts as a no-show. It doesn't if the partner has left a confirmation request
+    /// unanswered for an hour.
     /// </summary>
     internal static bool IsTooLateToCancel(MatchSeatRow seat, DateTimeOffset now) =>
         seat.Match.Kind != MatchOrigin.Now && now > seat.Match.StartsAt - Deadlines.ToCancel

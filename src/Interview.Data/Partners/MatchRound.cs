@@ -2,9 +2,9 @@ using Interview.Data.Model;
 
 namespace Interview.Data.Partners;
 
-/// <summary>A round of a match, and how far it is.</summary>
+/// <summary>A round of a match and its status.</summary>
 /// <param name="Id">The mock interview.</param>
-/// <param name="Candidate">Who is interviewed in it.</param>
+/// <param name="Candidate">The candidate's seat.</param>
 /// <param name="IsStarted">Whether its clock was started.</param>
 /// <param name="IsEnded">Whether it's over.</param>
 /// <param name="IsAlone">Whether the app has taken over.</param>

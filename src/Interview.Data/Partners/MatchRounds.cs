@@ -5,14 +5,14 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Partners;
 
-/// <summary>The mock interviews of a match: one for each of the two who is interviewed.</summary>
+/// <summary>Manages a match's mock interviews: one for each participant who is interviewed.</summary>
 internal static class MatchRounds
 {
     /// <summary>What the app says when it becomes the interviewer: a cue and its text.</summary>
     private const string TakeoverRemark =
         "Talk: Your partner's gone, so I'll take it from here. Pick up where you left off.";
 
-    /// <summary>The rounds that exist, in order.</summary>
+    /// <summary>Lists the rounds created so far for a match, in order.</summary>
     public static async Task<List<MatchRound>> ListForMatch(InterviewDb db, MatchRow match)
     {
         var seats = match.Seats.Where(seat => seat.RoundId is not null).OrderBy(seat => seat.AsksFirst).ToList();
@@ -76,8 +76,8 @@ internal static class MatchRounds
         return MockSeats.NotifyRooms(db, db.MockSessions.Where(row => ids.Contains(row.Id)));
     }
 
-    /// <summary>Stops a round's clock, or lets it go on, unless it does already.</summary>
-    /// <returns>Whether that changed it.</returns>
+    /// <summary>Pauses or resumes a round's clock.</summary>
+    /// <returns>True if the clock's state changed.</returns>
     public static Task<bool> SetClock(MatchContext work, MatchRound round, Guid by, bool runs) =>
         MockSessions.Add(
             work.Db,

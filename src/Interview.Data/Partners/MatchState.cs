@@ -1,29 +1,29 @@
 namespace Interview.Data.Partners;
 
-/// <summary>Where a match stands. The first two are open.</summary>
+/// <summary>The status of a match. Only proposed and agreed matches are open.</summary>
 public enum MatchState
 {
-    /// <summary>Not both have said yes.</summary>
+    /// <summary>At least one partner hasn't accepted yet.</summary>
     Proposed,
 
-    /// <summary>Both have.</summary>
+    /// <summary>Both partners accepted.</summary>
     Agreed,
 
-    /// <summary>One said no, or didn't answer.</summary>
+    /// <summary>A partner declined or didn't respond.</summary>
     Declined,
 
-    /// <summary>One has found another partner, or has stopped looking.</summary>
+    /// <summary>A user found another partner or stopped searching.</summary>
     Withdrawn,
 
-    /// <summary>One called it off after both had agreed.</summary>
+    /// <summary>A partner canceled after both had accepted.</summary>
     Canceled,
 
-    /// <summary>Not both came.</summary>
+    /// <summary>At least one partner didn't show up.</summary>
     Missed,
 
-    /// <summary>One left before the end.</summary>
+    /// <summary>A partner left early.</summary>
     Left,
 
-    /// <summary>It took place.</summary>
+    /// <summary>The match took place.</summary>
     Held,
 }

@@ -2,28 +2,25 @@ using Interview.Data.Model;
 
 namespace Interview.Data.Partners;
 
-/// <summary>A match in someone's list, calendar, or email. It says nothing about the partner.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="State">Where it stands.</param>
-/// <param name="Time">When it is.</param>
+/// <summary>A match as shown in a user's list, calendar, or email. It reveals nothing about the partner.</summary>
 public sealed record MatchSummary(Guid Id, MatchState State, MatchTime Time)
 {
-    /// <summary>How it came about.</summary>
+    /// <summary>How the match originated.</summary>
     public MatchOrigin Kind { get; init; }
 
-    /// <summary>How often it has moved.</summary>
+    /// <summary>The number of times the match was rescheduled.</summary>
     public int Moves { get; init; }
 
-    /// <summary>Whether it waits for their yes, or their "Still good".</summary>
+    /// <summary>Whether the user still needs to accept or confirm the match.</summary>
     public bool NeedsAnswer { get; init; }
 
-    /// <summary>Whether it was called off, and they haven't opened its page since.</summary>
+    /// <summary>Whether the match was canceled and the user hasn't seen that yet.</summary>
     public bool IsUnaware { get; init; }
 
-    /// <summary>Whether it counts as a miss, and they haven't said what happened.</summary>
+    /// <summary>Whether the match counts as a no-show that the user hasn't explained.</summary>
     public bool OwesExcuse { get; init; }
 
-    /// <summary>Whether they can read their partner's feedback.</summary>
+    /// <summary>Whether the partner's feedback is available to the user.</summary>
     public bool HasFeedback { get; init; }
 
     internal static MatchSummary Of(MatchSeatRow seat, DateTimeOffset now)

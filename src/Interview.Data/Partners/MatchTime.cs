@@ -2,13 +2,13 @@ using Interview.Practice.Partners;
 
 namespace Interview.Data.Partners;
 
-/// <summary>When two people meet, and for how long.</summary>
+/// <summary>A match's start time and duration.</summary>
 /// <param name="Start">When the first round starts.</param>
-/// <param name="Rounds">Two if they interview each other, or else one.</param>
+/// <param name="Rounds">The number of rounds: two if the partners interview each other; otherwise, one.</param>
 /// <param name="Minutes">How long each round is.</param>
 public sealed record MatchTime(DateTimeOffset Start, int Rounds, int Minutes)
 {
-    /// <summary>When the feedback on the last round is over.</summary>
+    /// <summary>The end time, including feedback on the last round.</summary>
     public DateTimeOffset End => new Slot(Start, Rounds, Minutes).End;
 
     internal static MatchTime Of(Slot slot) => new(slot.Start, slot.Rounds, slot.Minutes);

@@ -7,7 +7,7 @@ namespace Interview.Data.Partners;
 internal static class MatchTimeouts
 {
     /// <summary>
-    /// After its end, and this much silence from one of the two, a match whose rounds weren't finished is over, too.
+    /// How long an unfinished match stays open after its scheduled end, once a partner has gone silent.
     /// </summary>
     private static readonly TimeSpan Overtime = TimeSpan.FromMinutes(10);
 

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Partners;
 
-/// <summary>What has to happen to matches while no one is looking at them.</summary>
+/// <summary>Performs background maintenance of matches.</summary>
 public sealed class MatchUpkeep
 {
     private readonly MatchStore _store;
@@ -21,8 +21,8 @@ public sealed class MatchUpkeep
     }
 
     /// <summary>
-    /// Ends what's overdue and what's no longer allowed, asks "Still good?", shows feedback that has waited a day, and
-    /// deletes old proposals that came to nothing.
+    /// Ends overdue and disallowed matches, requests confirmations, reveals feedback that has waited a day, and deletes
+    /// old declined or withdrawn proposals.
     /// </summary>
     public async Task Advance(CancellationToken cancel = default)
     {
@@ -101,7 +101,7 @@ public sealed class MatchUpkeep
         }, cancel);
     }
 
-    /// <summary>Returns null if the seat has no news, or its user can't be emailed.</summary>
+    /// <summary>Loads a notification's data, or returns null if none is pending or the user can't be emailed.</summary>
     private static async Task<MatchLetter?> LoadEmailData(MatchContext work, MatchSeatRow? seat)
     {
         if (seat is not { News: { } news, UserId: var user })

@@ -3,11 +3,11 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Partners;
 
-/// <summary>Someone's matches, and what they can do about one before and after its rounds.</summary>
-/// <remarks>A change returns false if they have no seat in the match, or if it isn't the time for it.</remarks>
+/// <summary>Reads a user's matches, and handles their actions before and after the rounds.</summary>
+/// <remarks>Commands return false if the user isn't a participant or the match's state doesn't allow them.</remarks>
 public sealed class Matches
 {
-    /// <summary>The longest meeting link.</summary>
+    /// <summary>The maximum length of a meeting link.</summary>
     public const int LinkMost = 500;
 
     private readonly MatchStore _store;
@@ -17,13 +17,14 @@ public sealed class Matches
         _store = store;
     }
 
-    /// <summary>A match as someone may see it; null if they have no seat in it.</summary>
+    /// <summary>Returns a user's view of a match, or null if they aren't a participant.</summary>
     public Task<MatchView?> Find(Guid user, Guid match, CancellationToken cancel = default) => _store.Read(
         async work =>
             await work.FindSeat(user, match) is { } seat ? await MatchViewBuilder.Build(work, seat) : null, cancel);
 
     /// <summary>
-    /// What every page shows: a match that needs an answer, was just called off, or is next; or null.
+    /// Returns the match to show on every page: one that needs a response, was just canceled, or is next. Returns null
+    /// if there's none.
     /// </summary>
     public Task<MatchSummary?> Next(Guid user, CancellationToken cancel = default) => _store.Read(async work =>
     {
@@ -40,11 +41,9 @@ public sealed class Matches
             .FirstOrDefault();
     }, cancel);
 
-    /// <summary>Says yes to a proposal, or "Still good" to a match.</summary>
-    /// <param name="user">Who says it.</param>
-    /// <param name="match">The match.</param>
-    /// <param name="designs">What they can be asked to design, the most asked first.</param>
-    /// <param name="isShort">Whether two from the line have time only for short rounds.</param>
+    /// <summary>Accepts a proposal, or confirms a booked match.</summary>
+    /// <param name="designs">The available design problems, most commonly asked first.</param>
+    /// <param name="isShort">Whether an instant match should use short rounds.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Agree(
         Guid user,
@@ -67,7 +66,7 @@ public sealed class Matches
             return seat.Match.EndedAt is null;
         }, cancel);
 
-    /// <summary>Proposes another time that both have marked. The partner has to say yes again.</summary>
+    /// <summary>Proposes another time at which both are available. The partner must accept again.</summary>
     public Task<bool> Move(Guid user, Guid match, DateTimeOffset start, CancellationToken cancel = default) =>
         _store.Update(user, match, async (work, seat) =>
         {
@@ -83,7 +82,7 @@ public sealed class Matches
             return true;
         }, cancel);
 
-    /// <summary>Sends the partner a ready-made note.</summary>
+    /// <summary>Sends the partner a predefined status message.</summary>
     public Task<bool> Tell(
         Guid user, Guid match, PartnerNote note, CancellationToken cancel = default) => _store.UpdateSeatIf(
         user,
@@ -92,7 +91,7 @@ public sealed class Matches
         seat => seat.Note = note,
         cancel);
 
-    /// <summary>Sets the meeting link of two colleagues, or removes it with null. Strangers can't.</summary>
+    /// <summary>Sets the meeting link, or removes it if null. Allowed only when partners are colleagues.</summary>
     public Task<bool> SetLink(Guid user, Guid match, string? link, CancellationToken cancel = default) =>
         _store.Update(user, match, async (work, seat) =>
         {
@@ -110,7 +109,7 @@ public sealed class Matches
             return true;
         }, cancel);
 
-    /// <summary>Says what happened after a miss. A lost connection takes the miss back.</summary>
+    /// <summary>Records a user's reason for a no-show. A connection failure clears the no-show.</summary>
     public Task<bool> Explain(
         Guid user, Guid match, Excuse excuse, CancellationToken cancel = default) => _store.UpdateSeatIf(
         user,
@@ -120,7 +119,7 @@ public sealed class Matches
         cancel);
 
     /// <summary>
-    /// Keeps two apart for good, or takes that back. The partner isn't told. After a report, it stays.
+    /// Blocks or unblocks future matches with a partner, who isn't notified. A report makes the block permanent.
     /// </summary>
     public Task<bool> NeverAgain(Guid user, Guid match, bool isNever, CancellationToken cancel = default) =>
         _store.UpdateSeatIf(user, match, seat => seat.Report is null, seat => seat.IsNeverAgain = isNever, cancel);

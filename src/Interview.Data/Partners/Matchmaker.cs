@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Partners;
 
-/// <summary>Finds partners for those who look for one.</summary>
+/// <summary>Pairs users who are searching for a practice partner.</summary>
 public sealed class Matchmaker
 {
     private readonly MatchStore _store;
@@ -19,13 +19,12 @@ public sealed class Matchmaker
     /// <summary>How long after their last search a user is still matched and invited.</summary>
     internal static TimeSpan ActiveDuration { get; } = TimeSpan.FromDays(7);
 
-    /// <summary>
-    /// Has the app look for a partner for someone, and asks the one they chose, if they're still there.
-    /// </summary>
-    /// <param name="user">Who looks.</param>
-    /// <param name="chosen">The time and the partner's level of an offer; null to leave it to the app.</param>
+    /// <summary>Starts a user's partner search, and proposes the chosen offer if it's still available.</summary>
+    /// <param name="chosen">
+    /// The start time and partner level of the chosen offer, or null to match automatically.
+    /// </param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>The match that was proposed; null if none was.</returns>
+    /// <returns>The proposed match's ID, or null if none was proposed.</returns>
     public async Task<Guid?> Look(
         Guid user, (DateTimeOffset Start, InterviewLevel Level)? chosen = null, CancellationToken cancel = default)
     {
@@ -61,7 +60,7 @@ public sealed class Matchmaker
         }
     }
 
-    /// <summary>Stops looking for someone, and withdraws what's proposed to them. Agreed matches stay.</summary>
+    /// <summary>Stops a user's search and withdraws their open proposals. Agreed matches are kept.</summary>
     public Task Stop(Guid user, CancellationToken cancel = default) =>
         _store.Update(work => StopSearching(work, user), cancel);
 
@@ -81,10 +80,10 @@ public sealed class Matchmaker
         return true;
     }
 
-    /// <summary>
-    /// Pairs those who wait, and asks around for the rest. Any number of nodes can do so at the same time.
-    /// </summary>
-    /// <remarks>The search holds up no writer: the transaction only checks that each result still holds.</remarks>
+    /// <summary>Pairs waiting users, and invites partners for the rest. Safe to run on several nodes at once.</summary>
+    /// <remarks>
+    /// The search doesn't block writers: the transaction only checks that each result is still valid.
+    /// </remarks>
     public async Task Match(CancellationToken cancel = default)
     {
         var (pairs, questions) = await _store.Read(Search, cancel);

@@ -3,7 +3,7 @@ using Interview.Data.Outages;
 
 namespace Interview.Data.Partners;
 
-/// <summary>No page can check in during a database outage, so that silence doesn't count as leaving.</summary>
+/// <summary>Excuses heartbeats missed during a database outage, so that they don't count as leaving.</summary>
 internal static class OutageGrace
 {
     /// <summary>Treats those who were present when the outage began as present when it ended.</summary>

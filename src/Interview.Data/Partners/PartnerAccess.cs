@@ -1,26 +1,26 @@
 namespace Interview.Data.Partners;
 
-/// <summary>Whether someone can find partners, and if not, why.</summary>
+/// <summary>Whether a user can use partner matching and, if not, why.</summary>
 public enum PartnerAccess
 {
-    /// <summary>They can.</summary>
+    /// <summary>Matching is available.</summary>
     Open,
 
-    /// <summary>The site matches no one.</summary>
+    /// <summary>Matching is disabled on this site.</summary>
     Off,
 
-    /// <summary>They aren't signed in.</summary>
+    /// <summary>The user isn't signed in.</summary>
     NoAccount,
 
-    /// <summary>They're in no team.</summary>
+    /// <summary>The user doesn't belong to a team.</summary>
     NoTeam,
 
-    /// <summary>They have no confirmed address at a company.</summary>
+    /// <summary>The user has no confirmed company email address.</summary>
     NoCompany,
 
-    /// <summary>They haven't given a name yet, or haven't said that they're 18.</summary>
+    /// <summary>The user hasn't entered a name or confirmed being at least 18.</summary>
     NoProfile,
 
-    /// <summary>Two people have reported them, and no operator has read that yet.</summary>
+    /// <summary>Matching is paused until an operator reads the reports that two people filed about the user.</summary>
     Paused,
 }

@@ -2,13 +2,12 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Data.Partners;
 
-/// <summary>What someone sees of a partner.</summary>
-/// <param name="Level">Their level.</param>
+/// <summary>The details about a partner that a user can see.</summary>
 /// <param name="Languages">The languages that both speak.</param>
-/// <param name="Interviews">How often they've interviewed a partner.</param>
+/// <param name="Interviews">The number of partner interviews that they've conducted.</param>
 public sealed record PartnerCard(InterviewLevel Level, Languages Languages, int Interviews)
 {
-    /// <summary>The name that they typed for this; null until both have said yes.</summary>
+    /// <summary>The partner's display name, or null until both have accepted.</summary>
     public string? Name { get; init; }
 
     internal static PartnerCard Of(PartnerUser partner, PartnerUser reader) =>

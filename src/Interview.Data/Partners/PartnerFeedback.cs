@@ -4,16 +4,16 @@ using System.Text.Json.Serialization;
 
 namespace Interview.Data.Partners;
 
-/// <summary>What an interviewer tells a partner after a round.</summary>
-/// <param name="Hire">Whether they'd hire them at their level.</param>
-/// <param name="Strengths">Two things that were strong.</param>
+/// <summary>An interviewer's feedback to their partner after a round.</summary>
+/// <param name="Hire">The hiring recommendation at the candidate's level.</param>
+/// <param name="Strengths">Two things that the candidate did well.</param>
 /// <param name="Change">The one thing to change.</param>
-/// <param name="Subject">What to do about it: the topic to read, or the stage to say again.</param>
-/// <param name="Words">A sentence of their own; may be empty.</param>
+/// <param name="Subject">The suggested next step: a topic to read or a stage to repeat.</param>
+/// <param name="Words">A free-text comment; may be empty.</param>
 public sealed record PartnerFeedback(
     HireCall Hire, ImmutableArray<string> Strengths, string Change, string Subject, string Words)
 {
-    /// <summary>The longest sentence.</summary>
+    /// <summary>The maximum length of the free-text comment.</summary>
     public const int WordsMost = 280;
 
     private static readonly JsonSerializerOptions Json = new() { Converters = { new JsonStringEnumConverter() } };

@@ -1,48 +1,47 @@
 namespace Interview.Data.Partners;
 
-/// <summary>All that someone sees when they look for a partner.</summary>
-/// <param name="Access">Whether they may.</param>
-/// <param name="Profile">What they've chosen; null before they have.</param>
+/// <summary>The data for a user's partner search page.</summary>
+/// <param name="Access">Whether the user can use matching.</param>
+/// <param name="Profile">The user's profile, or null if they haven't created one.</param>
 public sealed record PartnerHome(PartnerAccess Access, PartnerProfile? Profile = null)
 {
-    /// <summary>The time zone in which they marked their hours.</summary>
+    /// <summary>The time zone of <see cref="Hours"/>.</summary>
     public string TimeZone { get; init; } = "UTC";
 
-    /// <summary>The hours that they've marked, as clocks there show them.</summary>
+    /// <summary>The user's available hours, in local time.</summary>
     public IReadOnlyList<DateTime> Hours { get; init; } = [];
 
-    /// <summary>When each of those can who would fit, without who they are.</summary>
+    /// <summary>The available periods of each compatible partner, anonymized.</summary>
     public IReadOnlyList<IReadOnlyList<(DateTimeOffset Start, DateTimeOffset End)>> Others { get; init; } = [];
 
-    /// <summary>Whom they can ask, the best first.</summary>
+    /// <summary>The matches that the user can request, best first.</summary>
     public IReadOnlyList<PartnerOffer> Offers { get; init; } = [];
 
-    /// <summary>Whether the app is looking for a partner for them.</summary>
+    /// <summary>Whether the user's partner search is active.</summary>
     public bool IsLooking { get; init; }
 
-    /// <summary>Whether they can book a match now.</summary>
+    /// <summary>Whether the user can book another match.</summary>
     public bool CanBook { get; init; }
 
-    /// <summary>Until when they can only find a partner for right now; null if they can book ahead.</summary>
+    /// <summary>When the user's restriction to instant matches ends, or null if they can book ahead.</summary>
     public DateTimeOffset? OnlyNowUntil { get; init; }
 
-    /// <summary>How many of their last ten matches they kept, and of how many.</summary>
+    /// <summary>The user's attendance over their last ten matches at most: the number attended and the total.</summary>
     public (int Kept, int Count) Record { get; init; }
 
-    /// <summary>Their matches, in the order of their times.</summary>
+    /// <summary>The user's matches, ordered by start time.</summary>
     public IReadOnlyList<MatchSummary> Matches { get; init; } = [];
 
-    /// <summary>How many who would fit are in line right now.</summary>
+    /// <summary>The number of compatible partners in the instant match queue.</summary>
     public int InLine { get; init; }
 
-    /// <summary>Whether they're told by email.</summary>
+    /// <summary>Whether the user receives email notifications.</summary>
     public bool GetsEmails { get; init; }
 
-    /// <summary>Names their calendar to programs that can't sign in.</summary>
+    /// <summary>The secret key in the calendar feed's URL, for clients that can't sign in.</summary>
     public string CalendarKey { get; init; } = "";
 }
 
-/// <summary>Someone who can be asked. It has no id, so that no one finds out who practices.</summary>
+/// <summary>An available partner and time. It omits the partner's ID, to keep private who is practicing.</summary>
 /// <param name="Time">When they'd meet.</param>
-/// <param name="Partner">The other one.</param>
 public sealed record PartnerOffer(MatchTime Time, PartnerCard Partner);

@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Partners;
 
-/// <summary>The line of those who want a partner right now. Someone is in it only while their page says so.</summary>
+/// <summary>The queue for instant partner matches. A user stays queued only while their page keeps polling.</summary>
 public sealed class PartnerLine
 {
     /// <summary>How long a page's heartbeat is valid. The page sends one every few seconds.</summary>
@@ -20,8 +20,10 @@ public sealed class PartnerLine
         _transactions = transactions;
     }
 
-    /// <summary>Puts someone in line, or keeps them there, and proposes a match if someone else fits.</summary>
-    /// <returns>Where they stand; null if they can't take part.</returns>
+    /// <summary>
+    /// Joins the queue or renews the user's place, and proposes a match if a compatible partner is queued.
+    /// </summary>
+    /// <returns>The user's queue status, or null if they can't use matching.</returns>
     /// <remarks>Every waiting page polls this, so it takes the global lock only to change a match.</remarks>
     public async Task<LinePlace?> Stay(Guid user, CancellationToken cancel = default)
     {
@@ -58,7 +60,7 @@ public sealed class PartnerLine
         };
     }
 
-    /// <summary>Takes someone out of the line.</summary>
+    /// <summary>Removes a user from the queue.</summary>
     public Task Leave(Guid user, CancellationToken cancel = default) => _store.Update(
         work => work.Db.Partners.Where(row => row.UserId == user)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.InLineUntil, DateTimeOffset.UnixEpoch)),

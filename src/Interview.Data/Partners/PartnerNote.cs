@@ -1,17 +1,17 @@
 namespace Interview.Data.Partners;
 
-/// <summary>What partners can tell each other before the room opens. They can't type.</summary>
+/// <summary>The predefined messages that partners can send before the room opens. Free text isn't allowed.</summary>
 public enum PartnerNote
 {
-    /// <summary>They're five minutes late.</summary>
+    /// <summary>The sender is running five minutes late.</summary>
     Late,
 
-    /// <summary>Their connection is bad.</summary>
+    /// <summary>The sender has a bad connection.</summary>
     BadConnection,
 
-    /// <summary>They're on their way.</summary>
+    /// <summary>The sender is on the way.</summary>
     OnMyWay,
 
-    /// <summary>They're there.</summary>
+    /// <summary>The sender has arrived.</summary>
     Here,
 }

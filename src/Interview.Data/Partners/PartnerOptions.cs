@@ -1,7 +1,7 @@
 namespace Interview.Data.Partners;
 
-/// <summary>What the operator has chosen.</summary>
-/// <param name="Scope">Among whom people find partners.</param>
+/// <summary>The site's partner matching settings.</summary>
+/// <param name="Scope">The group of users who can be matched with each other.</param>
 /// <param name="SendsEmails">Whether the site sends emails.</param>
 public sealed record PartnerOptions(PartnerScope Scope = PartnerScope.Off, bool SendsEmails = false)
 {

@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Partners;
 
-/// <summary>Who practices with partners, and when they can.</summary>
+/// <summary>Stores users' partner practice profiles and availability.</summary>
 public sealed class PartnerProfiles
 {
     private const int MaxOffers = 4;
@@ -21,7 +21,7 @@ public sealed class PartnerProfiles
         _store = store;
     }
 
-    /// <summary>What someone sees when they look for a partner.</summary>
+    /// <summary>Loads the data for a user's partner search page.</summary>
     public Task<PartnerHome> Home(Guid? user, CancellationToken cancel = default) => _store.Read(async work =>
     {
         if (work.Options.Scope == PartnerScope.Off || user is not { } id)
@@ -37,8 +37,8 @@ public sealed class PartnerProfiles
             : new PartnerHome(await work.People.GetAccessWithoutProfile(id));
     }, cancel);
 
-    /// <summary>Saves what someone has chosen.</summary>
-    /// <returns>What's wrong with it, as a sentence; null if it's saved.</returns>
+    /// <summary>Validates and saves a user's partner profile.</summary>
+    /// <returns>A validation error, or null if the profile was saved.</returns>
     public Task<string?> Save(Guid user, PartnerProfile profile, CancellationToken cancel = default) =>
         _store.Update(async work =>
         {
@@ -56,7 +56,7 @@ public sealed class PartnerProfiles
             return null;
         }, cancel);
 
-    /// <summary>Replaces the hours in which someone can. Those outside of the next days are left out.</summary>
+    /// <summary>Replaces a user's available hours, ignoring any that are past or too far ahead.</summary>
     /// <returns>False without a profile, or for an unknown time zone.</returns>
     public Task<bool> Mark(Guid user, IEnumerable<DateTime> hours, string zone, CancellationToken cancel = default) =>
         _store.Update(async work =>
@@ -81,7 +81,7 @@ public sealed class PartnerProfiles
             return true;
         }, cancel);
 
-    /// <summary>Gives someone's calendar a new address; the old one stops working.</summary>
+    /// <summary>Rotates the key in a user's calendar URL. The old URL stops working.</summary>
     public Task ReplaceCalendarKey(Guid user, CancellationToken cancel = default)
     {
         var key = MockSessions.CreateKey();
@@ -91,9 +91,7 @@ public sealed class PartnerProfiles
             cancel);
     }
 
-    /// <summary>
-    /// The matches in a calendar: those that are agreed or took place. Null if there's no such calendar.
-    /// </summary>
+    /// <summary>Lists the agreed and completed matches for a calendar key, or returns null if it's unknown.</summary>
     public async Task<IReadOnlyList<MatchSummary>?> Calendar(
         string key, CancellationToken cancel = default) => await _store.Read(
         async work => await work.People.Read(row => row.CalendarKey == key)

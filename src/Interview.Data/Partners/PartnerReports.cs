@@ -2,10 +2,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Partners;
 
-/// <summary>What people report about partners. Only operators read it.</summary>
+/// <summary>Stores users' reports about partners. Only operators can read them.</summary>
 public sealed class PartnerReports
 {
-    /// <summary>The longest text.</summary>
+    /// <summary>The maximum length of a report's text.</summary>
     public const int TextMost = 300;
 
     private readonly MatchStore _store;
@@ -15,8 +15,10 @@ public sealed class PartnerReports
         _store = store;
     }
 
-    /// <summary>Ends the match, and keeps the two accounts apart. To the partner, it looks like leaving.</summary>
-    /// <returns>False unless both had agreed to it, for a second report, or for a text that's too long.</returns>
+    /// <summary>
+    /// Reports a partner, ends the match, and blocks rematches. The partner sees only that the user left.
+    /// </summary>
+    /// <returns>False if the match was never agreed, was already reported, or the text is too long.</returns>
     public Task<bool> Send(
         Guid user, Guid match, ReportReason reason, string text, CancellationToken cancel = default) =>
         _store.Update(user, match, async (work, seat) =>
@@ -36,7 +38,7 @@ public sealed class PartnerReports
             return true;
         }, cancel);
 
-    /// <summary>The reports that no operator has read, oldest first.</summary>
+    /// <summary>Lists the reports that no operator has read, oldest first.</summary>
     public async Task<IReadOnlyList<PartnerReport>> Unread(CancellationToken cancel = default) => await _store.Read(
         work => (
             from seat in work.Db.MatchSeats
@@ -55,20 +57,17 @@ public sealed class PartnerReports
             .ToListAsync(cancel),
         cancel);
 
-    /// <summary>
-    /// Notes that an operator has read a report. An account that was paused for it can take part again.
-    /// </summary>
+    /// <summary>Marks a report as read, which lifts any pause in matching that it caused.</summary>
     public Task MarkRead(Guid match, Guid reporter, CancellationToken cancel = default) =>
         _store.UpdateSeatIf(reporter, match, _ => true, seat => seat.IsReportUnread = false, cancel);
 }
 
 /// <summary>A report about a partner.</summary>
 /// <param name="Match">The match in which it happened.</param>
-/// <param name="By">The account that sent it.</param>
-/// <param name="About">The account that it's about; null if that was deleted.</param>
-/// <param name="Name">What partners call that one; null if it was deleted.</param>
+/// <param name="By">The reporter's account.</param>
+/// <param name="About">The reported account, or null if it was deleted.</param>
+/// <param name="Name">The reported user's display name, or null if the account was deleted.</param>
 /// <param name="At">When the match started.</param>
-/// <param name="Reason">What happened.</param>
 /// <param name="Text">The reporter's own words; may be empty.</param>
 public sealed record PartnerReport(
     Guid Match, Guid By, Guid? About, string? Name, DateTimeOffset At, ReportReason Reason, string Text);

@@ -1,9 +1,9 @@
 namespace Interview.Data.Partners;
 
-/// <summary>Among whom people find partners.</summary>
+/// <summary>The group of users who can be matched with each other.</summary>
 public enum PartnerScope
 {
-    /// <summary>The site matches no one.</summary>
+    /// <summary>Matching is disabled on this site.</summary>
     Off,
 
     /// <summary>Members of the same team.</summary>

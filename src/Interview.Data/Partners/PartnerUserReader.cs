@@ -11,9 +11,6 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Partners;
 
 /// <summary>Loads users for the matching rules, with a fixed number of queries.</summary>
-/// <param name="db">The database.</param>
-/// <param name="options">What the operator has chosen.</param>
-/// <param name="now">The time.</param>
 internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, DateTimeOffset now)
 {
     private const int ReportsToPause = 2;
@@ -21,7 +18,7 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
     /// <summary>An offer in the queue expires in a minute, so missing one means little.</summary>
     private static readonly TimeSpan QueueRematchDelay = TimeSpan.FromHours(1);
 
-    /// <summary>Whether the rows are read to be changed.</summary>
+    /// <summary>Whether rows are loaded with change tracking.</summary>
     public bool IsTracking { get; init; }
 
     public async Task<PartnerUser?> Find(Guid user) => (await Read(row => row.UserId == user)).SingleOrDefault();
@@ -53,7 +50,7 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
             [.. seats[row.UserId]]));
     }
 
-    /// <summary>Why someone without a profile can't find partners yet.</summary>
+    /// <summary>Returns the reason that a user without a profile can't use matching yet.</summary>
     public async Task<PartnerAccess> GetAccessWithoutProfile(Guid user)
     {
         var account = await db.Accounts.SingleOrDefaultAsync(row => row.Id == user);

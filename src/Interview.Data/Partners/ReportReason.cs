@@ -1,17 +1,16 @@
 namespace Interview.Data.Partners;
 
-/// <summary>What someone reports about a partner.</summary>
+/// <summary>The reason for reporting a partner.</summary>
 public enum ReportReason
 {
-    /// <summary>They were rude.</summary>
+    /// <summary>The partner was rude.</summary>
     Rude,
 
-    /// <summary>They flirted, sold something, or asked for contact details.</summary>
+    /// <summary>The partner flirted, tried to sell something, or asked for contact details.</summary>
     Soliciting,
 
-    /// <summary>They didn't take it seriously.</summary>
+    /// <summary>The partner didn't take the interview seriously.</summary>
     Careless,
 
-    /// <summary>Something else.</summary>
     Other,
 }

@@ -1,14 +1,14 @@
 namespace Interview.Data.Partners;
 
-/// <summary>Which roles someone wants.</summary>
+/// <summary>The interview roles that the user wants to take.</summary>
 public enum Turns
 {
-    /// <summary>They interview each other.</summary>
+    /// <summary>Both interviewer and candidate.</summary>
     Both,
 
-    /// <summary>They only want to be interviewed.</summary>
+    /// <summary>Candidate only.</summary>
     Candidate,
 
-    /// <summary>They only want to interview.</summary>
+    /// <summary>Interviewer only.</summary>
     Interviewer,
 }

@@ -5,9 +5,9 @@ namespace Interview.Data.Plans;
 /// <summary>A study plan that a learner follows.</summary>
 /// <param name="Id">Identifies its calendar events.</param>
 /// <param name="Plan">The slug of its preset, or <see cref="FollowedPlans.CoachSlug"/>.</param>
-/// <param name="Dates">When its days are due.</param>
-/// <param name="TimeZone">The name of the time zone that the learner had when they last changed something.</param>
-/// <param name="Ticks">What was ticked by hand, and when.</param>
+/// <param name="Dates">The plan's schedule.</param>
+/// <param name="TimeZone">The learner's time zone at the time of their last change.</param>
+/// <param name="Ticks">The tasks that were manually checked off, with their completion times.</param>
 public sealed record FollowedPlan(
     Guid Id,
     string Plan,
@@ -15,12 +15,12 @@ public sealed record FollowedPlan(
     string TimeZone,
     IReadOnlyDictionary<string, DateTimeOffset> Ticks)
 {
-    /// <summary>The minutes a day in a plan for an interview; null where the learner hasn't chosen.</summary>
+    /// <summary>The daily study minutes in an interview plan, or null if the learner hasn't chosen.</summary>
     public int? Minutes { get; init; }
 
     /// <summary>When the learner first had a plan.</summary>
     public DateTimeOffset StartedAt { get; init; }
 
-    /// <summary>Whether the learner has stopped it.</summary>
+    /// <summary>Whether the learner has stopped the plan.</summary>
     public bool IsStopped { get; init; }
 }

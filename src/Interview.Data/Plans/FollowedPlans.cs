@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Plans;
 
-/// <summary>Which study plan each learner follows, and how far they are. It is one at a time.</summary>
+/// <summary>Stores each learner's study plan and progress. A learner follows one plan at a time.</summary>
 public sealed class FollowedPlans
 {
     /// <summary>The slug of a plan without a preset.</summary>
@@ -25,18 +25,20 @@ public sealed class FollowedPlans
         (_transactions, _contexts, _time) = (transactions, contexts, time);
     }
 
-    /// <summary>The plan that a learner follows or has stopped; null for none.</summary>
+    /// <summary>Returns a learner's current or stopped plan, or null if they've never had one.</summary>
     public async Task<FollowedPlan?> Last(Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await _last(db, user, cancel) is { } plan ? ToFollowedPlan(plan) : null;
     }
 
-    /// <summary>Starts a plan, or changes and resumes the learner's existing one, which keeps its ticks.</summary>
+    /// <summary>
+    /// Starts a plan, or updates and resumes the learner's existing plan, keeping its completed tasks.
+    /// </summary>
     /// <param name="user">The learner, who must exist.</param>
     /// <param name="plan">The slug of a preset, or <see cref="CoachSlug"/>.</param>
     /// <param name="dates">Its first day and its weekdays.</param>
-    /// <param name="minutes">The minutes a day, or null for the default.</param>
+    /// <param name="minutes">The daily study minutes, or null for the default.</param>
     /// <param name="timeZone">The name of the time zone where the learner is.</param>
     public Task Follow(
         Guid user, string plan, StudyDates dates, int? minutes, string timeZone, CancellationToken cancel = default) =>
@@ -63,21 +65,18 @@ public sealed class FollowedPlans
             },
             cancel);
 
-    /// <summary>Stops the plan; its calendar stays and is empty until it goes on or another is started.</summary>
+    /// <summary>Stops the plan. Its calendar feed stays valid, but empty, until a plan is resumed or started.</summary>
     public Task Stop(Guid user, CancellationToken cancel = default) => _transactions.Run(
         db => QueryActive(db, user).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsStopped, true)), cancel);
 
-    /// <summary>Notes that something is done, or that it is not: said twice, it is the same as once.</summary>
-    /// <param name="user">The learner.</param>
-    /// <param name="tick">What it is, in the words of whoever asks.</param>
-    /// <param name="isDone">Whether it is done.</param>
+    /// <summary>Marks a plan task as done or not done. The operation is idempotent.</summary>
+    /// <param name="tick">The caller-defined key of the task.</param>
     public Task Tick(Guid user, string tick, bool isDone, CancellationToken cancel = default) =>
         Retick(user, isDone ? [tick] : [], other => !isDone && other == tick, cancel);
 
-    /// <summary>Takes some ticks away and adds others, at once. One that stays keeps its time.</summary>
-    /// <param name="user">The learner.</param>
-    /// <param name="added">The ticks that are there afterward.</param>
-    /// <param name="isRemoved">Which others go.</param>
+    /// <summary>Adds and removes completed tasks atomically. Tasks that stay completed keep their timestamps.</summary>
+    /// <param name="added">The task keys to mark as completed.</param>
+    /// <param name="isRemoved">Selects the other task keys to unmark.</param>
     public Task Retick(
         Guid user,
         IReadOnlyCollection<string> added,
@@ -86,7 +85,7 @@ public sealed class FollowedPlans
         _transactions.Run(
             async db =>
             {
-                // Another device may tick something else at the same moment.
+                // Another device may complete a different task concurrently.
                 await db.LockUser(user);
                 if (await QueryActive(db, user).Select(row => row.Ticks).SingleOrDefaultAsync() is not { } before)
                 {

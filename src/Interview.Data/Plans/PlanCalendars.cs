@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Plans;
 
-/// <summary>The keys that open calendars of study plans to programs that cannot sign in.</summary>
+/// <summary>Manages the secret keys that let calendar clients read a study plan without signing in.</summary>
 public sealed class PlanCalendars
 {
     private readonly ITransactionRunner _transactions;
@@ -16,7 +16,7 @@ public sealed class PlanCalendars
         (_transactions, _contexts) = (transactions, contexts);
     }
 
-    /// <summary>The key of a learner's calendar; null for who has never started a plan.</summary>
+    /// <summary>Returns a learner's calendar key, or null if they've never started a plan.</summary>
     public async Task<string?> KeyOf(Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -26,7 +26,9 @@ public sealed class PlanCalendars
             .SingleOrDefaultAsync(cancel);
     }
 
-    /// <summary>Whose calendar has a key; null for a key that was never given or is no longer good.</summary>
+    /// <summary>
+    /// Returns the learner who owns a calendar key, or null if the key is unknown or no longer valid.
+    /// </summary>
     public async Task<Guid?> OwnerOf(string key, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -37,7 +39,7 @@ public sealed class PlanCalendars
             .SingleOrDefaultAsync(cancel);
     }
 
-    /// <summary>Gives a learner's calendar a new key; the old one opens nothing from now on.</summary>
+    /// <summary>Rotates a learner's calendar key. The old key stops working.</summary>
     public Task Renew(Guid user, CancellationToken cancel = default)
     {
         var key = GenerateKey();

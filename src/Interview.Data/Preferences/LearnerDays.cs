@@ -3,11 +3,8 @@ using System.Globalization;
 
 namespace Interview.Data.Preferences;
 
-/// <summary>Says on which day something happened to a learner: by the clock of where they were at that time.</summary>
-/// <remarks>
-/// A day ends at 4 in the morning, as people know it from Anki: who practices at half past midnight has not missed the
-/// day before.
-/// </remarks>
+/// <summary>Maps timestamps to a learner's calendar days, using the time zone they were in at the time.</summary>
+/// <remarks>A day ends at 4 a.m., as in Anki, so practice just after midnight counts for the previous day.</remarks>
 public sealed class LearnerDays
 {
     /// <summary>Enough for more than a year of switching daily between two devices in different zones.</summary>
@@ -22,7 +19,7 @@ public sealed class LearnerDays
         _stays = stays;
     }
 
-    /// <summary>The days of who has not been anywhere yet.</summary>
+    /// <summary>The instance for a learner with no time zone history.</summary>
     public static LearnerDays Unknown { get; } = new([]);
 
     /// <summary>The name of the time zone of the learner's latest visit, if it's known.</summary>
@@ -31,9 +28,8 @@ public sealed class LearnerDays
     /// <summary>The stored history that this was parsed from.</summary>
     internal string? Source { get; private init; }
 
-    /// <summary>The day of a moment.</summary>
-    /// <param name="moment">The moment.</param>
-    /// <param name="here">The time zone that counts where nothing is noted.</param>
+    /// <summary>Returns the learner's local day for a timestamp.</summary>
+    /// <param name="here">The time zone to use if the learner has no history.</param>
     public DateOnly Of(DateTimeOffset moment, TimeZoneInfo here) => DateOnly.FromDateTime(ToShiftedTime(moment, here));
 
     /// <summary>Gets the start of the day that contains a moment.</summary>

@@ -4,16 +4,16 @@ using Interview.Practice.Memory;
 
 namespace Interview.Data.Preferences;
 
-/// <summary>What a learner has chosen for themselves; it cannot hold a value that makes no sense.</summary>
+/// <summary>A learner's preferences. The initializers reject invalid values.</summary>
 public sealed record LearnerSettings
 {
-    /// <summary>The most questions that a day may ask for.</summary>
+    /// <summary>The maximum daily goal, in questions.</summary>
     public const int MostDailyQuestions = 200;
 
-    /// <summary>What holds until something is chosen.</summary>
+    /// <summary>The default settings.</summary>
     public static LearnerSettings Default { get; } = new();
 
-    /// <summary>Light or dark.</summary>
+    /// <summary>The color theme.</summary>
     public Theme Theme
     {
         get;
@@ -22,7 +22,7 @@ public sealed record LearnerSettings
             : throw new ArgumentOutOfRangeException(nameof(value), value, "There is no such theme.");
     }
 
-    /// <summary>Whether things move.</summary>
+    /// <summary>The animation preference.</summary>
     public Motion Motion
     {
         get;
@@ -33,14 +33,15 @@ public sealed record LearnerSettings
     }
 
     /// <summary>
-    /// Whether a key alone, such as <c>/</c>, does nothing: speech input and shaky hands press keys by accident.
+    /// Whether single-key shortcuts such as <c>/</c> are disabled. Speech input and hand tremors can trigger them by
+    /// accident.
     /// </summary>
     public bool IgnoresSingleKeys { get; init; }
 
-    /// <summary>Whether the learner says how sure they are, unless they choose otherwise at the start.</summary>
+    /// <summary>Whether sessions ask for the learner's confidence by default.</summary>
     public bool AsksCertainty { get; init; }
 
-    /// <summary>The chance of still knowing something when its review is due, from 0.70 to 0.97.</summary>
+    /// <summary>The target probability of recall when a review is due, from 0.70 to 0.97.</summary>
     public double DesiredRetention
     {
         get;
@@ -59,7 +60,7 @@ public sealed record LearnerSettings
                 "The daily goal must be from 1 to 200 questions.");
     } = 20;
 
-    /// <summary>The name of a time zone, such as <c>Europe/Berlin</c>; null for the one that the browser has.</summary>
+    /// <summary>The IANA time zone, such as <c>Europe/Berlin</c>, or null to use the browser's.</summary>
     public string? TimeZone
     {
         get;
@@ -68,10 +69,10 @@ public sealed record LearnerSettings
             : throw new ArgumentException($"There is no time zone \"{value}\".", nameof(value));
     }
 
-    /// <summary>The date of the learner's interview, where they are; null while they have named none.</summary>
+    /// <summary>The local date of the learner's interview, or null if not set.</summary>
     public DateOnly? InterviewOn { get; init; }
 
-    /// <summary>What the learner interviews for; null while they have not said it.</summary>
+    /// <summary>The learner's target level, or null if not set.</summary>
     public InterviewLevel? Level
     {
         get;
@@ -83,6 +84,6 @@ public sealed record LearnerSettings
     /// <summary>Whether the learner wants an email when reviews are due.</summary>
     public bool EmailsReviews { get; init; }
 
-    /// <summary>Whether a time zone has this name in the IANA's list.</summary>
+    /// <summary>Determines whether a name is a known IANA time zone.</summary>
     public static bool IsTimeZone([NotNullWhen(true)] string? name) => TimeZones.Find(name) is not null;
 }

@@ -1,11 +1,11 @@
 namespace Interview.Data.Preferences;
 
-/// <summary>Whether things move on their own.</summary>
+/// <summary>The animation preference.</summary>
 public enum Motion
 {
-    /// <summary>As the learner's system has it.</summary>
+    /// <summary>Follows the operating system's setting.</summary>
     System,
 
-    /// <summary>Nothing glides or fades.</summary>
+    /// <summary>Disables transitions and animations.</summary>
     Reduced,
 }

@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Preferences;
 
-/// <summary>What each learner has chosen, with or without an account.</summary>
+/// <summary>Stores settings for learners, with or without an account.</summary>
 public sealed class SavedSettings
 {
     private readonly ITransactionRunner _transactions;
@@ -19,19 +19,17 @@ public sealed class SavedSettings
         (_transactions, _contexts) = (transactions, contexts);
     }
 
-    /// <summary>The settings of a learner; the default ones for somebody who has chosen none.</summary>
-    /// <param name="user">The learner, or null before there is one.</param>
+    /// <summary>Returns a learner's settings, or the defaults if they haven't saved any.</summary>
+    /// <param name="user">The learner's ID, or null if no learner exists yet.</param>
     public async Task<LearnerSettings> Get(Guid? user, CancellationToken cancel = default) =>
         user is null ? LearnerSettings.Default : (await Load(user.Value, cancel)).Settings;
 
-    /// <summary>Saves the settings of a learner in the place of earlier ones.</summary>
+    /// <summary>Saves a learner's settings, replacing all previous values.</summary>
     /// <param name="user">The learner, who must exist.</param>
-    /// <param name="settings">All of them.</param>
     public Task Save(Guid user, LearnerSettings settings, CancellationToken cancel = default) =>
         _transactions.Run(db => SaveRow(db, new SettingsRow { UserId = user, Settings = settings }), cancel);
 
     /// <summary>Loads a learner's settings and time zone history.</summary>
-    /// <param name="user">The learner.</param>
     public async Task<(LearnerSettings Settings, LearnerDays Days)> Load(Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -39,10 +37,8 @@ public sealed class SavedSettings
         return (saved?.Settings ?? LearnerSettings.Default, LearnerDays.Parse(saved?.Zones));
     }
 
-    /// <summary>Notes in which time zone a learner is, where that is another one than before.</summary>
-    /// <param name="user">The learner.</param>
+    /// <summary>Adds a learner's current time zone to their history, if it has changed.</summary>
     /// <param name="zone">The name of the time zone.</param>
-    /// <param name="now">The time.</param>
     public Task NoteZone(Guid user, string zone, DateTimeOffset now, CancellationToken cancel = default) =>
         _transactions.Run(db => SaveZone(db, user, zone, now), cancel);
 

@@ -1,9 +1,9 @@
 namespace Interview.Data.Preferences;
 
-/// <summary>The colours of the pages.</summary>
+/// <summary>The color theme.</summary>
 public enum Theme
 {
-    /// <summary>As the learner's system has it.</summary>
+    /// <summary>Follows the operating system's setting.</summary>
     System,
 
     /// <summary>Dark on light.</summary>

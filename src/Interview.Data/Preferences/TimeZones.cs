@@ -5,19 +5,19 @@ using TimeZoneConverter;
 namespace Interview.Data.Preferences;
 
 /// <summary>
-/// Time zones by their names in the IANA's list. Browsers still send some that were renamed, such as
-/// <c>Asia/Calcutta</c>, and not every system knows those.
+/// Looks up time zones by IANA name. Browsers still send old names, such as <c>Asia/Calcutta</c>, that some systems
+/// don't recognize.
 /// </summary>
 public static class TimeZones
 {
     private static readonly FrozenSet<string> KnownNames =
         TZConvert.KnownIanaTimeZoneNames.ToFrozenSet(StringComparer.Ordinal);
 
-    /// <summary>The names to choose from, by continent: without abbreviations and offsets.</summary>
+    /// <summary>The selectable time zone names, sorted, excluding abbreviations and fixed offsets.</summary>
     public static ImmutableArray<string> Names { get; } =
         [.. KnownNames.Where(IsGeographic).Append("UTC").Order(StringComparer.Ordinal)];
 
-    /// <summary>The time zone of this name; null where there is none.</summary>
+    /// <summary>Returns the time zone with an IANA name, or null if the name is unknown.</summary>
     public static TimeZoneInfo? Find(string? name) =>
         name is not null && KnownNames.Contains(name) && TZConvert.TryGetTimeZoneInfo(name, out var zone) ? zone : null;
 

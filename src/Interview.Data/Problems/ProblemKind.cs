@@ -1,20 +1,19 @@
 namespace Interview.Data.Problems;
 
-/// <summary>What can be wrong with an item.</summary>
+/// <summary>The kinds of problems that users can report about an item.</summary>
 public enum ProblemKind
 {
     /// <summary>The answer, or another fact, is wrong.</summary>
     Wrong,
 
-    /// <summary>It can be understood in more than one way, or not at all.</summary>
+    /// <summary>The item is ambiguous or hard to understand.</summary>
     Unclear,
 
-    /// <summary>It was right once.</summary>
+    /// <summary>The item is no longer correct.</summary>
     Outdated,
 
-    /// <summary>A typo, or a link that leads nowhere.</summary>
+    /// <summary>A typo or a broken link.</summary>
     Typo,
 
-    /// <summary>Something else.</summary>
     Other,
 }

@@ -4,13 +4,13 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Problems;
 
-/// <summary>What people found wrong with the bank, until a curator has seen to it.</summary>
+/// <summary>Stores users' reports of problems in the question bank, for curators to resolve.</summary>
 public sealed class ProblemReports
 {
-    /// <summary>The longest report, in characters.</summary>
+    /// <summary>The maximum length of a report, in characters.</summary>
     public const int TextMost = 1000;
 
-    /// <summary>How many reports an item can have before a curator closes some.</summary>
+    /// <summary>The maximum number of open reports per item.</summary>
     public const int OpenMost = 50;
 
     private readonly ITransactionRunner _transactions;
@@ -22,21 +22,21 @@ public sealed class ProblemReports
         (_transactions, _contexts, _time) = (transactions, contexts, time);
     }
 
-    /// <summary>Takes a report; the same one sent twice is one.</summary>
+    /// <summary>Submits a problem report. A duplicate of an open report is stored only once.</summary>
     public async Task<ProblemOutcome> Send(
         string item, ProblemKind kind, string text, CancellationToken cancel = default) =>
         string.IsNullOrWhiteSpace(text) || text.Length > TextMost
             ? ProblemOutcome.BadText
             : await _transactions.Run(db => Add(db, item, kind, text), cancel);
 
-    /// <summary>How many reports are open.</summary>
+    /// <summary>Counts the open reports.</summary>
     public async Task<int> Count(CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await QueryOpen(db).CountAsync(cancel);
     }
 
-    /// <summary>A page of the open reports: item by item, the oldest first.</summary>
+    /// <summary>Returns a page of open reports, ordered by item and then oldest first.</summary>
     public async Task<IReadOnlyList<ProblemReport>> Page(int page, int size, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);

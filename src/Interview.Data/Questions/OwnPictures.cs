@@ -4,10 +4,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Questions;
 
-/// <summary>The pictures that learners' own questions show. Nobody but their owner ever sees them.</summary>
+/// <summary>Stores the images in learners' custom questions. Only the owner can see them.</summary>
 public sealed partial class OwnPictures
 {
-    /// <summary>The most that the pictures of a learner can take together.</summary>
+    /// <summary>The maximum total size of a learner's images, in megabytes.</summary>
     public const int MegabytesMost = 20;
 
     private const string Folder = $"/pictures/{OwnQuestions.Module}/";
@@ -19,9 +19,8 @@ public sealed partial class OwnPictures
         _contexts = contexts;
     }
 
-    /// <summary>A picture of this learner, or null.</summary>
-    /// <param name="user">The learner, or null before there is one.</param>
-    /// <param name="name">The name of its file.</param>
+    /// <summary>Returns a learner's image by file name, or null if it doesn't exist.</summary>
+    /// <param name="user">The learner's ID, or null if no learner exists yet.</param>
     public async Task<byte[]?> Find(Guid? user, string name, CancellationToken cancel = default)
     {
         if (user is not { } learner)
@@ -36,8 +35,8 @@ public sealed partial class OwnPictures
             .FirstOrDefaultAsync(cancel);
     }
 
-    /// <summary>All pictures of this learner, by the names of their files.</summary>
-    /// <param name="user">The learner, or null before there is one.</param>
+    /// <summary>Returns all of a learner's images, keyed by file name.</summary>
+    /// <param name="user">The learner's ID, or null if no learner exists yet.</param>
     public async Task<IReadOnlyDictionary<string, byte[]>> Of(Guid? user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -54,7 +53,9 @@ public sealed partial class OwnPictures
     /// Saves the images of new questions and deletes those that no question uses anymore. Returns false and changes
     /// nothing if they would exceed the limit in megabytes.
     /// </summary>
-    /// <remarks>A picture outlives its question until others are added, so that it can be brought back.</remarks>
+    /// <remarks>
+    /// A deleted question's images are kept until questions are next added, so that it can be restored.
+    /// </remarks>
     internal static async Task<bool> TrySave(
         InterviewDb db,
         Guid learner,

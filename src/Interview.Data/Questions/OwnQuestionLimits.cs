@@ -5,7 +5,7 @@ using Interview.Questions.Kinds.Fix;
 namespace Interview.Data.Questions;
 
 /// <summary>Limits the simulator's work for a question that isn't from the bank.</summary>
-/// <remarks>The search for a run that solves a drill has a limit of its own, for every drill.</remarks>
+/// <remarks>The search for a drill's solution has its own limit, which applies to all drills.</remarks>
 internal static class OwnQuestionLimits
 {
     private const int MaxVariants = 100;

@@ -27,7 +27,7 @@ internal sealed class OwnQuestionParser(IQuestionSource bank) : IDisposable
                 return excess with { Variant = variant };
             }
 
-            // A drill has a link that works. Of other questions, only those of the bank are checked for that.
+            // A drill's scenario link is known to work. Other links are validated only for bank questions.
             question = isDrill ? question : question with { Scenario = null, Check = null };
             var size = question.Family?.Combinations ?? 1;
             _read.Set(question.ContentHash, question, new MemoryCacheEntryOptions { Size = size });

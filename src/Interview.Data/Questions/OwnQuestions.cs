@@ -6,13 +6,13 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Questions;
 
-/// <summary>Questions that learners brought along. Nobody but their owner ever finds them.</summary>
+/// <summary>Stores learners' custom questions. Only the owner can see them.</summary>
 public sealed class OwnQuestions : IDisposable
 {
-    /// <summary>Stands in the place of a module in the ids of these questions.</summary>
+    /// <summary>The module slug used in the IDs of custom questions.</summary>
     public const string Module = "own";
 
-    /// <summary>The most questions that a learner can have.</summary>
+    /// <summary>The maximum number of custom questions per learner.</summary>
     public const int Most = 2000;
 
     private const string Prefix = Module + "/";
@@ -32,13 +32,15 @@ public sealed class OwnQuestions : IDisposable
         _texts = new OwnQuestionParser(bank);
     }
 
-    /// <summary>Whether a question's id is that of a learner's own.</summary>
+    /// <summary>Determines whether an ID identifies a custom question.</summary>
     public static bool IsOwn(string id) => id.StartsWith(Prefix, StringComparison.Ordinal);
 
-    /// <summary>A question's text without its ID. It's the same for two imports of one question.</summary>
+    /// <summary>
+    /// Returns a question's source without its ID, so that two imports of one question compare equal.
+    /// </summary>
     public static string GetTextWithoutId(Question question) => GetTextWithoutId(question.Source, question.Id);
 
-    /// <summary>Ids for new questions; they keep the order in which they are given.</summary>
+    /// <summary>Generates an endless sequence of new question IDs, in ascending order.</summary>
     public IEnumerable<string> NewIds()
     {
         for (var next = _time.GetNow(); ; next = next.AddMilliseconds(1))
@@ -47,13 +49,13 @@ public sealed class OwnQuestions : IDisposable
         }
     }
 
-    /// <summary>Reads a text as a question; nothing is kept yet.</summary>
+    /// <summary>Parses source text as a custom question, without saving it.</summary>
     /// <param name="id">One of <see cref="NewIds"/>, or the id of the question that is changed.</param>
-    /// <param name="text">The text, as a file of the bank would have it, with this id.</param>
+    /// <param name="text">The source in the question bank's file format, including this ID.</param>
     public OwnReading Read(string id, string text) => _texts.Parse(id, text);
 
-    /// <summary>A learner's own questions, in the order in which they were added.</summary>
-    /// <param name="user">The learner, or null before there is one.</param>
+    /// <summary>Lists a learner's custom questions, oldest first.</summary>
+    /// <param name="user">The learner's ID, or null if no learner exists yet.</param>
     public async Task<ImmutableArray<Question>> Of(Guid? user, CancellationToken cancel = default)
     {
         if (user is not { } learner)
@@ -79,7 +81,7 @@ public sealed class OwnQuestions : IDisposable
         return [.. kept.Select(row => known[row.Id]).OfType<Question>()];
     }
 
-    /// <summary>A question of this learner, or null.</summary>
+    /// <summary>Returns a learner's custom question by ID, or null if it doesn't exist.</summary>
     public async Task<Question?> Find(Guid? user, string id, CancellationToken cancel = default)
     {
         if (user is not { } learner || ParseKey(id) is not { } key)
@@ -93,12 +95,11 @@ public sealed class OwnQuestions : IDisposable
     }
 
     /// <summary>
-    /// Keeps questions with their pictures; false, and none is kept, where there would be more than <see cref="Most"/>,
-    /// or more pictures than <see cref="OwnPictures.MegabytesMost"/>.
+    /// Saves questions and their images. Returns false and saves nothing if that would exceed <see cref="Most"/> or
+    /// <see cref="OwnPictures.MegabytesMost"/>.
     /// </summary>
-    /// <param name="user">Whose they are.</param>
-    /// <param name="questions">What <see cref="Read"/> gave.</param>
-    /// <param name="pictures">The pictures that they show, by the names of their files.</param>
+    /// <param name="questions">The questions returned by <see cref="Read"/>.</param>
+    /// <param name="pictures">The questions' images, keyed by file name.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Add(
         Guid user,
@@ -119,7 +120,7 @@ public sealed class OwnQuestions : IDisposable
         }).ToList();
         return _transactions.Run(async db =>
         {
-            // Another tab may add some at the same moment.
+            // Another tab may add questions concurrently.
             await db.LockUser(user);
             var keys = rows.ConvertAll(row => row.Id);
             if (await QueryByOwner(db, user).CountAsync() + rows.Count > Most
@@ -136,16 +137,14 @@ public sealed class OwnQuestions : IDisposable
         }, cancel);
     }
 
-    /// <summary>The same for questions without new pictures.</summary>
-    /// <param name="user">Whose they are.</param>
-    /// <param name="questions">What <see cref="Read"/> gave.</param>
+    /// <summary>Saves questions that have no new images. Returns false if that would exceed the limit.</summary>
+    /// <param name="questions">The questions returned by <see cref="Read"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Add(Guid user, IReadOnlyCollection<Question> questions, CancellationToken cancel = default) =>
         Add(user, questions, ImmutableDictionary<string, ReadOnlyMemory<byte>>.Empty, cancel);
 
-    /// <summary>Keeps a question's new text; false where this learner has no such question.</summary>
-    /// <param name="user">Whose it is.</param>
-    /// <param name="question">What <see cref="Read"/> gave for the new text.</param>
+    /// <summary>Updates a question's source. Returns false if the learner has no such question.</summary>
+    /// <param name="question">The updated question returned by <see cref="Read"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Change(Guid user, Question question, CancellationToken cancel = default)
     {
@@ -158,8 +157,8 @@ public sealed class OwnQuestions : IDisposable
                 .SetProperty(it => it.ChangedAt, now)) == 1, cancel);
     }
 
-    /// <summary>Deletes questions of this learner; answers to them stay, with the text that was answered.</summary>
-    /// <returns>How many there were.</returns>
+    /// <summary>Deletes a learner's custom questions. Past answers and their question snapshots are kept.</summary>
+    /// <returns>The number of questions deleted.</returns>
     public Task<int> Delete(Guid user, IEnumerable<string> ids, CancellationToken cancel = default)
     {
         var keys = ids.Select(ParseKey).OfType<Guid>().ToList();
@@ -192,7 +191,7 @@ public sealed class OwnQuestions : IDisposable
         var contents = db.Contents
             .Where(content => content.QuestionId.StartsWith(Prefix) && asked.Contains(content.Hash));
 
-        // Members who try a question set are asked the same texts as candidates: those are the organization's.
+        // Keep the organization's snapshots, which members who try a set share with candidates.
         var keys = (await contents.Select(content => content.QuestionId).ToListAsync())
             .Select(ParseKey).OfType<Guid>().ToList();
         var shared = (await db.OwnQuestions

@@ -2,12 +2,12 @@ using Interview.Questions;
 
 namespace Interview.Data.Questions;
 
-/// <summary>The result of reading a question's text: the question, or the problem with it.</summary>
+/// <summary>The result of parsing a custom question: the question or an error.</summary>
 /// <param name="Question">The question, or null.</param>
-/// <param name="Problem">Why there is none, as a sentence; null where there is one.</param>
-/// <param name="Advice">What to change in the text, as a sentence; null where nothing helps.</param>
+/// <param name="Problem">The error message, or null if parsing succeeded.</param>
+/// <param name="Advice">A suggested fix, if there is one.</param>
 public sealed record OwnReading(Question? Question, string? Problem = null, string? Advice = null)
 {
-    /// <summary>A variant, where the numbers vary: a question in which they stay the same can be made of it.</summary>
+    /// <summary>A sample variant of a parameterized question, from which a fixed-value question can be made.</summary>
     public Question? Variant { get; init; }
 }

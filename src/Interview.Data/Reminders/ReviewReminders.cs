@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Reminders;
 
-/// <summary>Who wants an email when reviews are due, and who had one lately.</summary>
+/// <summary>Finds learners who want review reminders, and limits the emails to one a day.</summary>
 public sealed class ReviewReminders
 {
     /// <summary>The interval between emails. It's just under a day, so that the hour doesn't drift.</summary>
@@ -29,7 +29,7 @@ public sealed class ReviewReminders
         _emails = emails;
     }
 
-    /// <summary>The learners who want emails, have a confirmed address, and had no email in the last day.</summary>
+    /// <summary>Lists the learners who want reminders, have a confirmed email, and got none in the last day.</summary>
     public async Task<IReadOnlyList<Reminder>> Wanted(CancellationToken cancel = default)
     {
         var lately = _time.GetNow() - EmailInterval;
@@ -69,7 +69,7 @@ public sealed class ReviewReminders
         }, cancel);
     }
 
-    /// <summary>Sends a learner no more emails about reviews.</summary>
+    /// <summary>Unsubscribes a learner from review reminders.</summary>
     public Task TurnOff(Guid user, CancellationToken cancel = default) => _transactions.Run(
         db => db.Settings
             .Where(row => row.UserId == user)
@@ -81,7 +81,8 @@ public sealed class ReviewReminders
 }
 
 /// <summary>A learner who wants an email when reviews are due.</summary>
-/// <param name="User">The learner.</param>
 /// <param name="Email">Their confirmed address.</param>
-/// <param name="TimeZone">The name of the time zone that they chose, or else of their last device; or null.</param>
+/// <param name="TimeZone">
+/// The learner's chosen time zone, or else their last device's; null if neither is known.
+/// </param>
 public sealed record Reminder(Guid User, string Email, string? TimeZone);

@@ -1,18 +1,18 @@
 namespace Interview.Data.Sessions;
 
-/// <summary>What became of a submitted answer.</summary>
+/// <summary>The outcome of submitting an answer.</summary>
 public enum AnswerOutcome
 {
-    /// <summary>It is committed.</summary>
+    /// <summary>The answer was saved.</summary>
     Saved,
 
-    /// <summary>Another answer was there first (another tab); that one stands.</summary>
+    /// <summary>Another answer, such as one from another tab, was saved first and is kept.</summary>
     AnsweredElsewhere,
 
-    /// <summary>The session was handed in or its time is up.</summary>
+    /// <summary>The session was submitted or its time has expired.</summary>
     Closed,
 
-    /// <summary>The answer cannot be taken as it is; the problem says why.</summary>
+    /// <summary>The answer is invalid; <see cref="AnswerResult.Problem"/> explains why.</summary>
     Unreadable,
 
     /// <summary>This learner has no such session or item.</summary>
@@ -20,14 +20,13 @@ public enum AnswerOutcome
 }
 
 /// <summary>The result of submitting an answer.</summary>
-/// <param name="Outcome">What became of it.</param>
-/// <param name="Answer">The answer that stands now, or null.</param>
-/// <param name="Problem">For <see cref="AnswerOutcome.Unreadable"/>: what to do, as a sentence.</param>
+/// <param name="Answer">The item's current answer, if any.</param>
+/// <param name="Problem">The error message for <see cref="AnswerOutcome.Unreadable"/>.</param>
 public sealed record AnswerResult(AnswerOutcome Outcome, GivenAnswer? Answer, string? Problem = null)
 {
-    /// <summary>The problem with a try that repeats the previous one.</summary>
+    /// <summary>The error message for a try that repeats the previous one.</summary>
     public const string UnchangedMessage = "You have just checked this answer: change it first.";
 
-    /// <summary>Whether the item takes no more tries, so that the right answer may be told.</summary>
+    /// <summary>Whether the item accepts no more tries, so the correct answer can be revealed.</summary>
     public bool IsSettled { get; init; }
 }

@@ -17,7 +17,7 @@ internal sealed class AnswerRecorder(
     private readonly ItemQueries _queries = new();
 
     /// <summary>Commits an answer, or returns why it was rejected.</summary>
-    /// <exception cref="DatabaseUnavailableException">Nothing is saved; the same may be sent again.</exception>
+    /// <exception cref="DatabaseUnavailableException">Nothing was saved; it's safe to retry.</exception>
     public async Task<AnswerResult> Record(Submission submission, CancellationToken cancel)
     {
         submission = submission with { ReceivedAt = submission.ReceivedAt ?? time.GetNow() };

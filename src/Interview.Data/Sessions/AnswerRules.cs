@@ -11,11 +11,9 @@ internal static class AnswerRules
     private const string InvalidConfidenceMessage = "Say how sure you are, then submit again.";
 
     /// <summary>Returns the result to show instead of saving, or null if the answer should be saved.</summary>
-    /// <param name="session">The session.</param>
-    /// <param name="standing">The answer that the item has, or null.</param>
+    /// <param name="standing">The item's current answer, if any.</param>
     /// <param name="isSettled">Whether the item takes no more tries.</param>
-    /// <param name="submission">What was submitted.</param>
-    /// <param name="reading">The same, read.</param>
+    /// <param name="reading">The parsed submission.</param>
     /// <param name="now">The server's time.</param>
     public static AnswerResult? FindRejection(
         SessionRow session,
@@ -33,24 +31,23 @@ internal static class AnswerRules
         var last = standing?.Try ?? 0;
         if (submission.Try != last + 1 || isSettled)
         {
-            // A page whose reply was lost sends the same again: its answer is saved, and it should hear so.
+            // A page retries when its response is lost, so report a duplicate as saved.
             return IsDuplicate(submission, reading, standing)
                 ? new AnswerResult(AnswerOutcome.Saved, standing)
                 : new AnswerResult(AnswerOutcome.AnsweredElsewhere, standing);
         }
 
-        // Only where tries count: an exam takes the same answer again, with another certainty.
+        // Reject repeats only where tries count: an exam accepts the same answer with a new confidence.
         var repeats = session.Mode != QuizMode.Exam && IsSame(reading, standing);
         var problem = reading.Problem
             ?? (repeats ? AnswerResult.UnchangedMessage : ValidateConfidence(submission.Certainty));
         return problem is null ? null : new AnswerResult(AnswerOutcome.Unreadable, standing, problem);
     }
 
-    /// <summary>Whether an item takes no more tries, so that the right answer may be told.</summary>
-    /// <param name="mode">How the session unfolds.</param>
+    /// <summary>Determines whether an item accepts no more tries, so the correct answer can be revealed.</summary>
     /// <param name="question">The item's question.</param>
-    /// <param name="standing">The answer that the item has, or null.</param>
-    /// <param name="isShown">Whether the learner had the answer shown.</param>
+    /// <param name="standing">The item's current answer, if any.</param>
+    /// <param name="isShown">Whether the learner revealed the answer.</param>
     public static bool IsSettled(QuizMode mode, Question question, GivenAnswer? standing, bool isShown) => mode switch
     {
         QuizMode.Exam => false,

@@ -6,7 +6,7 @@ namespace Interview.Data.Sessions;
 /// <summary>Adds attempts.</summary>
 internal static class AttemptLog
 {
-    /// <summary>Adds an attempt: by hand, because the change tracker would take four times as long.</summary>
+    /// <summary>Inserts an attempt with raw SQL, because the change tracker takes four times as long.</summary>
     public static Task Add(InterviewDb db, AttemptRow attempt) => db.Database.ExecuteSqlAsync(
         $"""
         INSERT INTO attempts

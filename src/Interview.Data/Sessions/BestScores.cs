@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Sessions;
 
-/// <summary>How well a learner has answered single questions, at best.</summary>
+/// <summary>Reads a learner's best score for each question.</summary>
 public sealed class BestScores
 {
     private readonly IDbContextFactory<InterviewDb> _contexts;
@@ -14,10 +14,9 @@ public sealed class BestScores
         (_contexts, _time) = (contexts, time);
     }
 
-    /// <summary>The best score of each question that was answered, by its id.</summary>
-    /// <param name="user">The learner.</param>
+    /// <summary>Returns a learner's best score on each of the given questions they've answered, keyed by ID.</summary>
     /// <param name="questions">The ids of the questions.</param>
-    /// <remarks>An exam that still runs says nothing: its scores are told at its end.</remarks>
+    /// <remarks>Running exams are excluded, because their scores are hidden until they end.</remarks>
     public async Task<IReadOnlyDictionary<string, double>> Of(
         Guid user, IReadOnlyCollection<string> questions, CancellationToken cancel = default)
     {

@@ -1,22 +1,22 @@
 namespace Interview.Data.Sessions;
 
-/// <summary>Which runs of a learner to read, and in which order.</summary>
+/// <summary>The filter and sort order for a learner's history.</summary>
 /// <param name="Quiz">The slug of the only quiz to show; null for all.</param>
 /// <param name="Mode">The only mode to show; null for all.</param>
 /// <param name="Order">What the runs are sorted by.</param>
-/// <param name="IsAscending">Whether the oldest, the lowest or the first by the alphabet comes first.</param>
+/// <param name="IsAscending">Whether to sort in ascending order.</param>
 public sealed record HistoryFilter(
     string? Quiz = null, QuizMode? Mode = null, HistoryOrder Order = HistoryOrder.Started, bool IsAscending = false);
 
-/// <summary>What runs are sorted by.</summary>
+/// <summary>The sort key for a learner's history.</summary>
 public enum HistoryOrder
 {
-    /// <summary>When they began.</summary>
+    /// <summary>Sorts by start time.</summary>
     Started,
 
-    /// <summary>Their titles.</summary>
+    /// <summary>Sorts by title.</summary>
     Title,
 
-    /// <summary>The share of the full score; runs that are not over count as below 0.</summary>
+    /// <summary>Sorts by percentage score. Unfinished runs sort below zero.</summary>
     Score,
 }

@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Sessions;
 
-/// <summary>Reads what a learner has run, a page at a time: a year of practice is long.</summary>
+/// <summary>Reads a learner's session history in pages, because it can be long.</summary>
 internal sealed class HistoryReader(IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
     /// <summary>Loads a page of the learner's runs.</summary>

@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Sessions;
 
-/// <summary>Reads one item of a session. Most clicks do, so the queries are compiled once.</summary>
+/// <summary>Queries for a single session item, compiled because most clicks run them.</summary>
 /// <remarks>Two small queries are planned twice as fast as one that joins them.</remarks>
 internal sealed class ItemQueries
 {

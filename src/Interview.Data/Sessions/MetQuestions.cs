@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Sessions;
 
-/// <summary>Which questions anybody has met, in a quiz or by answering them on their own page.</summary>
+/// <summary>Finds which questions any learner has encountered, in a quiz or by answering them directly.</summary>
 public sealed class MetQuestions
 {
     private readonly IDbContextFactory<InterviewDb> _contexts;
@@ -14,9 +14,8 @@ public sealed class MetQuestions
         _contexts = contexts;
     }
 
-    /// <summary>Those that nobody has met as they read today.</summary>
-    /// <param name="questions">The questions to look at.</param>
-    /// <remarks>The text of every question that was met is kept under its hash, so no answer has to be read.</remarks>
+    /// <summary>Returns the questions whose current version no learner has encountered.</summary>
+    /// <remarks>Every encountered question has a snapshot keyed by hash, so no answers need to be read.</remarks>
     public async Task<IReadOnlyList<Question>> Missing(
         IReadOnlyCollection<Question> questions, CancellationToken cancel = default)
     {

@@ -8,7 +8,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Sessions;
 
-/// <summary>Takes answers to single questions, outside any session.</summary>
+/// <summary>Records answers to standalone questions, outside any session.</summary>
 public sealed class PracticeCards
 {
     private static readonly TimeSpan MaxAnswerAge = TimeSpan.FromDays(30);
@@ -32,7 +32,7 @@ public sealed class PracticeCards
         Guid user, Question question, CardAnswer answer, CancellationToken cancel = default) =>
         RecordAnswer(user, question, answer, offline: null, cancel);
 
-    /// <summary>Commits a try that was given offline. Sent again with the same ID, it still counts once.</summary>
+    /// <summary>Saves a try that was made offline. A retry with the same ID is counted only once.</summary>
     public Task<AnswerResult> AnswerLate(
         Guid user, Question question, CardAnswer answer, OfflineTry offline, CancellationToken cancel = default) =>
         RecordAnswer(user, question, answer, offline, cancel);

@@ -7,15 +7,15 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Sessions;
 
 /// <summary>
-/// Practice sessions that grow: what is asked next is chosen when the last question is settled. Answers and the end go
-/// through <see cref="QuizSessions"/>, as in every session.
+/// Runs adaptive practice sessions, which choose each question once the previous one is finished. Answering and
+/// finishing go through <see cref="QuizSessions"/>, as for any session.
 /// </summary>
 public sealed class PracticeSessions
 {
-    /// <summary>Stands in the place of a quiz's slug.</summary>
+    /// <summary>The quiz slug stored for practice sessions.</summary>
     public const string Slug = "practice";
 
-    /// <summary>The number of hints that a question can give.</summary>
+    /// <summary>The maximum number of hints per question.</summary>
     public const int MaxHints = 2;
 
     private readonly ITransactionRunner _transactions;
@@ -30,9 +30,7 @@ public sealed class PracticeSessions
     }
 
     /// <summary>Starts a session with its first question.</summary>
-    /// <param name="user">Who practises.</param>
-    /// <param name="wishes">What the learner wants of it.</param>
-    /// <param name="asksCertainty">Whether the learner says how sure they are.</param>
+    /// <param name="asksCertainty">Whether the learner rates their confidence in each answer.</param>
     /// <param name="first">The first question.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<Guid> Start(
@@ -64,12 +62,10 @@ public sealed class PracticeSessions
     }
 
     /// <summary>
-    /// Asks a question at the end of a session. False where it cannot be: another tab asked first, the last question is
-    /// still open, or the session is over or not this learner's.
+    /// Appends a question to a session. Returns false if another tab appended first, the last question is still open,
+    /// or the session has ended or belongs to another learner.
     /// </summary>
-    /// <param name="user">Who practises.</param>
     /// <param name="session">The session, as it was when the question was chosen.</param>
-    /// <param name="next">The question.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Ask(Guid user, Session session, ChosenQuestion next, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
@@ -93,18 +89,20 @@ public sealed class PracticeSessions
             return true;
         }, cancel);
 
-    /// <summary>Notes that a hint was given; only the first is free. False where the item takes no more.</summary>
+    /// <summary>Records a hint; only the first is free. Returns false if the item allows no more hints.</summary>
     public Task<bool> Hint(Guid user, Guid session, int place, CancellationToken cancel = default) =>
         _transactions.Run(async db => await QueryOpenItem(db, user, session, place)
             .Where(item => item.Hints < MaxHints)
             .ExecuteUpdateAsync(item => item.SetProperty(it => it.Hints, it => it.Hints + 1)) == 1, cancel);
 
-    /// <summary>Notes that the answer was shown: the item takes no more tries. False where that cannot be.</summary>
-    /// <remarks>Without a try before, the learner did not know it: for the schedule that is a wrong answer.</remarks>
+    /// <summary>
+    /// Records that the answer was revealed, which ends the item's tries. Returns false if not allowed.
+    /// </summary>
+    /// <remarks>Revealing without trying first counts as a wrong answer in the review schedule.</remarks>
     public async Task<bool> Show(Guid user, Guid session, int place, CancellationToken cancel = default) =>
         await _transactions.Run(db => SaveShown(db, user, session, place), cancel) is not null;
 
-    /// <summary>Like <see cref="Show"/>, but updates the caller's copy of the item.</summary>
+    /// <summary>Reveals the answer like <see cref="Show"/>, and returns an updated copy of the item.</summary>
     /// <returns>Null if it was refused or the copy is outdated. Then the session has to be reloaded.</returns>
     public async Task<SessionItem?> Reveal(
         Guid user, Guid session, SessionItem item, CancellationToken cancel = default)
@@ -116,7 +114,9 @@ public sealed class PracticeSessions
         return isCurrent ? item with { IsSettled = true } : null;
     }
 
-    /// <summary>The questions that another device of the learner is at, so that none is reviewed twice.</summary>
+    /// <summary>
+    /// Returns the IDs of questions open in the learner's other sessions, to avoid duplicate reviews.
+    /// </summary>
     public async Task<IReadOnlySet<string>> OpenElsewhere(Guid user, Guid session, CancellationToken cancel = default)
     {
         var recently = _time.GetNow().AddHours(-1);

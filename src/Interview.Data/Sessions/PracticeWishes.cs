@@ -4,18 +4,18 @@ using Interview.Practice.Choosing;
 
 namespace Interview.Data.Sessions;
 
-/// <summary>What a learner wants of a practice session.</summary>
-/// <param name="Wish">What matters most.</param>
-/// <param name="Length">How many questions, from 1 to <see cref="MostQuestions"/>.</param>
+/// <summary>The options for a practice session.</summary>
+/// <param name="Wish">The session's priority when selecting questions.</param>
+/// <param name="Length">The number of questions, from 1 to <see cref="MostQuestions"/>.</param>
 /// <param name="Modules">The slugs of the modules to ask about; empty for all.</param>
 /// <param name="Kinds">The names of the kinds to ask; empty for all.</param>
 public sealed record PracticeWishes(
     Wish Wish, int Length, ImmutableArray<string> Modules, ImmutableArray<string> Kinds)
 {
-    /// <summary>The longest session.</summary>
+    /// <summary>The maximum number of questions in a session.</summary>
     public const int MostQuestions = 100;
 
-    /// <summary>How many questions.</summary>
+    /// <summary>The number of questions.</summary>
     public int Length { get; private init; } = Length is >= 1 and <= MostQuestions
         ? Length
         : throw new ArgumentOutOfRangeException(nameof(Length), Length, "A session must have from 1 to 100 questions.");
@@ -26,7 +26,7 @@ public sealed record PracticeWishes(
     /// <summary>Whether missed questions aren't asked again, because a later session retries them.</summary>
     public bool SkipsRetries { get; init; }
 
-    /// <summary>What the session is called.</summary>
+    /// <summary>The session's title.</summary>
     public string Title { get; init; } = "Practice";
 
     /// <summary>Shortens the session to the number of questions available.</summary>
@@ -34,7 +34,9 @@ public sealed record PracticeWishes(
 
     /// <summary>Counts the questions that a running session will have, not including retries.</summary>
     /// <param name="asked">How many were asked so far.</param>
-    /// <param name="distinct">How many of those differ. Earlier versions counted a repeat as another question.</param>
+    /// <param name="distinct">
+    /// The number of distinct questions asked. Earlier releases counted a repeat as a new question.
+    /// </param>
     internal int CountQuestions(int asked, int distinct) =>
         Questions.IsEmpty ? Length : Math.Min(MostQuestions, Questions.Length + asked - distinct);
 

@@ -9,8 +9,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Sessions;
 
 /// <summary>
-/// Starts sessions, takes answers and gives back what is stored. Every rule (whose session, answered once, time
-/// left) is checked here, in the transaction that writes: a client can send anything at any time.
+/// Starts, reads, and records answers for quiz sessions. Clients are untrusted, so every rule (ownership, duplicate
+/// answers, time limits) is checked in the transaction that writes.
 /// </summary>
 public sealed class QuizSessions
 {
@@ -47,12 +47,14 @@ public sealed class QuizSessions
         Guid user, Quiz quiz, QuizMode mode, bool asksCertainty, CancellationToken cancel = default) =>
         _starter.Start(user, quiz, mode, asksCertainty, cancel);
 
-    /// <summary>Starts a session of the questions that were wrong or not answered; null if there is none, the session
-    /// still runs or is not this learner's.</summary>
+    /// <summary>
+    /// Starts a session that retries a finished session's wrong or unanswered questions. Returns null if there are
+    /// none, or the session is still running or belongs to another learner.
+    /// </summary>
     public Task<Guid?> StartWrongOnes(Guid user, Guid session, CancellationToken cancel = default) =>
         _starter.StartRetry(user, session, cancel);
 
-    /// <summary>A session of this learner, or null.</summary>
+    /// <summary>Returns a learner's session, or null if they have no session with that ID.</summary>
     public async Task<Session?> Find(Guid user, Guid session, CancellationToken cancel = default)
     {
         var found = await _reader.Find(user, session, cancel);
@@ -65,31 +67,35 @@ public sealed class QuizSessions
         return await _reader.Find(user, session, cancel);
     }
 
-    /// <summary>The newest running session of this learner for a quiz, or null.</summary>
+    /// <summary>Returns the ID of a learner's latest running session for a quiz, or null if there's none.</summary>
     public Task<Guid?> FindRunning(Guid user, string quiz, CancellationToken cancel = default) =>
         _reader.FindRunning(user, quiz, cancel);
 
-    /// <summary>The session that this learner answered or started last and that still takes answers, or null.</summary>
+    /// <summary>Returns the running session that a learner most recently answered or started, or null.</summary>
     public Task<HistoryEntry?> LatestRunning(Guid user, CancellationToken cancel = default) =>
         _history.FindLatestRunning(user, cancel);
 
-    /// <summary>Commits an answer, then says so.</summary>
-    /// <param name="submission">What was submitted, unchecked.</param>
+    /// <summary>Validates and commits an answer, and returns the outcome.</summary>
+    /// <param name="submission">The unvalidated submission.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <exception cref="DatabaseUnavailableException">Nothing is saved; the same may be sent again.</exception>
+    /// <exception cref="DatabaseUnavailableException">Nothing was saved; it's safe to retry.</exception>
     public Task<AnswerResult> Answer(Submission submission, CancellationToken cancel = default) =>
         _recorder.Record(submission, cancel);
 
-    /// <summary>Remembers at which item the learner is; false where that cannot be.</summary>
+    /// <summary>Saves the learner's position. Returns false unless the item is in their running session.</summary>
     public Task<bool> MoveTo(Guid user, Guid session, int index, CancellationToken cancel = default) =>
         _transactions.Run(db => MoveTo(db, user, session, index), cancel);
 
-    /// <summary>Marks an item to come back to, or unmarks it; false where that cannot be.</summary>
+    /// <summary>
+    /// Flags or unflags an item for review. Returns false unless it's in the learner's running session.
+    /// </summary>
     public Task<bool> Flag(Guid user, Guid session, int index, bool flagged, CancellationToken cancel = default) =>
         _transactions.Run(db => Flag(db, user, session, index, flagged), cancel);
 
-    /// <summary>Ends a session; what is not answered counts 0. True also where it has ended before, so that it may be
-    /// said twice; false where this learner has no such session.</summary>
+    /// <summary>
+    /// Ends a session, scoring unanswered questions as 0. The call is idempotent, and returns false only if the learner
+    /// has no such session.
+    /// </summary>
     public async Task<bool> Finish(Guid user, Guid session, CancellationToken cancel = default)
     {
         await _heartbeat.ConfirmDeadline(session, cancel);
@@ -102,17 +108,14 @@ public sealed class QuizSessions
         return isFound;
     }
 
-    /// <summary>A page of the learner's runs.</summary>
-    /// <param name="user">Whose runs.</param>
-    /// <param name="filter">Which of them, and in which order.</param>
-    /// <param name="page">The page, from 1.</param>
-    /// <param name="size">Runs a page, from 1 to 100.</param>
+    /// <summary>Returns a page of a learner's session history.</summary>
+    /// <param name="page">The one-based page number.</param>
+    /// <param name="size">The page size, from 1 to 100.</param>
     public Task<HistoryPage> History(
         Guid user, HistoryFilter filter, int page, int size, CancellationToken cancel = default) =>
         _history.LoadPage(user, filter, page, size, cancel);
 
-    /// <summary>The quizzes that the learner has runs of, by slug, each with the title of its newest run.</summary>
-    /// <param name="user">Whose runs.</param>
+    /// <summary>Returns the quizzes that a learner has taken, as a map from slug to the latest run's title.</summary>
     public Task<IReadOnlyDictionary<string, string>> QuizzesTaken(Guid user, CancellationToken cancel = default) =>
         _history.ListQuizzesTaken(user, cancel);
 

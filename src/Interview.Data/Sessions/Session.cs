@@ -2,15 +2,14 @@ using System.Collections.Immutable;
 
 namespace Interview.Data.Sessions;
 
-/// <summary>A run through a quiz, as stored: reload, another tab or another server sees the same.</summary>
+/// <summary>The persisted state of a quiz run, shared across reloads, tabs, and servers.</summary>
 /// <param name="Id">UUIDv7.</param>
 /// <param name="Quiz">The slug of the quiz it was started from.</param>
-/// <param name="Title">The quiz's title at the start, with what sort of run it is ("…, the wrong ones again").</param>
-/// <param name="Mode">How it unfolds.</param>
-/// <param name="AsksCertainty">Whether the learner says how sure they are.</param>
+/// <param name="Title">The quiz's title at the start, with a suffix for the kind of run, such as a retry.</param>
+/// <param name="AsksCertainty">Whether the learner rates their confidence in each answer.</param>
 /// <param name="StartedAt">The server's time of the start, UTC.</param>
 /// <param name="Deadline">The server's time after which no answer counts; null in practice.</param>
-/// <param name="FinishedAt">When it was handed in or its deadline passed; null while it runs.</param>
+/// <param name="FinishedAt">When the session was submitted or expired, or null while it's running.</param>
 /// <param name="Position">The index of the item that the learner was last at.</param>
 /// <param name="Items">The frozen questions in order; in adaptive practice those that were asked so far.</param>
 public sealed record Session(
@@ -25,7 +24,7 @@ public sealed record Session(
     int Position,
     ImmutableArray<SessionItem> Items)
 {
-    /// <summary>What the learner wants of a practice session; null in a quiz.</summary>
+    /// <summary>The practice session's options, or null in a quiz.</summary>
     public PracticeWishes? Wishes { get; init; }
 
     /// <summary>The items that count toward the total and the score. Retries follow them.</summary>
@@ -40,7 +39,7 @@ public sealed record Session(
     /// <summary>The number of questions that were answered or revealed.</summary>
     public int Answered => Questions.Count(item => item.IsAnswered);
 
-    /// <summary>The IDs of the missed questions that have yet to come back. A quiz has no retries.</summary>
+    /// <summary>The IDs of the missed questions still to be retried. A quiz has no retries.</summary>
     public IEnumerable<string> PendingRetries => Wishes is { SkipsRetries: false }
         ? Items.GroupBy(item => item.Question.Id, StringComparer.Ordinal)
             .Where(asked => asked.ToList() is [{ WasMissed: true }])

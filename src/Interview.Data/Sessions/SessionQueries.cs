@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Sessions;
 
-/// <summary>Conditions that more than one query has.</summary>
+/// <summary>Shared query helpers for sessions, items, and attempts.</summary>
 internal static class SessionQueries
 {
     /// <summary>Filters to a learner's sessions that still accept answers. It never returns another user's.</summary>

@@ -9,7 +9,7 @@ namespace Interview.Data.Sessions;
 internal sealed class SessionReader(
     IDbContextFactory<InterviewDb> contexts, QuestionSnapshots questions, TimeProvider time)
 {
-    /// <summary>A session of this learner, or null.</summary>
+    /// <summary>Returns a learner's session, or null if they have no session with that ID.</summary>
     public async Task<Session?> Find(Guid user, Guid session, CancellationToken cancel)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
@@ -45,7 +45,7 @@ internal sealed class SessionReader(
         };
     }
 
-    /// <summary>The newest running session of this learner for a quiz, or null.</summary>
+    /// <summary>Returns the ID of a learner's latest running session for a quiz, or null if there's none.</summary>
     public async Task<Guid?> FindRunning(Guid user, string quiz, CancellationToken cancel)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);

@@ -9,7 +9,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Sessions;
 
-/// <summary>Writes new sessions: what is asked is frozen here.</summary>
+/// <summary>Creates sessions and snapshots their questions.</summary>
 internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSnapshots questions, TimeProvider time)
 {
     private const string RetryTitleSuffix = ", the wrong ones again";
@@ -90,7 +90,7 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
             ? new PlannedQuestion(item.Section, item.SectionTitle, today.Id, today.ContentHash, today)
             : new PlannedQuestion(item.Section, item.SectionTitle, item.QuestionId, item.ContentHash, null);
 
-    /// <summary>Writes a session with what it asks, in order.</summary>
+    /// <summary>Inserts a session and its questions, in order.</summary>
     public static async Task<Guid> Write(InterviewDb db, SessionRow session, List<PlannedQuestion> asked)
     {
         await QuestionSnapshots.SaveAll(db, [.. asked.Select(item => item.ToKeep).OfType<Question>()]);
@@ -128,7 +128,7 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
     public sealed record PlannedQuestion(
         string Section, string SectionTitle, string QuestionId, string ContentHash, Question? ToKeep)
     {
-        /// <summary>The seed that draws its variant and the order of its options; null for any.</summary>
+        /// <summary>The seed for the question's variant and option order, or null for a random seed.</summary>
         public ulong? Seed { get; init; }
     }
 }

@@ -16,12 +16,12 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Sessions;
 
 /// <summary>
-/// Saves answers while they're typed. In an exam, the text in the field is the answer at every moment, so nothing is
-/// left to do when time runs out. In practice, it waits to be checked.
+/// Autosaves typed answers. In an exam, the current text is always the answer, so nothing needs submitting when time
+/// runs out. In practice, it's a draft until the learner checks it.
 /// </summary>
 public sealed class TypedAnswers
 {
-    /// <summary>The longest text, in characters.</summary>
+    /// <summary>The maximum length of a typed answer's draft, in characters.</summary>
     public const int TextMost = 2 * OpenQuestion.MaxLength;
 
     private readonly ITransactionRunner _transactions;
@@ -38,26 +38,29 @@ public sealed class TypedAnswers
         _time = time;
     }
 
-    /// <summary>How long after the deadline text still counts: the page sends it when its clock shows zero.</summary>
+    /// <summary>
+    /// The grace period after the deadline, needed because the page sends its text when its timer hits zero.
+    /// </summary>
     public static TimeSpan Grace { get; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>Whether the answer to a question is typed, not picked.</summary>
+    /// <summary>Determines whether a question is answered by typing instead of by choosing.</summary>
     public static bool AreAskedBy(Question question) => question
         is OpenQuestion or CodeQuestion or NumericQuestion or ClozeQuestion { Words.IsEmpty: true }
         or PredictQuestion { Drill.Choices.IsEmpty: true };
 
     /// <summary>
-    /// Replaces the draft of an item, unless it has changed since the writer saw it. Text that arrives too late is kept
-    /// beside the answer, and counts only if it's written again in time.
+    /// Saves an item's draft, unless it has changed since the client read it. Late text is stored separately from the
+    /// answer, and counts only if it's saved again in time.
     /// </summary>
-    /// <param name="browser">Whose session it is, or in whose browser a candidate's attempt runs.</param>
-    /// <param name="session">The session.</param>
+    /// <param name="browser">
+    /// The session's owner, or the learner ID of the browser running a candidate's attempt.
+    /// </param>
     /// <param name="place">The item's index.</param>
-    /// <param name="draft">The new text, with the number of the one that it replaces.</param>
-    /// <param name="submission">What the item's question has to read for a text.</param>
+    /// <param name="draft">The new text, with the version number of the draft it replaces.</param>
+    /// <param name="submission">Converts draft text to the submission that the question parses.</param>
     /// <param name="receivedAt">When the text first reached a node. Null means now.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>The draft that stands now; null where this person has no such item.</returns>
+    /// <returns>The current draft, or null if the user has no such item or the text is too long.</returns>
     public async Task<Draft?> Write(
         Guid browser,
         Guid session,
@@ -76,12 +79,12 @@ public sealed class TypedAnswers
             cancel);
     }
 
-    /// <summary>Adds to a typed answer of an exam what only its page knows; false where there is none.</summary>
-    /// <param name="user">Whose session it is.</param>
-    /// <param name="session">The session.</param>
+    /// <summary>
+    /// Adds confidence and time spent to a typed exam answer. Returns false if there's no such answer.
+    /// </summary>
     /// <param name="place">The item's index.</param>
-    /// <param name="certainty">How sure the learner is, or null.</param>
-    /// <param name="took">How much longer the question was looked at.</param>
+    /// <param name="certainty">The learner's confidence, if given.</param>
+    /// <param name="took">The additional time spent on the question.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Annotate(
         Guid user, Guid session, int place, Certainty? certainty, TimeSpan took, CancellationToken cancel = default) =>
@@ -103,8 +106,8 @@ public sealed class TypedAnswers
         }, cancel);
 
     /// <summary>
-    /// Text that isn't a valid answer leaves the item unanswered, because the previous text was only half typed.
-    /// Code that has held still counts.
+    /// Saves text as the answer. Invalid text leaves the item unanswered, because the previous text was only partly
+    /// typed. Code that passed a test still counts.
     /// </summary>
     private static async Task SaveAnswer(
         InterviewDb db, SessionRow session, SessionItemRow item, Question question, string text, DateTimeOffset now)

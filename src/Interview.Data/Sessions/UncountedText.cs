@@ -2,16 +2,17 @@ using Interview.Data.Model;
 
 namespace Interview.Data.Sessions;
 
-/// <summary>What was typed for an item of a session, and isn't its answer.</summary>
-/// <param name="Text">The text.</param>
-/// <param name="Late">How long after the end it arrived; null where it came in time, but is no answer.</param>
+/// <summary>Text typed for a session item that doesn't count as its answer.</summary>
+/// <param name="Late">
+/// How long after the end the text arrived, or null if it was on time but not a valid answer.
+/// </param>
 public sealed record UncountedText(string Text, TimeSpan? Late)
 {
-    /// <summary>That of an item, or null.</summary>
+    /// <summary>Returns an item's uncounted text, or null if it has none.</summary>
     internal static UncountedText? Of(SessionItemRow item, bool isAnswered) =>
         Of(item.Draft, item.DraftLateSeconds, isAnswered);
 
-    /// <summary>That of an item's draft, or null.</summary>
+    /// <summary>Returns a draft as uncounted text, or null if it's blank or counted as the answer.</summary>
     internal static UncountedText? Of(string? draft, int? lateSeconds, bool isAnswered) =>
         string.IsNullOrWhiteSpace(draft) || (isAnswered && lateSeconds is null)
             ? null

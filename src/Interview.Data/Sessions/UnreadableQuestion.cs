@@ -17,7 +17,7 @@ internal sealed record UnreadableQuestion : Question
     /// <inheritdoc/>
     public override RichText RightAnswer => UnavailableMessage;
 
-    /// <summary>The stand-in for a question.</summary>
+    /// <summary>Creates a placeholder for an unreadable question.</summary>
     public static UnreadableQuestion Of(string id, string contentHash) => new()
     {
         Id = id,
@@ -40,7 +40,7 @@ internal sealed record UnreadableQuestion : Question
         new(null, "This question can no longer be answered; continue to the next one.");
 
     /// <inheritdoc/>
-    /// <remarks>There is nothing to say to the answer. Its score is the one that was saved with it.</remarks>
+    /// <remarks>No feedback is available. The answer keeps the score that was saved with it.</remarks>
     public override Grade Mark(string response) => new(0, []);
 
     /// <inheritdoc/>

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Startup;
 
-/// <summary>How EF Core talks to each kind of database.</summary>
+/// <summary>Configures EF Core for each database provider.</summary>
 internal static class ContextOptions
 {
     /// <summary>Uses a SQLite file.</summary>
@@ -27,11 +27,12 @@ internal static class ContextOptions
         .UseQueryTrackingBehavior(QueryTrackingBehavior.NoTracking)
 
         .ConfigureWarnings(warnings => warnings
-            // A line for every statement would bury all other news.
+            // Logging every statement would drown out other messages.
             .Log((RelationalEventId.CommandExecuted, LogLevel.Debug))
-            // These are thrown, too, and whoever catches them says what they mean.
+            // These errors are also thrown, and the code that catches them reports them.
             .Log((RelationalEventId.ConnectionError, LogLevel.Debug))
             .Log((CoreEventId.QueryIterationFailed, LogLevel.Debug))
-            // A test holds the model against the migrations; to do so at every start takes as long as all else here.
+            // A test checks the model against the migrations. Checking at startup takes as long as everything else
+            // here.
             .Ignore(RelationalEventId.PendingModelChangesWarning));
 }

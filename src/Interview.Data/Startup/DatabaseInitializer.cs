@@ -9,8 +9,8 @@ namespace Interview.Data.Startup;
 internal abstract class DatabaseInitializer(IDbContextFactory<InterviewDb> contexts, DatabaseUpgrade upgrade)
 {
     /// <summary>Prepares the database.</summary>
-    /// <param name="questions">Gives the questions of stored answers; only called at an upgrade.</param>
-    /// <exception cref="DatabaseUnavailableException">It cannot be opened or brought up to date.</exception>
+    /// <param name="questions">Provides the questions for stored answers. Called only during an upgrade.</param>
+    /// <exception cref="DatabaseUnavailableException">The database can't be opened or migrated.</exception>
     public async Task Run(Func<QuestionSnapshots> questions, CancellationToken cancel)
     {
         try
@@ -42,9 +42,9 @@ internal abstract class DatabaseInitializer(IDbContextFactory<InterviewDb> conte
     }
 
     /// <summary>Throws if the database has migrations that this version doesn't know.</summary>
-    /// <param name="database">Its name for people.</param>
-    /// <param name="applied">The migrations that it has.</param>
-    /// <param name="db">Knows the migrations of this version.</param>
+    /// <param name="database">The database's display name.</param>
+    /// <param name="applied">The applied migrations.</param>
+    /// <param name="db">A context that provides this version's migrations.</param>
     /// <exception cref="DatabaseUnavailableException">A newer version has used it.</exception>
     public static void ThrowIfNewer(string database, IEnumerable<string> applied, InterviewDb db)
     {
@@ -67,16 +67,16 @@ internal abstract class DatabaseInitializer(IDbContextFactory<InterviewDb> conte
         _ => null,
     };
 
-    /// <summary>Opens the connection and makes the database fit for use.</summary>
+    /// <summary>Opens the connection and prepares the database for use.</summary>
     protected abstract Task Open(InterviewDb db, CancellationToken cancel);
 
-    /// <summary>Runs the migrations that a database with data lacks.</summary>
+    /// <summary>Applies pending migrations to an existing database.</summary>
     protected virtual Task Migrate(InterviewDb db, CancellationToken cancel) => db.Database.MigrateAsync(cancel);
 
     /// <summary>Unblocks other processes that are waiting for the database to be migrated.</summary>
     protected virtual Task ReleaseLock(InterviewDb db) => Task.CompletedTask;
 
-    /// <summary>What went wrong and what an operator can do.</summary>
+    /// <summary>Returns a message that describes an error and how an operator can fix it.</summary>
     protected abstract string Explain(Exception reason);
 
     private static string ToSingleLine(string text) => text.ReplaceLineEndings(" ");

@@ -3,14 +3,14 @@ using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Startup;
 
-/// <summary>What surrounds the migrations of a database that has data: a backup before, and a line after.</summary>
+/// <summary>Upgrades an existing database, with a backup before the migrations and a log entry after.</summary>
 internal sealed partial class DatabaseUpgrade(DatabaseOptions options, TimeProvider time, ILogger<DatabaseUpgrade> log)
 {
     /// <summary>Backs the database up, migrates it, and logs it.</summary>
-    /// <param name="from">The last migration that it has.</param>
-    /// <param name="to">The last one that it gets.</param>
-    /// <param name="migrate">Runs those in between.</param>
-    /// <exception cref="DatabaseUnavailableException">There is no backup; the database is as it was.</exception>
+    /// <param name="from">The last migration applied so far.</param>
+    /// <param name="to">The target migration.</param>
+    /// <param name="migrate">Applies the pending migrations.</param>
+    /// <exception cref="DatabaseUnavailableException">The backup failed; the database is unchanged.</exception>
     public async Task Run(string from, string to, Func<Task> migrate, CancellationToken cancel)
     {
         var (before, after) = (StripTimestamp(from), StripTimestamp(to));

@@ -16,9 +16,9 @@ namespace Interview.Data.Startup;
 /// </summary>
 internal static class NumericAnswerRepair
 {
-    /// <summary>In one transaction: a process that is killed leaves it all to the next start.</summary>
-    /// <param name="db">The database, while no other process prepares or uses it.</param>
-    /// <param name="frozen">Gives the questions; not called where there is nothing to do.</param>
+    /// <summary>Repairs the answers in one transaction, so an interrupted repair reruns at the next startup.</summary>
+    /// <param name="db">The database, which no other process may be using.</param>
+    /// <param name="frozen">Provides the question snapshots. Not called if there's nothing to repair.</param>
     public static async Task Repair(InterviewDb db, Func<QuestionSnapshots> frozen, CancellationToken cancel)
     {
         var waiting = db.Contents.Where(content => content.ReaderVersion == 0);
@@ -112,8 +112,8 @@ internal static class NumericAnswerRepair
         .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Reread, misread.Meant.Response), cancel);
 
     /// <summary>
-    /// In practice the last try counts, and a right one would have been the last: it's repeated after those
-    /// that followed it.
+    /// Replaces a misgraded attempt. In practice, the last try counts and a correct try would have been the last, so
+    /// it's also appended after any later tries.
     /// </summary>
     private static async Task Replace(InterviewDb db, MisgradedAnswer misread, CancellationToken cancel)
     {
@@ -133,6 +133,6 @@ internal static class NumericAnswerRepair
         }
     }
 
-    /// <summary>An answer as it was intended, and where it was given.</summary>
+    /// <summary>A corrected attempt and the kind of session it came from.</summary>
     private sealed record MisgradedAnswer(AttemptRow Meant, QuizMode Mode, bool IsCandidates);
 }

@@ -17,7 +17,9 @@ internal sealed class PostgreSqlInitializer(
     public override string ToString() => server.ToString();
 
     /// <summary>Opens the connection, and waits while another node brings the database up to date.</summary>
-    /// <remarks>EF Core's own lock ends with each migration: two nodes would take turns, and run some twice.</remarks>
+    /// <remarks>
+    /// EF Core releases its own lock after each migration, so two nodes could alternate and run some twice.
+    /// </remarks>
     protected override async Task Open(InterviewDb db, CancellationToken cancel)
     {
         db.Database.SetCommandTimeout(TimeSpan.Zero); // a large table takes its time
@@ -25,10 +27,10 @@ internal sealed class PostgreSqlInitializer(
         await db.Database.ExecuteSqlRawAsync("SELECT pg_advisory_lock(hashtext('interview migrations'))", cancel);
     }
 
-    /// <summary>Migrates while other nodes go on serving.</summary>
+    /// <summary>Migrates the database while other nodes keep serving requests.</summary>
     /// <remarks>
-    /// A migration that waits for a table, such as behind a backup, makes every query of it wait, too. So it soon gives
-    /// way, and tries again. Each one is a transaction.
+    /// A migration waiting for a table lock, such as behind a backup, blocks all queries on that table, so it times out
+    /// quickly and retries. Each migration is a transaction.
     /// </remarks>
     protected override async Task Migrate(InterviewDb db, CancellationToken cancel)
     {

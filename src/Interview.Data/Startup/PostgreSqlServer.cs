@@ -2,14 +2,14 @@ using Npgsql;
 
 namespace Interview.Data.Startup;
 
-/// <summary>Where a PostgreSQL database is.</summary>
+/// <summary>The connection details of a PostgreSQL database.</summary>
 /// <param name="Address">Host and port.</param>
 /// <param name="Database">The database's name.</param>
 /// <param name="User">The role's name.</param>
-/// <param name="ConnectionString">How to reach it: holds the password, so it is never shown.</param>
+/// <param name="ConnectionString">The connection string. It contains the password, so it's never displayed.</param>
 internal sealed record PostgreSqlServer(string Address, string Database, string User, string ConnectionString)
 {
-    /// <summary>What to do where connections lose their locks and hear no notices.</summary>
+    /// <summary>Advice for operators when connections lose their locks or receive no notifications.</summary>
     public const string PoolerAdvice =
         "If a pooler such as PgBouncer is in between, use its session mode, or connect to PostgreSQL directly.";
 
@@ -21,11 +21,11 @@ internal sealed record PostgreSqlServer(string Address, string Database, string 
 
     private const int UnpooledTimeoutSeconds = 5;
 
-    /// <summary>How many connections one node can hold.</summary>
+    /// <summary>The maximum number of connections per node.</summary>
     public int MaxConnections => new NpgsqlConnectionStringBuilder(ConnectionString).MaxPoolSize + UnpooledConnections;
 
-    /// <summary>Reads a connection string.</summary>
-    /// <exception cref="DatabaseUnavailableException">It cannot be read, or names no host.</exception>
+    /// <summary>Parses a connection string.</summary>
+    /// <exception cref="DatabaseUnavailableException">The connection string is invalid or has no host.</exception>
     public static PostgreSqlServer Of(string connectionString)
     {
         try

@@ -2,15 +2,14 @@ using Microsoft.Data.Sqlite;
 
 namespace Interview.Data.Startup;
 
-/// <summary>Where a SQLite database is.</summary>
+/// <summary>The path and connection string of a SQLite database.</summary>
 /// <param name="Path">The file, or a name such as <c>:memory:</c>.</param>
-/// <param name="ConnectionString">How to open it.</param>
 internal sealed record SqliteFile(string Path, string ConnectionString)
 {
     private const string InMemory = ":memory:";
 
-    /// <summary>Reads the connection string; a relative path starts at the folder of the options.</summary>
-    /// <exception cref="DatabaseUnavailableException">It cannot be read, or names no file.</exception>
+    /// <summary>Parses the connection string, resolving a relative path against the configured folder.</summary>
+    /// <exception cref="DatabaseUnavailableException">The connection string is invalid or has no file.</exception>
     public static SqliteFile Of(DatabaseOptions options)
     {
         try

@@ -33,8 +33,8 @@ internal sealed class SqliteInitializer(
         await db.Database.OpenConnectionAsync(cancel);
         await db.Database.ExecuteSqlRawAsync("PRAGMA journal_mode = WAL", cancel);
 
-        // EF Core marks a running migration in this table and waits for the mark to vanish; a killed process leaves it
-        // behind. One app owns the file, so a mark that is there now is such a leftover.
+        // EF Core stores its migration lock in this table and waits for its release, but a killed process leaves it
+        // behind. Only one app owns the file, so any lock found now is stale.
         await db.Database.ExecuteSqlRawAsync("DROP TABLE IF EXISTS \"__EFMigrationsLock\"", cancel);
     }
 

@@ -9,10 +9,11 @@ internal static class SqliteLockProbe
     private const int Busy = 5;
     private const int Locked = 6;
 
-    /// <summary>True while the app runs, unless it has not written yet and not read for minutes.</summary>
-    /// <remarks>
-    /// A file leaves the write-ahead log only for one that has it alone. The app turns the log on again when it starts.
-    /// </remarks>
+    /// <summary>
+    /// Determines whether the database is open elsewhere. It can miss a running app that has never written and hasn't
+    /// read for minutes.
+    /// </summary>
+    /// <remarks>Leaving WAL mode requires exclusive access. The app turns WAL back on at startup.</remarks>
     public static bool IsInUse(SqliteFile file)
     {
         var alone = new SqliteConnectionStringBuilder(file.ConnectionString)
@@ -32,7 +33,7 @@ internal static class SqliteLockProbe
         }
         catch (SqliteException reason)
         {
-            // A file that is missing or damaged is in nobody's use.
+            // A missing or corrupt file isn't in use.
             return reason.SqliteErrorCode is Busy or Locked;
         }
     }

@@ -8,11 +8,11 @@ namespace Interview.Data.Startup;
 /// </summary>
 internal sealed class SqlitePragmaInterceptor : DbConnectionInterceptor
 {
-    // The log may grow to 40 MB (10,000 pages) before it moves into the file: fewer and larger moves, shorter waits.
+    // Let the WAL grow to 40 MB (10,000 pages): fewer, larger checkpoints mean shorter waits.
     private const string Pragmas =
         "PRAGMA synchronous = FULL; PRAGMA busy_timeout = 5000; PRAGMA wal_autocheckpoint = 10000;";
 
-    /// <summary>The only one: EF Core builds its services once for each set of interceptors.</summary>
+    /// <summary>The shared instance, because EF Core builds its services once per set of interceptors.</summary>
     public static readonly SqlitePragmaInterceptor Instance = new();
 
     /// <inheritdoc/>

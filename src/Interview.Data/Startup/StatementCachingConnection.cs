@@ -13,7 +13,7 @@ internal sealed class StatementCachingConnection(string connectionString) : Sqli
     private readonly Dictionary<string, SqliteCommand> _idle = new(StringComparer.Ordinal);
 
     /// <inheritdoc/>
-    /// <remarks>Transactions and savepoints begin and end with such commands, too.</remarks>
+    /// <remarks>Transaction and savepoint statements also use these commands.</remarks>
     public override SqliteCommand CreateCommand() =>
         new CachedCommand(this) { Transaction = Transaction, CommandTimeout = DefaultTimeout };
 

@@ -1,6 +1,6 @@
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>What candidates may use.</summary>
+/// <summary>The resources that candidates may use during an assessment.</summary>
 public enum AllowedHelp
 {
     /// <summary>Nothing, as at a whiteboard.</summary>

@@ -25,9 +25,11 @@ public sealed class AssessmentLinks
         _time = time;
     }
 
-    /// <summary>What a link offers; null where it does not work. Nothing changes by opening it.</summary>
+    /// <summary>
+    /// Returns the assessment details for a link, or null if it's invalid. Doesn't start the attempt.
+    /// </summary>
     /// <param name="key">The secret part of the link.</param>
-    /// <param name="browser">The learner who opens it, or null before there is one.</param>
+    /// <param name="browser">The browser's learner ID, or null if no learner exists yet.</param>
     public async Task<AssessmentOffer?> Open(string key, Guid? browser, CancellationToken cancel = default)
     {
         var (hash, now) = (LinkKey.Hash(key), _time.GetNow());
@@ -67,8 +69,8 @@ public sealed class AssessmentLinks
     }
 
     /// <summary>
-    /// Gives a person who came by the public link a link of their own. Signing up again with the same address, in the
-    /// same browser, replaces that link.
+    /// Issues a personal link to someone who signs up through the public link. Signing up again with the same email in
+    /// the same browser replaces that link.
     /// </summary>
     /// <returns>The secret part of the new link.</returns>
     public Task<InvitationResult<string>> Enroll(
@@ -110,7 +112,9 @@ public sealed class AssessmentLinks
             _ => AttemptState.Elsewhere,
         };
 
-    /// <summary>Allows an address to sign up twice, because a refusal would tell anyone who has applied.</summary>
+    /// <summary>
+    /// Issues a link. An email address can sign up twice, because a refusal would reveal who has applied.
+    /// </summary>
     private static async Task<InvitationResult<string>> IssueLink(
         InterviewDb db, AssessmentRow assessment, int number, NewCandidate person, Guid browser, DateTimeOffset now)
     {

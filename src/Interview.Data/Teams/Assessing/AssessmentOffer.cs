@@ -2,23 +2,21 @@ using Interview.Data.Teams.Reports;
 
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>What somebody reads who opens the link to an assessment.</summary>
-/// <param name="Candidate">The candidate's id; null for the link that anybody can use.</param>
+/// <summary>The details shown to a candidate who opens an assessment link.</summary>
+/// <param name="Candidate">The candidate's ID, or null for the public link.</param>
 /// <param name="Organization">The name of the organization.</param>
-/// <param name="Terms">What the candidate agrees to.</param>
-/// <param name="Minutes">The time limit, with the extra time that this person has.</param>
-/// <param name="Questions">How many questions there are.</param>
-/// <param name="State">How far the attempt is.</param>
+/// <param name="Minutes">The time limit, including this candidate's extra time.</param>
+/// <param name="Questions">The number of questions.</param>
 public sealed record AssessmentOffer(
     Guid? Candidate, string Organization, AssessmentTerms Terms, int Minutes, int Questions, AttemptState State)
 {
-    /// <summary>Whose invitation it is. Null for the public link, and after they deleted their data.</summary>
+    /// <summary>The invitee, or null for the public link or if they deleted their data.</summary>
     public NewCandidate? Person { get; init; }
 
     /// <summary>The time that the candidate gets if they continue, or null unless the attempt is reopened.</summary>
     public int? ReopenedMinutes { get; init; }
 
-    /// <summary>When the candidate has to start by.</summary>
+    /// <summary>The deadline to start the assessment.</summary>
     public DateTimeOffset Deadline { get; init; }
 
     /// <summary>The kinds of question that the candidate may get.</summary>
@@ -27,34 +25,32 @@ public sealed record AssessmentOffer(
     /// <summary>When the candidate asked the organization to delete their data, or null.</summary>
     public DateTimeOffset? DeletionAskedAt { get; init; }
 
-    /// <summary>What the organization has told the candidate about its decision, or null.</summary>
+    /// <summary>The decision message sent to the candidate, if any.</summary>
     public ToldDecision? Decision { get; init; }
 }
 
-/// <summary>A decision as its candidate reads it.</summary>
-/// <param name="Message">The team's words.</param>
-/// <param name="SentAt">When it sent them.</param>
+/// <summary>A team's decision message, as sent to the candidate.</summary>
 public sealed record ToldDecision(string Message, DateTimeOffset SentAt);
 
-/// <summary>How far an attempt at an assessment is.</summary>
+/// <summary>The status of an assessment attempt, as seen from one browser.</summary>
 public enum AttemptState
 {
-    /// <summary>It can be started.</summary>
+    /// <summary>The attempt can be started.</summary>
     Ready,
 
-    /// <summary>It can't be started at this time: the terms say when.</summary>
+    /// <summary>The assessment isn't open yet, or the deadline to start has passed.</summary>
     Shut,
 
-    /// <summary>It is running in this browser.</summary>
+    /// <summary>The attempt is running in this browser.</summary>
     Here,
 
-    /// <summary>It is running in another browser, and can be moved to this one.</summary>
+    /// <summary>The attempt is running in another browser, and can be moved to this one.</summary>
     Elsewhere,
 
-    /// <summary>It was submitted, or its time is up.</summary>
+    /// <summary>The attempt was submitted or ran out of time.</summary>
     Over,
 
-    /// <summary>It was over, and the team lets the candidate continue.</summary>
+    /// <summary>The attempt ended, but the team has allowed the candidate to continue.</summary>
     Reopened,
 
     /// <summary>The candidate deleted their data on this site, so it can't be started or continued.</summary>
@@ -63,7 +59,6 @@ public enum AttemptState
 
 /// <summary>A running attempt: its answers go through <see cref="Sessions.QuizSessions"/>.</summary>
 /// <param name="Learner">The learner to whom the answers belong.</param>
-/// <param name="Session">The session.</param>
 public sealed record Seat(Guid Learner, Guid Session);
 
 /// <summary>The clock of an attempt.</summary>

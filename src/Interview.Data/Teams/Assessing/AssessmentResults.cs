@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>What candidates see after their attempt: as much as the terms say.</summary>
+/// <summary>Builds the results that candidates see after an attempt, as limited by the assessment's terms.</summary>
 public sealed class AssessmentResults
 {
     private readonly IDbContextFactory<InterviewDb> _contexts;
@@ -18,10 +18,10 @@ public sealed class AssessmentResults
         (_contexts, _time, _papers) = (contexts, time, papers);
     }
 
-    /// <summary>The result of an attempt that was taken in this browser; null before its end.</summary>
+    /// <summary>Returns the result of an attempt taken in this browser, or null if it hasn't ended.</summary>
     /// <remarks>
-    /// A question is shown once no candidate of the organization can get it or has it open. A reserved one never is,
-    /// because other teams ask it, too.
+    /// A question is shown only once none of the organization's candidates can get it or has it open. Reserved
+    /// questions are never shown, because other teams also use them.
     /// </remarks>
     public async Task<AssessmentResult?> Find(Guid browser, Guid candidate, CancellationToken cancel = default)
     {
@@ -41,7 +41,7 @@ public sealed class AssessmentResults
             return null;
         }
 
-        // Who could see a score while typed text still counts could try answers until one fits.
+        // Hide the score while typed text still counts, or a candidate could try answers until one is right.
         var run = await db.Sessions.SingleAsync(sessionRow => sessionRow.Id == session, cancel);
         var terms = run.TakesText(now) ? assessment.Terms with { Shows = CandidateView.Nothing } : assessment.Terms;
         var isTold = terms.Shows != CandidateView.Nothing && paper.Items.All(item => item.Score is not null);
@@ -65,9 +65,7 @@ public sealed class AssessmentResults
         return result with { Items = shown, Withheld = unreserved.Length - shown.Length };
     }
 
-    /// <summary>
-    /// The possible questions of assessments that can still be started or that a candidate is taking.
-    /// </summary>
+    /// <summary>Lists the IDs of all questions in assessments that can still be started or are being taken.</summary>
     internal static async Task<HashSet<string>> ListQuestionsInUse(
         InterviewDb db, Guid organization, DateTimeOffset now, CancellationToken cancel)
     {

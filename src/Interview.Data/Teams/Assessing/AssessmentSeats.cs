@@ -7,7 +7,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>The attempts of candidates. One is bound to the browser in which it was started, or moved last.</summary>
+/// <summary>Starts and resumes candidates' attempts. Each is bound to the browser that last claimed it.</summary>
 public sealed class AssessmentSeats
 {
     private const int MaxEvidenceEntries = 2000;
@@ -51,7 +51,7 @@ public sealed class AssessmentSeats
             return InvitationOutcome.NotFound;
         }
 
-        // Drawn before the transaction, because all others wait while one writes.
+        // Draw before the transaction, because a write blocks other writers.
         var asked = await _questions.Draw(reader, assessment, cancel);
         return await _transactions.Run(async db =>
         {
@@ -77,7 +77,7 @@ public sealed class AssessmentSeats
         return result.Map(invitation => invitation.Row.Id);
     }
 
-    /// <summary>The attempt that runs in this browser, or null.</summary>
+    /// <summary>Returns a candidate's attempt if it's running in this browser; otherwise, null.</summary>
     public async Task<Seat?> Find(Guid browser, Guid candidate, CancellationToken cancel = default)
     {
         var now = _time.GetNow();
@@ -111,10 +111,10 @@ public sealed class AssessmentSeats
         return deadline == known?.Deadline ? known : new(deadline, await changes.FirstOrDefaultAsync(cancel));
     }
 
-    /// <summary>Records evidence, where the terms say so and the attempt runs in this browser.</summary>
-    /// <param name="browser">Whose browser it is.</param>
-    /// <param name="candidate">The candidate.</param>
-    /// <param name="kind">What happened.</param>
+    /// <summary>
+    /// Records a focus or paste event, if the terms allow it and the attempt is running in this browser.
+    /// </summary>
+    /// <param name="browser">The browser's learner ID.</param>
     /// <param name="size">How many characters were pasted; 0 for anything else.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Note(

@@ -3,16 +3,16 @@ using Interview.Data.Teams.Sets;
 
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>What a candidate agrees to.</summary>
+/// <summary>An assessment's schedule, rules, and other terms that candidates agree to.</summary>
 public sealed record AssessmentTerms
 {
-    /// <summary>The longest name or address of the contact, in characters.</summary>
+    /// <summary>The maximum length of the contact's name or email address, in characters.</summary>
     public const int ContactMost = 200;
 
-    /// <summary>The longest <see cref="Welcome"/>, in characters.</summary>
+    /// <summary>The maximum length of <see cref="Welcome"/>, in characters.</summary>
     public const int WelcomeMost = 500;
 
-    /// <summary>The longest <see cref="EmailText"/>, in characters.</summary>
+    /// <summary>The maximum length of <see cref="EmailText"/>, in characters.</summary>
     public const int EmailTextMost = 4000;
 
     /// <summary>The maximum <see cref="DaysToStart"/>.</summary>
@@ -21,13 +21,13 @@ public sealed record AssessmentTerms
     /// <summary>The extra time that a team can offer, in percent of the time limit.</summary>
     public static readonly ImmutableArray<int> ExtraPercents = [25, 50, 100];
 
-    /// <summary>What it's for, such as the role.</summary>
+    /// <summary>The assessment's title, such as the job role.</summary>
     public required string Title { get; init; }
 
-    /// <summary>From when on one can start.</summary>
+    /// <summary>The earliest time that candidates can start.</summary>
     public required DateTimeOffset OpensAt { get; init; }
 
-    /// <summary>Until when one can start; whoever has started keeps their whole time.</summary>
+    /// <summary>The latest time that candidates can start. Anyone who has started gets their full time.</summary>
     public required DateTimeOffset ClosesAt { get; init; }
 
     /// <summary>How many days each candidate has to start. Null for as long as the assessment is open.</summary>
@@ -42,44 +42,46 @@ public sealed record AssessmentTerms
     /// <summary>When names and answers are deleted; anonymous statistics stay.</summary>
     public required DateTimeOffset KeepUntil { get; init; }
 
-    /// <summary>What candidates see afterwards.</summary>
+    /// <summary>The level of results that candidates see after their attempt.</summary>
     public CandidateView Shows { get; init; }
 
-    /// <summary>Whether the team learns when a candidate leaves the page.</summary>
+    /// <summary>Whether to record when a candidate leaves the page.</summary>
     public bool RecordsFocus { get; init; }
 
-    /// <summary>Whether the team learns how much text a candidate pastes.</summary>
+    /// <summary>Whether to record how much text a candidate pastes.</summary>
     public bool RecordsPastes { get; init; }
 
-    /// <summary>What candidates may use; null where the team doesn't say.</summary>
+    /// <summary>The resources that candidates may use, or null if unspecified.</summary>
     public AllowedHelp? Help { get; init; }
 
-    /// <summary>Who answers the questions of candidates; may be empty.</summary>
+    /// <summary>The name of the contact for candidates' questions; may be empty.</summary>
     public string ContactName { get; init; } = "";
 
-    /// <summary>Their address; may be empty.</summary>
+    /// <summary>The contact's email address; may be empty.</summary>
     public string ContactEmail { get; init; } = "";
 
     /// <summary>A sentence from the team, for the first page and the invitation; may be empty.</summary>
     public string Welcome { get; init; } = "";
 
-    /// <summary>The invitation in the team's own words; empty for the one that follows from these terms.</summary>
+    /// <summary>Custom text for the invitation email, or empty to generate it from these terms.</summary>
     public string EmailText { get; init; } = "";
 
-    /// <summary>How much extra time candidates can choose themselves, in percent of the time limit.</summary>
+    /// <summary>The maximum extra time that candidates can choose, as a percentage of the time limit.</summary>
     public int ExtraPercentMost { get; init; }
 
-    /// <summary>Whether those who haven't started get one email, two days before the last start.</summary>
+    /// <summary>Whether candidates who haven't started get a reminder two days before their deadline.</summary>
     public bool Reminds { get; init; }
 
     /// <summary>Whether the survey on race and gender is turned off.</summary>
     public bool SkipsDemographicSurvey { get; init; }
 
-    /// <summary>The deadline for a new invitation, or null if invitations don't have their own.</summary>
+    /// <summary>Returns a new invitation's deadline, or null if invitations don't have their own.</summary>
     public DateTimeOffset? ComputeDeadline(DateTimeOffset now) =>
         DaysToStart is { } days ? (now < OpensAt ? OpensAt : now).AddDays(days) : null;
 
-    /// <summary>The deadline after a new link: the days start over, unless the invitation has longer anyway.</summary>
+    /// <summary>
+    /// Returns a reissued link's deadline: the days to start reset, unless the old deadline is later.
+    /// </summary>
     public DateTimeOffset? RenewDeadline(DateTimeOffset? deadline, DateTimeOffset now) =>
         deadline <= (ComputeDeadline(now) ?? now) || deadline <= OpensAt ? ComputeDeadline(now) : deadline;
 
@@ -90,14 +92,14 @@ public sealed record AssessmentTerms
     /// <summary>The earlier of an invitation's own deadline and the assessment's closing time.</summary>
     public DateTimeOffset ClampDeadline(DateTimeOffset? deadline) => deadline < ClosesAt ? deadline.Value : ClosesAt;
 
-    /// <summary>A share of the time limit, rounded up to whole minutes.</summary>
+    /// <summary>Returns a percentage of the time limit, rounded up to whole minutes.</summary>
     public int MinutesOf(int percent) => ((Minutes * percent) + 99) / 100;
 
-    /// <summary>The extra time that candidates can choose from, in minutes.</summary>
+    /// <summary>Lists the amounts of extra time that candidates can choose from, in minutes.</summary>
     public IEnumerable<int> ExtraChoices() =>
         ExtraPercents.Where(percent => percent <= ExtraPercentMost).Select(MinutesOf).Distinct();
 
-    /// <summary>Whether the terms make sense together.</summary>
+    /// <summary>Whether the terms are valid and consistent.</summary>
     internal bool AreGood => EmailedNames.IsPlain(Title)
         && Title.Length <= QuestionSets.TitleMost
         && OpensAt < ClosesAt

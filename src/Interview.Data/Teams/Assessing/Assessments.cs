@@ -5,10 +5,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>What organizations ask candidates, and on which terms.</summary>
+/// <summary>Creates, lists, and updates an organization's assessments.</summary>
 public sealed class Assessments
 {
-    /// <summary>The most candidates that a public link can bring.</summary>
+    /// <summary>The maximum number of candidates who can join through a public link.</summary>
     public const int OpenMost = 10_000;
 
     private readonly TeamAuthorizer _authorizer;
@@ -20,7 +20,10 @@ public sealed class Assessments
         _sets = sets;
     }
 
-    /// <summary>Sets up an assessment with a published version; null where there is none, or for bad terms.</summary>
+    /// <summary>
+    /// Creates an assessment from a published set version. Returns null if the version doesn't exist or the terms are
+    /// invalid.
+    /// </summary>
     public Task<Guid?> Create(
         Guid user,
         Guid organization,
@@ -38,17 +41,17 @@ public sealed class Assessments
         return await _authorizer.Write(user, organization, TeamRight.Curate, work => Add(work, _sets, first), cancel);
     }
 
-    /// <summary>The assessments of an organization, the newest first.</summary>
+    /// <summary>Lists an organization's assessments, newest first.</summary>
     public Task<IReadOnlyList<Assessment>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<Assessment>>(user, organization, TeamRight.Read, async work =>
             await SelectAssessments(work.Db, work.QueryAssessments().OrderByDescending(row => row.Id))
                 .ToListAsync(cancel), cancel);
 
-    /// <summary>A page of the assessments of an organization, the oldest first.</summary>
-    /// <param name="user">Who reads.</param>
-    /// <param name="organization">The organization.</param>
-    /// <param name="after">The last assessment on the page before, or an empty id.</param>
-    /// <param name="size">How many at most.</param>
+    /// <summary>Returns a page of an organization's assessments, oldest first.</summary>
+    /// <param name="after">
+    /// The ID of the last assessment on the previous page, or an empty ID for the first page.
+    /// </param>
+    /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<Assessment>?> Page(
         Guid user, Guid organization, Guid after, int size, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<Assessment>>(user, organization, TeamRight.Read, async work =>
@@ -56,7 +59,7 @@ public sealed class Assessments
                 .Where(row => row.Id > after).OrderBy(row => row.Id).Take(size))
                 .ToListAsync(cancel), cancel);
 
-    /// <summary>An assessment.</summary>
+    /// <summary>Returns an assessment, or null if it doesn't exist or the user can't access it.</summary>
     public Task<Assessment?> Find(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(
@@ -66,7 +69,10 @@ public sealed class Assessments
             work => SelectAssessments(work.Db, work.QueryAssessment(assessment)).SingleOrDefaultAsync(cancel),
             cancel);
 
-    /// <summary>Changes the terms. Once somebody has started, the time and what is recorded stay.</summary>
+    /// <summary>
+    /// Updates an assessment's terms. Once a candidate has started, the time limit, allowed help, and recording
+    /// settings can't change.
+    /// </summary>
     public Task<bool> Change(
         Guid user, Guid organization, Guid assessment, AssessmentTerms terms, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
@@ -96,13 +102,12 @@ public sealed class Assessments
             return true;
         }, cancel);
 
-    /// <summary>Makes a link by which anybody can take part, in the place of an earlier one.</summary>
-    /// <param name="user">Who makes it.</param>
-    /// <param name="organization">Whose assessment it is.</param>
-    /// <param name="assessment">The assessment.</param>
-    /// <param name="most">How many candidates it can bring, from 1 to <see cref="OpenMost"/>.</param>
+    /// <summary>
+    /// Creates a public link that anyone can use to take the assessment, replacing any previous link.
+    /// </summary>
+    /// <param name="most">The candidate limit, from 1 to <see cref="OpenMost"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>The secret part of the link, which is told only here.</returns>
+    /// <returns>The link's secret key, which is returned only once.</returns>
     public Task<string?> OpenToAll(
         Guid user, Guid organization, Guid assessment, int most, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
@@ -112,13 +117,13 @@ public sealed class Assessments
             return isOpen ? key : null;
         }, cancel);
 
-    /// <summary>Ends the link by which anybody can take part; whoever has used it keeps their own.</summary>
+    /// <summary>Revokes the public link. Candidates who already signed up keep their personal links.</summary>
     public Task<bool> CloseToAll(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Write(
             user, organization, TeamRight.Curate, work => SetLink(work, assessment, hash: null, most: 0), cancel);
 
-    /// <summary>Publishes a set if necessary, and sets up its assessment in the transaction of a member.</summary>
+    /// <summary>Publishes a set if necessary, and creates its assessment in the caller's transaction.</summary>
     internal static async Task<Guid?> Add(TeamContext work, QuestionSets sets, FirstAssessment first)
     {
         await work.Lock();
@@ -131,7 +136,7 @@ public sealed class Assessments
         return version is null ? null : await Add(work, set, version.Value, first.Terms);
     }
 
-    /// <summary>Sets up an assessment in the transaction of a member.</summary>
+    /// <summary>Creates an assessment in the caller's transaction.</summary>
     internal static async Task<Guid?> Add(TeamContext work, Guid set, int version, AssessmentTerms terms)
     {
         if (!terms.AreGood || await QuestionSets.FindVersion(work, set, version, CancellationToken.None) is null)

@@ -7,7 +7,7 @@ namespace Interview.Data.Teams.Assessing;
 /// <summary>Publishes the end of an attempt. It ignores sessions that don't belong to a candidate.</summary>
 internal static class AttemptCompletion
 {
-    /// <summary>Publishes the end, once.</summary>
+    /// <summary>Publishes the end of an attempt, at most once.</summary>
     /// <returns>False while code awaits its verdict, because the event must not precede the result.</returns>
     public static async Task<bool> TryPublish(InterviewDb db, Guid session, DateTimeOffset now)
     {
@@ -22,7 +22,10 @@ internal static class AttemptCompletion
         return true;
     }
 
-    /// <summary>Call it after saving an answer: another node may have published the result without it.</summary>
+    /// <summary>
+    /// Schedules an ended attempt to be republished. Call it after saving an answer, because another node may have
+    /// published the result without it.
+    /// </summary>
     public static async Task RepeatIfEnded(InterviewDb db, SessionRow session, DateTimeOffset now)
     {
         if (session.EndedAt(now) is not null)

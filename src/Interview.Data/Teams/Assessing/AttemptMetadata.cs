@@ -5,12 +5,11 @@ using Interview.Data.Teams.Reports;
 namespace Interview.Data.Teams.Assessing;
 
 /// <summary>The stored data of a finished attempt, excluding its answers.</summary>
-/// <param name="Session">The session.</param>
 /// <param name="Deadline">The end of its time limit.</param>
-/// <param name="Candidate">Who took it; null once they're deleted.</param>
+/// <param name="Candidate">The candidate, or null if deleted.</param>
 /// <param name="Took">How long it took.</param>
-/// <param name="RanOutOfTime">Whether the clock ended it.</param>
-/// <param name="Reviews">The marks of each reviewer; none for one who has only read the answers.</param>
+/// <param name="RanOutOfTime">Whether the attempt ended because time ran out.</param>
+/// <param name="Reviews">Each reviewer's grades; empty for a reviewer who has only read the answers.</param>
 internal sealed record AttemptMetadata(
     Guid Session,
     DateTimeOffset? Deadline,

@@ -3,16 +3,15 @@ using Interview.Data.Emails;
 
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>Somebody who is invited, as those see them who invite.</summary>
-/// <param name="Id">Their id.</param>
-/// <param name="Number">Their number, from 1.</param>
-/// <param name="Name">Their name; null where they have deleted their data.</param>
-/// <param name="Email">Their address; null as above.</param>
-/// <param name="ExtraMinutes">How much longer they have than others.</param>
-/// <param name="IsWithdrawn">Whether their link works no more.</param>
+/// <summary>An invited candidate, as shown to the members who manage invitations.</summary>
+/// <param name="Number">The one-based candidate number.</param>
+/// <param name="Name">The name, or null if the candidate deleted their data.</param>
+/// <param name="Email">The email address, or null if the candidate deleted their data.</param>
+/// <param name="ExtraMinutes">The extra time added to the time limit.</param>
+/// <param name="IsWithdrawn">Whether the candidate's link was revoked.</param>
 /// <param name="StartedAt">When they started, or null.</param>
 /// <param name="EndedAt">When they submitted or their time was up, or null.</param>
-/// <param name="EmailState">What has become of the email with their link; null where none was wanted.</param>
+/// <param name="EmailState">The invitation email's delivery status, or null if no email was requested.</param>
 public sealed record Candidate(
     Guid Id,
     int Number,
@@ -24,22 +23,22 @@ public sealed record Candidate(
     DateTimeOffset? EndedAt,
     EmailState? EmailState = null)
 {
-    /// <summary>Where their invitation is in its life cycle.</summary>
+    /// <summary>The invitation's lifecycle status.</summary>
     public InvitationStatus Status { get; init; }
 
-    /// <summary>When they have to start by.</summary>
+    /// <summary>The deadline to start the assessment.</summary>
     public DateTimeOffset Deadline { get; init; }
 
-    /// <summary>When their time runs out, or null before the start.</summary>
+    /// <summary>When the attempt's time runs out, or null before the start.</summary>
     public DateTimeOffset? AttemptDeadline { get; init; }
 
     /// <summary>The time that they get if they continue, or null unless the attempt is reopened.</summary>
     public int? ReopenedMinutes { get; init; }
 
-    /// <summary>Whether it's a colleague who tries the questions.</summary>
+    /// <summary>Whether this is a colleague trying out the questions.</summary>
     public bool IsColleague { get; init; }
 
-    /// <summary>The id that the team's own system has for them, or null.</summary>
+    /// <summary>The candidate's ID in the team's own system, if any.</summary>
     public string? ExternalId { get; init; }
 
     /// <summary>The details for an invitation email with a new link.</summary>
@@ -48,12 +47,13 @@ public sealed record Candidate(
 }
 
 /// <summary>A page of the invitations that aren't in an assessment's ranking.</summary>
-/// <param name="Candidates">Those on the page.</param>
-/// <param name="Page">Its number, from 1.</param>
-/// <param name="Found">How many are on all pages together.</param>
-/// <param name="Invited">How many there are without the search.</param>
-/// <param name="Missed">How many of all haven't started, and got no email although one was wanted.</param>
-/// <param name="FirstMissed">The addresses of the first few of those.</param>
+/// <param name="Page">The one-based page number.</param>
+/// <param name="Found">The number of search results across all pages.</param>
+/// <param name="Invited">The total number, ignoring the search.</param>
+/// <param name="Missed">
+/// The number of candidates who haven't started and whose invitation email wasn't delivered.
+/// </param>
+/// <param name="FirstMissed">The first few email addresses with an undelivered invitation.</param>
 public sealed record CandidateList(
     IReadOnlyList<Candidate> Candidates,
     int Page,
@@ -62,30 +62,28 @@ public sealed record CandidateList(
     int Missed,
     IReadOnlyList<string> FirstMissed);
 
-/// <summary>Somebody to invite.</summary>
-/// <param name="Name">Their name.</param>
-/// <param name="Email">Their address.</param>
-/// <param name="ExtraMinutes">How much longer they have than others.</param>
+/// <summary>A person to invite to an assessment.</summary>
+/// <param name="ExtraMinutes">The extra time added to the time limit.</param>
 public sealed record NewCandidate(string Name, string Email, int ExtraMinutes = 0)
 {
-    /// <summary>The longest <see cref="ExternalId"/>, in characters.</summary>
+    /// <summary>The maximum length of <see cref="ExternalId"/>, in characters.</summary>
     public const int ExternalIdMost = 200;
 
-    /// <summary>The id that the team's own system has for them, or null.</summary>
-    /// <remarks>Without one, a repeated request has the same hash as in earlier versions.</remarks>
+    /// <summary>The candidate's ID in the team's own system, if any.</summary>
+    /// <remarks>Omitted when null, so that a retried request has the same hash as in earlier releases.</remarks>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ExternalId { get; init; }
 
-    /// <summary>When they have to start by, or null for the assessment's default.</summary>
+    /// <summary>The deadline to start, or null for the assessment's default.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? Deadline { get; init; }
 
-    /// <summary>Whether a text, or none, can be such an id.</summary>
+    /// <summary>Determines whether a value is a valid external ID. Null is valid.</summary>
     public static bool IsExternalId(string? id) =>
         id is null || (id.Length <= ExternalIdMost && !id.Any(char.IsControl));
 }
 
-/// <summary>The link of a candidate.</summary>
+/// <summary>A candidate's personal invitation link.</summary>
 /// <param name="Candidate">The candidate's id.</param>
-/// <param name="Key">The secret part of the link, which is told only here.</param>
+/// <param name="Key">The link's secret key, which is returned only once.</param>
 public sealed record CandidateLink(Guid Candidate, string Key);

@@ -14,7 +14,7 @@ public sealed class CandidateApplications
         _contexts = contexts;
     }
 
-    /// <summary>The assessments that the learner started or signed up for.</summary>
+    /// <summary>Lists the assessments that a learner started or signed up for.</summary>
     public async Task<IReadOnlyList<CandidateApplication>> ListForUser(Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
