@@ -2,13 +2,17 @@ using System.Numerics;
 
 namespace Interview.Simulation;
 
-/// <summary>Counts of subsets.</summary>
+/// <summary>Computes binomial coefficients.</summary>
 public static class Combinations
 {
-    /// <summary>The number of ways to choose <paramref name="chosen"/> of <paramref name="items"/>, exactly.</summary>
-    /// <param name="items">How many there are; at least 0.</param>
-    /// <param name="chosen">How many are chosen; at least 0. More than there are can be chosen in 0 ways.</param>
-    /// <exception cref="ArgumentOutOfRangeException">One of them is negative.</exception>
+    /// <summary>
+    /// Returns the exact number of ways to choose <paramref name="chosen"/> of <paramref name="items"/>.
+    /// </summary>
+    /// <param name="items">The number of items; at least 0.</param>
+    /// <param name="chosen">
+    /// The number to choose; at least 0. The result is 0 if it exceeds the number of items.
+    /// </param>
+    /// <exception cref="ArgumentOutOfRangeException">An argument is negative.</exception>
     public static BigInteger Count(int items, int chosen)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(items);

@@ -1,14 +1,16 @@
 namespace Interview.Simulation;
 
-/// <summary>A share found by repeated seeded trials.</summary>
+/// <summary>A Monte Carlo estimate of a probability, from seeded trials.</summary>
 public sealed record Estimate
 {
-    /// <summary>The point of the normal distribution with 2.5 % beyond it.</summary>
+    /// <summary>The z-score for a 95% confidence interval.</summary>
     private const double Z = 1.959963984540054;
 
-    /// <summary>States the outcome of some trials.</summary>
-    /// <param name="hits">How many trials had the property; from 0 to <paramref name="trials"/>.</param>
-    /// <param name="trials">How many trials there were; at least 1.</param>
+    /// <summary>Creates an estimate from hit and trial counts.</summary>
+    /// <param name="hits">
+    /// The number of trials in which the event occurred; from 0 to <paramref name="trials"/>.
+    /// </param>
+    /// <param name="trials">The number of trials; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public Estimate(long hits, long trials)
     {
@@ -19,19 +21,19 @@ public sealed record Estimate
         Trials = trials;
     }
 
-    /// <summary>How many trials had the property.</summary>
+    /// <summary>The number of trials in which the event occurred.</summary>
     public long Hits { get; }
 
-    /// <summary>How many trials there were; at least 1.</summary>
+    /// <summary>The number of trials; at least 1.</summary>
     public long Trials { get; }
 
-    /// <summary>The share of hits, from 0 to 1.</summary>
+    /// <summary>The estimated probability: hits divided by trials.</summary>
     public double Share => (double)Hits / Trials;
 
-    /// <summary>The 95 % confidence interval of the share, within 0 to 1.</summary>
+    /// <summary>The 95% Wilson confidence interval for the probability.</summary>
     /// <remarks>
-    /// E. B. Wilson, "Probable Inference, the Law of Succession, and Statistical Inference", JASA 22, 1927: unlike the
-    /// share plus and minus two deviations it stays within 0 to 1, and is no single point when there is no hit.
+    /// E. B. Wilson, "Probable Inference, the Law of Succession, and Statistical Inference", JASA 22, 1927. Unlike the
+    /// normal approximation, it stays within 0 to 1 and doesn't collapse to a point when there are no hits.
     /// </remarks>
     public Interval Likely
     {
@@ -45,7 +47,7 @@ public sealed record Estimate
     }
 }
 
-/// <summary>All numbers between two bounds, both included.</summary>
+/// <summary>A closed numeric interval.</summary>
 /// <param name="Low">The lower bound.</param>
 /// <param name="High">The upper bound.</param>
 public sealed record Interval(double Low, double High);

@@ -12,18 +12,17 @@ public sealed record Fraction
         Denominator = denominator;
     }
 
-    /// <summary>The part above the line; it carries the sign.</summary>
+    /// <summary>The numerator, which carries the sign.</summary>
     public BigInteger Numerator { get; }
 
-    /// <summary>The part below the line; at least 1.</summary>
+    /// <summary>The denominator; at least 1.</summary>
     public BigInteger Denominator { get; }
 
-    /// <summary>Whether the number is whole.</summary>
+    /// <summary>Whether the fraction is an integer.</summary>
     public bool IsWhole => Denominator.IsOne;
 
-    /// <summary>A quotient, reduced.</summary>
-    /// <param name="numerator">The part above the line.</param>
-    /// <param name="denominator">The part below the line; not 0.</param>
+    /// <summary>Creates a fraction, reduced to lowest terms.</summary>
+    /// <param name="denominator">The denominator, which must not be 0.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="denominator"/> is 0.</exception>
     public static Fraction Of(BigInteger numerator, BigInteger denominator)
     {
@@ -32,9 +31,9 @@ public sealed record Fraction
         return new Fraction(numerator / divisor, denominator / divisor);
     }
 
-    /// <summary>The decimal number nearest to a double, so that 0.1 + 0.2 is 3/10.</summary>
+    /// <summary>Converts a double to a fraction by rounding to significant digits, so 0.1 + 0.2 becomes 3/10.</summary>
     /// <param name="number">A finite number.</param>
-    /// <param name="significantDigits">How many digits to keep, the leading one counted; from 1 to 15.</param>
+    /// <param name="significantDigits">The number of significant digits; from 1 to 15.</param>
     /// <exception cref="ArgumentOutOfRangeException">An argument is outside its range.</exception>
     public static Fraction Near(double number, int significantDigits)
     {
@@ -52,8 +51,8 @@ public sealed record Fraction
         return power >= 0 ? Of(digits * BigInteger.Pow(10, power), 1) : Of(digits, BigInteger.Pow(10, -power));
     }
 
-    /// <summary>The number multiplied by itself, so many times; 1 for none.</summary>
-    /// <param name="times">How many times; at least 0.</param>
+    /// <summary>Raises the fraction to an integer power.</summary>
+    /// <param name="times">The exponent; at least 0.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="times"/> is negative.</exception>
     public Fraction ToThe(int times)
     {
@@ -61,15 +60,15 @@ public sealed record Fraction
         return new Fraction(BigInteger.Pow(Numerator, times), BigInteger.Pow(Denominator, times));
     }
 
-    /// <summary>The nearest double, but for the last bit.</summary>
+    /// <summary>Converts the fraction to a double, accurate except for the last bit.</summary>
     public double ToDouble()
     {
-        // A double holds no whole number beyond 1023 bits, so both parts lose the same bits at their end.
+        // A double overflows beyond 1023 bits, so shift both terms right by the same amount.
         var excess = (int)Math.Max(0, Math.Max(Numerator.GetBitLength(), Denominator.GetBitLength()) - 1000);
         return (double)(Numerator >> excess) / (double)(Denominator >> excess);
     }
 
-    /// <summary>The number times 10^digits, rounded to a whole number; a half goes away from 0.</summary>
+    /// <summary>Multiplies by 10^digits and rounds to an integer, with midpoints rounded away from zero.</summary>
     /// <param name="digits">How many decimals to keep; at least 0.</param>
     public BigInteger Rounded(int digits)
     {
@@ -79,7 +78,7 @@ public sealed record Fraction
         return Numerator.Sign < 0 ? -rounded : rounded;
     }
 
-    /// <summary>The number as <c>2/3</c>, or as <c>2</c> where it is whole.</summary>
+    /// <summary>Formats the fraction as <c>2/3</c>, or as <c>2</c> if it is an integer.</summary>
     public override string ToString() => IsWhole
         ? Numerator.ToString(CultureInfo.InvariantCulture)
         : string.Create(CultureInfo.InvariantCulture, $"{Numerator}/{Denominator}");

@@ -3,8 +3,7 @@ using Interview.Simulation.Kernel.Search;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>Cluster states that wait in a search, as lists of parts: no object is kept for a state alone.</summary>
-/// <param name="processes">How many processes there are.</param>
+/// <summary>A search frontier that stores cluster states as flat lists of parts, with no object per state.</summary>
 internal sealed class WaitingClusters<TState, TMessage>(int processes) : WaitingStates<ClusterState<TState, TMessage>>
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
@@ -13,7 +12,7 @@ internal sealed class WaitingClusters<TState, TMessage>(int processes) : Waiting
     private readonly List<Part<Envelope<TMessage>>> _messages = [];
     private readonly List<Rest> _rests = [];
 
-    /// <summary>The digests of the parts that are counted.</summary>
+    /// <summary>The digests of the parts already included in the memory estimate.</summary>
     private readonly HashSet<ulong> _counted = [];
     private object _level = new();
 
@@ -34,7 +33,7 @@ internal sealed class WaitingClusters<TState, TMessage>(int processes) : Waiting
         }
     }
 
-    /// <summary>The bytes that a state takes here.</summary>
+    /// <summary>Returns a state's size in the frontier, in bytes.</summary>
     public static int BytesOf(ClusterState<TState, TMessage> state) =>
         (8 * (state.NodeParts.Length + state.MessageParts.Length)) + 32;
 

@@ -4,12 +4,12 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.DataTypes;
 
-/// <summary>Values, each under the dot of the update that wrote it, and every update ever heard of.</summary>
-/// <typeparam name="T">A value.</typeparam>
+/// <summary>Values keyed by the dots of their updates, plus the causal context of all updates seen.</summary>
+/// <typeparam name="T">The value type.</typeparam>
 /// <remarks>
-/// An update that is known but has no value here was overwritten or removed: that is how a merge tells what the other
-/// side has not seen yet from what it has deleted, without keeping the deleted. P. S. Almeida, A. Shoker, C. Baquero,
-/// "Delta State Replicated Data Types", JPDC 111, 2018 (causal data types).
+/// A known update without a value was overwritten or removed. This lets a merge distinguish unseen values from deleted
+/// ones without tombstones. P. S. Almeida, A. Shoker, C. Baquero, "Delta State Replicated Data Types", JPDC 111, 2018
+/// (causal data types).
 /// </remarks>
 internal sealed record DotStore<T>
 {
@@ -26,10 +26,10 @@ internal sealed record DotStore<T>
     /// <summary>The values in the order of their dots.</summary>
     public IEnumerable<KeyValuePair<Dot, T>> Entries => _entries;
 
-    /// <summary>Every update heard of.</summary>
+    /// <summary>The causal context: every update seen.</summary>
     public VersionVector Known { get; }
 
-    /// <summary>Writes a value as the next update of a node, in place of the values that the caller had seen.</summary>
+    /// <summary>Writes a value as a node's next update, replacing the values that the caller has seen.</summary>
     public DotStore<T> Put(int node, T value, VersionVector context, Func<Dot, T, bool> isReplaced)
     {
         var known = Known.Merge(context).Increment(node);
@@ -40,7 +40,7 @@ internal sealed record DotStore<T>
         _entries.RemoveRange(_entries.Where(entry => isRemoved(entry.Key, entry.Value)).Select(entry => entry.Key)),
         Known);
 
-    /// <summary>Keeps what both have, and what one has that the other never heard of.</summary>
+    /// <summary>Keeps the entries that both stores have, plus those that one has and the other hasn't seen.</summary>
     public DotStore<T> Merge(DotStore<T> other)
     {
         var kept = _entries.Where(entry => other._entries.ContainsKey(entry.Key) || !other.Known.Knows(entry.Key));

@@ -2,7 +2,7 @@ using Interview.Simulation.Clocks;
 
 namespace Interview.Simulation.DataTypes;
 
-/// <summary>A counter that only grows: one count for each replica, merged by taking the larger.</summary>
+/// <summary>A grow-only counter CRDT, with one count per replica, merged by taking the maximum.</summary>
 /// <remarks>
 /// M. Shapiro et al., INRIA RR-7506, 2011, section 3.1.2. A replica changes its own count only; that is why the larger
 /// of two counts is always the newer.
@@ -22,9 +22,9 @@ public sealed record GCounter : IMergeable<GCounter>
     /// <summary>The sum of all counts.</summary>
     public long Value => _counts.Total;
 
-    /// <summary>Counts up.</summary>
-    /// <param name="replica">The number of the replica whose state this is.</param>
-    /// <param name="by">How far; at least 0.</param>
+    /// <summary>Returns the counter after a replica increments it.</summary>
+    /// <param name="replica">The local replica's ID.</param>
+    /// <param name="by">The increment; at least 0.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="by"/> is negative.</exception>
     public GCounter Add(int replica, long by)
     {

@@ -2,17 +2,17 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.DataTypes;
 
-/// <summary>A register that keeps every value of concurrent writes and lets the reader decide.</summary>
-/// <typeparam name="T">A value, compared by its own equality.</typeparam>
+/// <summary>A register CRDT that keeps all concurrently written values for the reader to resolve.</summary>
+/// <typeparam name="T">The value type, compared with its default equality.</typeparam>
 /// <remarks>
-/// M. Shapiro et al., INRIA RR-7506, 2011, section 3.2.2. A write replaces all that its own replica had seen. It is no
-/// set: a value that comes back after a merge was never removed, only written concurrently.
+/// M. Shapiro et al., INRIA RR-7506, 2011, section 3.2.2. A write replaces every value that its replica has seen. This
+/// isn't a set: a value that reappears after a merge was written concurrently, never removed.
 /// </remarks>
 public sealed record MultiValueRegister<T> : IMergeable<MultiValueRegister<T>>
 {
     private readonly Siblings<T> _siblings;
 
-    /// <summary>A register without a value.</summary>
+    /// <summary>Creates an empty register.</summary>
     public MultiValueRegister()
         : this(new Siblings<T>())
     {
@@ -26,9 +26,8 @@ public sealed record MultiValueRegister<T> : IMergeable<MultiValueRegister<T>>
     /// <summary>The values that no later write has replaced.</summary>
     public ImmutableArray<T> Values => _siblings.Values;
 
-    /// <summary>Writes a value in place of all that are there.</summary>
-    /// <param name="replica">The number of the replica whose state this is.</param>
-    /// <param name="value">The value.</param>
+    /// <summary>Returns the register with a new value that replaces all current values.</summary>
+    /// <param name="replica">The local replica's ID.</param>
     public MultiValueRegister<T> Write(int replica, T value) =>
         new(_siblings.Put(replica, _siblings.Context, value));
 

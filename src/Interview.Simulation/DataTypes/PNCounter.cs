@@ -1,9 +1,9 @@
 namespace Interview.Simulation.DataTypes;
 
-/// <summary>A counter that goes up and down: one counter for each direction, both of which only grow.</summary>
+/// <summary>A counter CRDT that supports increments and decrements, using two grow-only counters.</summary>
 /// <remarks>
-/// M. Shapiro et al., INRIA RR-7506, 2011, section 3.1.3. No bound such as "never below 0" can be kept: two replicas
-/// may each take the last one.
+/// M. Shapiro et al., INRIA RR-7506, 2011, section 3.1.3. It can't enforce a bound such as "never below 0": two
+/// replicas can each take the last unit.
 /// </remarks>
 public sealed record PNCounter : IMergeable<PNCounter>
 {
@@ -19,12 +19,12 @@ public sealed record PNCounter : IMergeable<PNCounter>
     /// <summary>A counter at 0.</summary>
     public static PNCounter Zero { get; } = new(GCounter.Zero, GCounter.Zero);
 
-    /// <summary>All that was added less all that was taken away.</summary>
+    /// <summary>The sum of increments minus the sum of decrements.</summary>
     public long Value => _up.Value - _down.Value;
 
-    /// <summary>Counts up, or down where the amount is negative.</summary>
-    /// <param name="replica">The number of the replica whose state this is.</param>
-    /// <param name="by">How far.</param>
+    /// <summary>Returns the counter after a replica increments or decrements it.</summary>
+    /// <param name="replica">The local replica's ID.</param>
+    /// <param name="by">The amount to add; negative to decrement.</param>
     public PNCounter Add(int replica, long by) => by >= 0
         ? new PNCounter(_up.Add(replica, by), _down)
         : new PNCounter(_up, _down.Add(replica, -by));

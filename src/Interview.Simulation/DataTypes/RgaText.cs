@@ -3,7 +3,10 @@ using Interview.Simulation.Clocks;
 
 namespace Interview.Simulation.DataTypes;
 
-/// <summary>A text that several replicas edit at once: every character has an identity and a left neighbour.</summary>
+/// <summary>
+/// A text CRDT for collaborative editing (replicated growable array). Each character has a unique ID and a left
+/// neighbor.
+/// </summary>
 /// <remarks>
 /// <para>
 /// H.-G. Roh et al., "Replicated Abstract Data Types", JPDC 71(3), 2011 (RGA), written as a set of
@@ -20,16 +23,14 @@ namespace Interview.Simulation.DataTypes;
 /// </remarks>
 public sealed record RgaText : IMergeable<RgaText>
 {
-    /// <summary>
-    /// Stands for the beginning of the text as the neighbour of a first character; no character's id.
-    /// </summary>
+    /// <summary>The sentinel ID for the start of the text.</summary>
     private static readonly Stamp Start = new(0, 0);
 
     private readonly ImmutableSortedDictionary<Stamp, Insertion> _inserted;
     private readonly ImmutableSortedSet<Stamp> _removed;
     private readonly ImmutableArray<Stamp> _visible;
 
-    /// <summary>An empty text.</summary>
+    /// <summary>Creates an empty document.</summary>
     public RgaText()
         : this(ImmutableSortedDictionary<Stamp, Insertion>.Empty, [])
     {
@@ -42,12 +43,11 @@ public sealed record RgaText : IMergeable<RgaText>
         _visible = [.. InOrder().Where(id => !removed.Contains(id))];
     }
 
-    /// <summary>The text as its reader sees it.</summary>
+    /// <summary>The visible text, without deleted characters.</summary>
     public string Text => string.Concat(_visible.Select(id => _inserted[id].Character));
 
-    /// <summary>A text written by one replica, character after character.</summary>
-    /// <param name="replica">The number of the replica.</param>
-    /// <param name="text">The text.</param>
+    /// <summary>Creates a document as if one replica had typed the text.</summary>
+    /// <param name="replica">The local replica's ID.</param>
     public static RgaText Of(int replica, string text)
     {
         var result = new RgaText();
@@ -59,11 +59,9 @@ public sealed record RgaText : IMergeable<RgaText>
         return result;
     }
 
-    /// <summary>Inserts a character.</summary>
-    /// <param name="replica">The number of the replica whose state this is.</param>
-    /// <param name="index">
-    /// How many visible characters are to stand before it; from 0 to the length of the text.
-    /// </param>
+    /// <summary>Returns the document with a character inserted.</summary>
+    /// <param name="replica">The local replica's ID.</param>
+    /// <param name="index">The position in the visible text; from 0 to its length.</param>
     /// <param name="character">The character, one UTF-16 unit.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="index"/> is outside its range.</exception>
     public RgaText Insert(int replica, int index, char character)
@@ -74,8 +72,8 @@ public sealed record RgaText : IMergeable<RgaText>
         return new RgaText(_inserted.Add(new Stamp(time, replica), new Insertion(after, character)), _removed);
     }
 
-    /// <summary>Deletes the visible character at an index.</summary>
-    /// <param name="index">From 0 to the length of the text less 1.</param>
+    /// <summary>Returns the document with the visible character at an index deleted.</summary>
+    /// <param name="index">The zero-based index in the visible text.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="index"/> is outside its range.</exception>
     public RgaText Delete(int index)
     {
@@ -103,8 +101,8 @@ public sealed record RgaText : IMergeable<RgaText>
     }
 
     /// <summary>
-    /// All characters, removed ones too. A neighbour always has the smaller id, so placing them in the order of their
-    /// ids, each directly behind its neighbour, walks the tree depth first with the newest branch in front.
+    /// Returns all character IDs in document order, including tombstones. A left neighbor always has a smaller ID, so
+    /// inserting in ID order, each right after its neighbor, gives a depth-first, newest-first traversal.
     /// </summary>
     private List<Stamp> InOrder()
     {

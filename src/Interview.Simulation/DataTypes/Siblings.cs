@@ -3,8 +3,8 @@ using Interview.Simulation.Clocks;
 
 namespace Interview.Simulation.DataTypes;
 
-/// <summary>What one server holds under a key: the versions of which none replaces another.</summary>
-/// <typeparam name="T">A value, compared by its own equality.</typeparam>
+/// <summary>The concurrent versions of one key on a server, tracked with dotted version vectors.</summary>
+/// <typeparam name="T">The value type, compared with its default equality.</typeparam>
 /// <remarks>
 /// N. Preguiça et al., "Dotted Version Vectors", 2010, in the compact form of P. S. Almeida et al.,
 /// "Scalable and Accurate Causality Tracking for Eventually Consistent Stores", DAIS 2014. A client reads values with
@@ -16,7 +16,7 @@ public sealed record Siblings<T> : IMergeable<Siblings<T>>
 {
     private readonly DotStore<T> _store;
 
-    /// <summary>A key that nobody has written.</summary>
+    /// <summary>Creates the state of a key that has never been written.</summary>
     public Siblings()
         : this(DotStore<T>.Empty)
     {
@@ -30,13 +30,12 @@ public sealed record Siblings<T> : IMergeable<Siblings<T>>
     /// <summary>The values, in the order of their dots; more than one after concurrent writes.</summary>
     public ImmutableArray<T> Values => [.. _store.Entries.Select(entry => entry.Value)];
 
-    /// <summary>What a client that reads now has seen; it hands this back with its next write.</summary>
+    /// <summary>The causal context of a read, which the client passes back with its next write.</summary>
     public VersionVector Context => _store.Known;
 
-    /// <summary>Writes a value.</summary>
-    /// <param name="server">The number of the server whose state this is; each server counts its own writes.</param>
+    /// <summary>Returns the siblings after a write, which replaces the versions that its context covers.</summary>
+    /// <param name="server">The local server's ID. Each server numbers its own writes.</param>
     /// <param name="context">What the client had seen; <see cref="VersionVector.Empty"/> for a blind write.</param>
-    /// <param name="value">The value.</param>
     public Siblings<T> Put(int server, VersionVector context, T value) =>
         new(_store.Put(server, value, context, (dot, _) => context.Knows(dot)));
 

@@ -2,9 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.DataTypes;
 
-/// <summary>
-/// An edit of one character by its index, and how it changes to follow another edit of the same text.
-/// </summary>
+/// <summary>A single-character insert or delete that supports operational transformation (OT).</summary>
 /// <remarks>
 /// Operational transformation: C. Ellis, S. Gibbs, "Concurrency Control in Groupware Systems", SIGMOD 1989, with ties
 /// broken by site as in M. Ressel et al., "An Integrating, Transformation-Oriented Approach", CSCW 1996. Two concurrent
@@ -22,27 +20,25 @@ public readonly record struct TextEdit
         Site = site;
     }
 
-    /// <summary>What the edit does.</summary>
+    /// <summary>Whether the edit is an insert, a delete, or a no-op.</summary>
     public TextEditKind Kind { get; }
 
-    /// <summary>Where, counted from 0; 0 for an edit that does nothing.</summary>
+    /// <summary>The zero-based position in the text, or 0 for a no-op.</summary>
     public int Index { get; }
 
-    /// <summary>The character to insert, or the default one.</summary>
+    /// <summary>The character to insert, or the null character for other edits.</summary>
     public char Character { get; }
 
-    /// <summary>
-    /// The number of the site that inserts: of two insertions at one index the higher site stands behind.
-    /// </summary>
+    /// <summary>The ID of the inserting site. For inserts at the same index, the higher ID goes last.</summary>
     public int Site { get; }
 
     /// <summary>An edit that does nothing.</summary>
     public static TextEdit None => default;
 
-    /// <summary>An insertion.</summary>
-    /// <param name="index">How many characters are to stand before the new one; at least 0.</param>
+    /// <summary>Creates an edit that inserts a character.</summary>
+    /// <param name="index">The zero-based position of the new character.</param>
     /// <param name="character">The new character.</param>
-    /// <param name="site">The number of the site; concurrent insertions come from different ones.</param>
+    /// <param name="site">The site ID, which must differ between concurrent inserts.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="index"/> is negative.</exception>
     public static TextEdit Insert(int index, char character, int site)
     {
@@ -50,7 +46,7 @@ public readonly record struct TextEdit
         return new TextEdit(TextEditKind.Insert, index, character, site);
     }
 
-    /// <summary>A deletion.</summary>
+    /// <summary>Creates an edit that deletes a character.</summary>
     /// <param name="index">The index of the character; at least 0.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="index"/> is negative.</exception>
     public static TextEdit Delete(int index)
@@ -59,7 +55,7 @@ public readonly record struct TextEdit
         return new TextEdit(TextEditKind.Delete, index, default, 0);
     }
 
-    /// <summary>The text after this edit.</summary>
+    /// <summary>Returns the text with this edit applied.</summary>
     /// <param name="text">The text that the edit was made for.</param>
     /// <exception cref="ArgumentOutOfRangeException">The text is too short for the index.</exception>
     public string ApplyTo(string text)
@@ -79,8 +75,8 @@ public readonly record struct TextEdit
         };
     }
 
-    /// <summary>This edit as it has to be made after a concurrent one, so that it does what it was meant to.</summary>
-    /// <param name="other">An edit of the same text, already made.</param>
+    /// <summary>Transforms this edit so that it preserves its intent when applied after a concurrent edit.</summary>
+    /// <param name="other">The concurrent edit that was already applied.</param>
     public TextEdit After(TextEdit other) => (Kind, other.Kind) switch
     {
         (TextEditKind.None, _) or (_, TextEditKind.None) => this,
@@ -94,15 +90,15 @@ public readonly record struct TextEdit
     private TextEdit Moved(int by) => new(Kind, Index + by, Character, Site);
 }
 
-/// <summary>The sorts of edits.</summary>
+/// <summary>The kinds of text edits.</summary>
 public enum TextEditKind
 {
-    /// <summary>It does nothing: what it was meant to do has been done.</summary>
+    /// <summary>Does nothing, because a concurrent edit already made the change.</summary>
     None,
 
-    /// <summary>It inserts a character.</summary>
+    /// <summary>Inserts a character.</summary>
     Insert,
 
-    /// <summary>It deletes a character.</summary>
+    /// <summary>Deletes a character.</summary>
     Delete,
 }

@@ -5,19 +5,18 @@ namespace Interview.Simulation.Formulas;
 /// <summary>Draws from common distributions.</summary>
 internal static class Draw
 {
-    /// <summary>An exponentially distributed time.</summary>
-    /// <param name="random">Where the draw comes from.</param>
+    /// <summary>Samples an exponential distribution.</summary>
     /// <param name="mean">The mean; more than 0.</param>
     public static double Exponential(this Xoshiro256 random, double mean) => -mean * Math.Log(1 - random.NextDouble());
 
-    /// <summary>A number spread evenly over a range.</summary>
+    /// <summary>Samples a uniform distribution over a range.</summary>
     public static double Between(this Xoshiro256 random, double low, double high) =>
         low + ((high - low) * random.NextDouble());
 
-    /// <summary>Whether an event of a given chance happens.</summary>
+    /// <summary>Returns true with the given probability.</summary>
     public static bool Happens(this Xoshiro256 random, double chance) => random.NextDouble() < chance;
 
-    /// <summary>How many of some independent events of a given chance happen.</summary>
+    /// <summary>Samples the number of successes in independent trials with the same probability.</summary>
     public static int Hits(this Xoshiro256 random, int events, double chance)
     {
         var hits = 0;
@@ -29,7 +28,7 @@ internal static class Draw
         return hits;
     }
 
-    /// <summary>The share of trials with a property.</summary>
+    /// <summary>Runs trials and estimates the fraction that return true.</summary>
     public static Estimate Share(int trials, Func<bool> trial)
     {
         Required.Within(trials, 1, int.MaxValue);

@@ -2,11 +2,11 @@ using System.Globalization;
 
 namespace Interview.Simulation.Formulas;
 
-/// <summary>Numbers as they stand in derivations and sentences, alike in every culture.</summary>
+/// <summary>Culture-invariant number formatting for derivations and trace text.</summary>
 internal static class Figure
 {
     /// <summary>
-    /// The number with up to six significant digits, such as <c>0.634</c>, <c>8420</c> or <c>1.01e-6</c>.
+    /// Formats a number with up to six significant digits, such as <c>0.634</c>, <c>8420</c> or <c>1.01e-6</c>.
     /// </summary>
     public static string Of(double number)
     {
@@ -16,24 +16,24 @@ internal static class Figure
             : number.ToString("0.####e0", CultureInfo.InvariantCulture);
     }
 
-    /// <summary>The fraction as such a decimal number.</summary>
+    /// <summary>Formats a fraction as a decimal with up to six significant digits.</summary>
     public static string Of(Fraction number) => Of(number.ToDouble());
 
-    /// <summary>The number with at most so many decimals and no zeros at its end.</summary>
+    /// <summary>Formats a number with at most the given decimal places and no trailing zeros.</summary>
     public static string Of(double number, int digits) =>
         number.ToString($"0.{new string('#', digits)}", CultureInfo.InvariantCulture);
 
-    /// <summary>The number with at most so many decimals and no zeros at its end.</summary>
+    /// <summary>Formats a number with at most the given decimal places and no trailing zeros.</summary>
     public static string Of(decimal number, int digits) =>
         number.ToString($"0.{new string('#', digits)}", CultureInfo.InvariantCulture);
 
     /// <summary>
-    /// The number with separators of thousands and at most so many decimals, such as <c>1,400</c>.
+    /// Formats a number with thousands separators and at most the given decimal places, such as <c>1,400</c>.
     /// </summary>
     public static string Grouped(double number, int digits) =>
         number.ToString($"#,0.{new string('#', digits)}", CultureInfo.InvariantCulture);
 
-    /// <summary>A share such as 0.4176 as <c>41.76 %</c>, with at most so many decimals.</summary>
+    /// <summary>Formats a fraction such as 0.4176 as <c>41.76%</c>, with at most the given decimal places.</summary>
     public static string Percent(double share, int digits) => $"{Of(100 * share, digits)}%";
 
     private static int Exponent(double size) => size == 0 ? 0 : (int)Math.Floor(Math.Log10(size));

@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Formulas;
 
-/// <summary>Long times as a sentence says them: <c>2.3 hours</c>, <c>8.5 years</c>.</summary>
+/// <summary>Formats durations for prose: <c>2.3 hours</c>, <c>8.5 years</c>.</summary>
 internal static class SpokenTime
 {
     private const double Minute = 60;
@@ -8,7 +8,7 @@ internal static class SpokenTime
     private const double Day = 24 * Hour;
     private const double Year = 365.25 * Day;
 
-    /// <summary>The time in the largest unit of which there are two, up to 1,000 years.</summary>
+    /// <summary>Formats a duration in a suitable unit, from seconds up to 1,000 years.</summary>
     /// <param name="seconds">The time, in seconds.</param>
     public static string Of(double seconds) => seconds switch
     {
@@ -22,7 +22,7 @@ internal static class SpokenTime
 
     private static string In(double number, string unit)
     {
-        // A day is a limit of its own: what is less must not read as 24 hours.
+        // Less than a day must not round up to 24 hours.
         var text = SpokenFigure.Rounded(number, unit == "hour" ? 24 : 1);
         return $"{text} {unit}{(text == "1" ? "" : "s")}";
     }

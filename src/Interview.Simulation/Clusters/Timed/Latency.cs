@@ -3,16 +3,18 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clusters.Timed;
 
-/// <summary>How long a message is under way, as a distribution.</summary>
-/// <remarks>No time is over 10^15 microseconds, about 30 years: longer ones are cut to that.</remarks>
+/// <summary>A probability distribution of message latency.</summary>
+/// <remarks>Latencies are capped at 10^15 microseconds, about 30 years.</remarks>
 public abstract record Latency
 {
-    /// <summary>Draws one latency.</summary>
-    /// <param name="random">The generator; how much is drawn from it depends on the distribution alone.</param>
+    /// <summary>Samples a latency, in microseconds.</summary>
+    /// <param name="random">
+    /// The random number generator. The number of values consumed depends only on the distribution.
+    /// </param>
     /// <returns>A time in microseconds, at least 0.</returns>
     public abstract long Draw(Xoshiro256 random);
 
-    /// <summary>Rounds a time that may be beyond every clock.</summary>
+    /// <summary>Rounds to whole microseconds, capped at the maximum.</summary>
     private protected static long Whole(double microseconds) =>
         microseconds >= MostMicroseconds ? MostMicroseconds : (long)Math.Round(microseconds);
 
@@ -26,11 +28,11 @@ public abstract record Latency
         ? number
         : throw new ArgumentOutOfRangeException(name, number, $"{name} must be greater than 0 and finite.");
 
-    /// <summary>No run lasts as long, and sums of two stay within a long.</summary>
+    /// <summary>Longer than any run, yet small enough that adding two can't overflow.</summary>
     private const long MostMicroseconds = 1_000_000_000_000_000;
 }
 
-/// <summary>Always the same.</summary>
+/// <summary>A fixed message latency.</summary>
 /// <param name="Microseconds">The latency; at least 0.</param>
 /// <exception cref="ArgumentOutOfRangeException">The number is out of range.</exception>
 public sealed record ConstantLatency(long Microseconds) : Latency
@@ -42,16 +44,18 @@ public sealed record ConstantLatency(long Microseconds) : Latency
     public override long Draw(Xoshiro256 random) => Microseconds;
 }
 
-/// <summary>Every whole number of microseconds within a range, each equally likely.</summary>
-/// <param name="ShortestMicroseconds">The shortest; at least 0.</param>
-/// <param name="LongestMicroseconds">The longest; at least the shortest, and less than 2^31 longer.</param>
+/// <summary>A latency distributed uniformly over a range of whole microseconds.</summary>
+/// <param name="ShortestMicroseconds">The minimum latency in microseconds; at least 0.</param>
+/// <param name="LongestMicroseconds">
+/// The maximum latency in microseconds; at least the minimum, and less than 2^31 above it.
+/// </param>
 /// <exception cref="ArgumentOutOfRangeException">A number is out of range.</exception>
 public sealed record UniformLatency(long ShortestMicroseconds, long LongestMicroseconds) : Latency
 {
-    /// <summary>The shortest latency in microseconds; at least 0.</summary>
+    /// <summary>The minimum latency in microseconds; at least 0.</summary>
     public long ShortestMicroseconds { get; } = AtLeastZero(ShortestMicroseconds, nameof(ShortestMicroseconds));
 
-    /// <summary>The longest in microseconds; at least the shortest, and less than 2^31 longer.</summary>
+    /// <summary>The maximum latency in microseconds; at least the minimum, and less than 2^31 above it.</summary>
     public long LongestMicroseconds { get; } = Cluster.InRange(
         LongestMicroseconds,
         ShortestMicroseconds,
@@ -63,7 +67,7 @@ public sealed record UniformLatency(long ShortestMicroseconds, long LongestMicro
         ShortestMicroseconds + random.Below((int)(LongestMicroseconds - ShortestMicroseconds) + 1);
 }
 
-/// <summary>The exponential distribution: most are short, few long, and no memory.</summary>
+/// <summary>An exponentially distributed (memoryless) latency: usually short, occasionally long.</summary>
 /// <param name="MeanMicroseconds">The mean; at least 0.</param>
 /// <exception cref="ArgumentOutOfRangeException">The number is out of range.</exception>
 public sealed record ExponentialLatency(double MeanMicroseconds) : Latency
@@ -75,16 +79,16 @@ public sealed record ExponentialLatency(double MeanMicroseconds) : Latency
     public override long Draw(Xoshiro256 random) => Whole(-MeanMicroseconds * Math.Log(1 - random.NextDouble()));
 }
 
-/// <summary>The Pareto distribution: a long tail.</summary>
-/// <param name="ShortestMicroseconds">The scale x_m, which is also the shortest; over 0.</param>
-/// <param name="Shape">The shape alpha, over 0; the smaller, the longer the tail.</param>
+/// <summary>A Pareto-distributed latency, which has a long tail.</summary>
+/// <param name="ShortestMicroseconds">The minimum latency (the scale x_m) in microseconds; greater than 0.</param>
+/// <param name="Shape">The shape alpha; greater than 0. Smaller values give a longer tail.</param>
 /// <exception cref="ArgumentOutOfRangeException">A number is out of range.</exception>
 public sealed record ParetoLatency(double ShortestMicroseconds, double Shape) : Latency
 {
-    /// <summary>The scale x_m in microseconds, which is also the shortest; over 0.</summary>
+    /// <summary>The minimum latency (the scale x_m) in microseconds; greater than 0.</summary>
     public double ShortestMicroseconds { get; } = OverZero(ShortestMicroseconds, nameof(ShortestMicroseconds));
 
-    /// <summary>The shape alpha; over 0.</summary>
+    /// <summary>The shape alpha; greater than 0. Smaller values give a longer tail.</summary>
     public double Shape { get; } = OverZero(Shape, nameof(Shape));
 
     /// <inheritdoc/>
@@ -92,8 +96,8 @@ public sealed record ParetoLatency(double ShortestMicroseconds, double Shape) : 
         Whole(ShortestMicroseconds * Math.Pow(1 - random.NextDouble(), -1 / Shape));
 }
 
-/// <summary>One of several distributions, drawn by weight: a body and a tail fitted apart.</summary>
-/// <param name="Parts">The distributions with their weights, over 0; at least one.</param>
+/// <summary>A weighted mixture of latency distributions, such as a separately fitted body and tail.</summary>
+/// <param name="Parts">The distributions and their positive weights; at least one.</param>
 /// <exception cref="ArgumentException">There are no parts.</exception>
 public sealed record MixedLatency(ImmutableArray<WeightedLatency> Parts) : Latency
 {
@@ -102,10 +106,10 @@ public sealed record MixedLatency(ImmutableArray<WeightedLatency> Parts) : Laten
         ? throw new ArgumentException("A mixture needs at least one part.", nameof(Parts))
         : Parts;
 
-    /// <summary>The time of one message between replicas of LinkedIn's store on solid-state disks.</summary>
+    /// <summary>The one-way latency between replicas of LinkedIn's SSD-backed store.</summary>
     /// <remarks>
     /// P. Bailis et al., "Probabilistically Bounded Staleness for Practical Partial Quorums", VLDB 2012, table 3:
-    /// 91.22 % Pareto with x_m = 0.235 ms and alpha = 10, 8.78 % exponential with 1.66 a millisecond.
+    /// 91.22% Pareto with x_m = 0.235 ms and alpha = 10, and 8.78% exponential with a rate of 1.66 per millisecond.
     /// </remarks>
     public static MixedLatency LinkedInSolidState { get; } = new(
         [new(.9122, new ParetoLatency(235, 10)), new(.0878, new ExponentialLatency(1000 / 1.66))]);
@@ -133,12 +137,12 @@ public sealed record MixedLatency(ImmutableArray<WeightedLatency> Parts) : Laten
     }
 }
 
-/// <summary>A part of a mixture.</summary>
-/// <param name="Weight">How often it is drawn, beside the weights of the others; over 0.</param>
+/// <summary>A latency distribution and its weight in a mixture.</summary>
+/// <param name="Weight">The relative weight in the mixture; greater than 0.</param>
 /// <param name="Latency">The distribution.</param>
 /// <exception cref="ArgumentOutOfRangeException">The weight is out of range.</exception>
 public sealed record WeightedLatency(double Weight, Latency Latency)
 {
-    /// <summary>How often it is drawn, beside the weights of the others; over 0.</summary>
+    /// <summary>The relative weight in the mixture; greater than 0.</summary>
     public double Weight { get; } = Latency.OverZero(Weight, nameof(Weight));
 }

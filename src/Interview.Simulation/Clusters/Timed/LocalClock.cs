@@ -2,29 +2,29 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Clusters.Timed;
 
-/// <summary>How the clock of a process goes wrong.</summary>
-/// <param name="SkewMicroseconds">How far it is ahead at the start; below 0 for behind.</param>
+/// <summary>The skew and drift of a process's clock.</summary>
+/// <param name="SkewMicroseconds">The initial offset from true time: positive if ahead, negative if behind.</param>
 /// <param name="DriftPartsPerMillion">
-/// How much faster it goes than true time: 0 for exactly, -1,000,000 for a clock that stands still, at most 1,000,000.
+/// The rate error: 0 for an accurate clock, -1,000,000 for a stopped one, and at most 1,000,000.
 /// </param>
 /// <remarks>
-/// Readings, which a process gets with every input, show skew, drift and jumps. Timers run on a second clock that
-/// drifts alike and never jumps, as monotonic clocks of operating systems do.
+/// The reading passed with each input reflects skew, drift, and jumps. Timers use a monotonic clock that has the same
+/// drift but never jumps.
 /// </remarks>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct LocalClock(long SkewMicroseconds, int DriftPartsPerMillion)
 {
     private const int Million = 1_000_000;
 
-    /// <summary>What the clock shows, if it never jumped.</summary>
+    /// <summary>Returns the clock's reading at a true time, ignoring jumps.</summary>
     /// <param name="nowMicroseconds">The true time since the start.</param>
     public long Reading(long nowMicroseconds) => SkewMicroseconds + (DriftPartsPerMillion == 0
         ? nowMicroseconds
         : nowMicroseconds + (long)((Int128)nowMicroseconds * DriftPartsPerMillion / Million));
 
-    /// <summary>How much true time goes by while the clock moves on by some time.</summary>
+    /// <summary>Converts a duration on this clock to true time.</summary>
     /// <param name="localMicroseconds">The time on this clock; at least 0.</param>
-    /// <returns>The true time, or null if the clock stands still and the time never comes.</returns>
+    /// <returns>The true duration, or null if the clock is stopped.</returns>
     public long? TrueTime(long localMicroseconds) => DriftPartsPerMillion switch
     {
         0 => localMicroseconds,

@@ -2,13 +2,13 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Clusters.Timed;
 
-/// <summary>What will reach a process.</summary>
+/// <summary>A queued message or timer event.</summary>
 /// <param name="Kind">A message or a timer.</param>
-/// <param name="Process">The number of the process.</param>
-/// <param name="From">The sender of a message; the number of a timer.</param>
+/// <param name="Process">The process index.</param>
+/// <param name="From">The message's sender, or the timer ID.</param>
 /// <param name="Message">The message.</param>
 /// <param name="Ticket">
-/// Tells the entry of a timer from older ones; for a message the event that sent it, or -1.
+/// For a timer, a version that identifies stale entries. For a message, its send event or -1.
 /// </param>
 /// <param name="IsLost">Whether the message is lost on the way.</param>
 /// <param name="HasCopy">Whether a copy of the message follows it.</param>

@@ -1,9 +1,9 @@
 namespace Interview.Simulation.Clusters.Timed;
 
-/// <summary>A fault, or its end, at a time.</summary>
+/// <summary>A fault or recovery scheduled at a virtual time.</summary>
 /// <remarks>
-/// A fault that finds nothing to do, such as the crash of a process that is down, is left out. At equal times faults
-/// come before messages and timers, and in the order in which they are given.
+/// A fault with no effect, such as crashing a process that is already down, is skipped. At equal times, faults run in
+/// the order given, before messages and timers.
 /// </remarks>
 public sealed record ScheduledFault
 {
@@ -14,61 +14,63 @@ public sealed record ScheduledFault
         (AtMicroseconds, Kind, Process) = (atMicroseconds, kind, process);
     }
 
-    /// <summary>When, in microseconds of true time since the start.</summary>
+    /// <summary>The time of the fault, in microseconds of true time since the run started.</summary>
     public long AtMicroseconds { get; }
 
-    /// <summary>What happens.</summary>
+    /// <summary>The kind of fault or recovery.</summary>
     public ClusterActionKind Kind { get; }
 
-    /// <summary>The number of the process to which it happens; 0 where it is about links.</summary>
+    /// <summary>The index of the affected process, or 0 for network faults.</summary>
     public int Process { get; }
 
     /// <summary>The links cut by a partition.</summary>
     public Cuts Cuts { get; private init; }
 
-    /// <summary>How far a clock jumps, in microseconds; below 0 for back.</summary>
+    /// <summary>The size of a clock jump in microseconds; negative for a backward jump.</summary>
     public long JumpMicroseconds { get; private init; }
 
-    /// <summary>A process stops and forgets what it has not stored durably; its timers are gone.</summary>
-    /// <param name="atMicroseconds">When; at least 0.</param>
-    /// <param name="process">The number of the process.</param>
+    /// <summary>Schedules a crash, which discards a process's volatile state and timers.</summary>
+    /// <param name="atMicroseconds">The time since the run started; at least 0.</param>
+    /// <param name="process">The process index.</param>
     public static ScheduledFault Crash(long atMicroseconds, int process) =>
         new(atMicroseconds, ClusterActionKind.Crash, process);
 
-    /// <summary>A crashed process starts again.</summary>
-    /// <param name="atMicroseconds">When; at least 0.</param>
-    /// <param name="process">The number of the process.</param>
+    /// <summary>Schedules the restart of a crashed process.</summary>
+    /// <param name="atMicroseconds">The time since the run started; at least 0.</param>
+    /// <param name="process">The process index.</param>
     public static ScheduledFault Restart(long atMicroseconds, int process) =>
         new(atMicroseconds, ClusterActionKind.Restart, process);
 
-    /// <summary>A process stops without knowing it; messages and timers wait for it.</summary>
-    /// <param name="atMicroseconds">When; at least 0.</param>
-    /// <param name="process">The number of the process.</param>
+    /// <summary>
+    /// Schedules a pause that the process can't detect. Its messages and timers queue until it resumes.
+    /// </summary>
+    /// <param name="atMicroseconds">The time since the run started; at least 0.</param>
+    /// <param name="process">The process index.</param>
     public static ScheduledFault Pause(long atMicroseconds, int process) =>
         new(atMicroseconds, ClusterActionKind.Pause, process);
 
-    /// <summary>A paused process goes on, first with what waits for it.</summary>
-    /// <param name="atMicroseconds">When; at least 0.</param>
-    /// <param name="process">The number of the process.</param>
+    /// <summary>Schedules a paused process to resume, starting with its queued messages and timers.</summary>
+    /// <param name="atMicroseconds">The time since the run started; at least 0.</param>
+    /// <param name="process">The process index.</param>
     public static ScheduledFault Resume(long atMicroseconds, int process) =>
         new(atMicroseconds, ClusterActionKind.Resume, process);
 
     /// <summary>
-    /// Links are cut, and those cut before are not any longer; what is sent or arrives on them is lost.
+    /// Schedules a partition that replaces any earlier one. Messages sent or arriving on cut links are lost.
     /// </summary>
-    /// <param name="atMicroseconds">When; at least 0.</param>
-    /// <param name="cuts">The links.</param>
+    /// <param name="atMicroseconds">The time since the run started; at least 0.</param>
+    /// <param name="cuts">The links to cut.</param>
     public static ScheduledFault Partition(long atMicroseconds, Cuts cuts) =>
         new(atMicroseconds, cuts.IsNone ? ClusterActionKind.Heal : ClusterActionKind.Partition, 0) { Cuts = cuts };
 
-    /// <summary>All links work again.</summary>
-    /// <param name="atMicroseconds">When; at least 0.</param>
+    /// <summary>Schedules the repair of all cut links.</summary>
+    /// <param name="atMicroseconds">The time since the run started; at least 0.</param>
     public static ScheduledFault Heal(long atMicroseconds) => new(atMicroseconds, ClusterActionKind.Heal, 0);
 
-    /// <summary>The clock of a process jumps.</summary>
-    /// <param name="atMicroseconds">When; at least 0.</param>
-    /// <param name="process">The number of the process.</param>
-    /// <param name="byMicroseconds">How far; below 0 for back.</param>
+    /// <summary>Schedules a jump in a process's clock.</summary>
+    /// <param name="atMicroseconds">The time since the run started; at least 0.</param>
+    /// <param name="process">The process index.</param>
+    /// <param name="byMicroseconds">The size of a clock jump in microseconds; negative for a backward jump.</param>
     public static ScheduledFault ClockJump(long atMicroseconds, int process, long byMicroseconds) =>
         new(atMicroseconds, ClusterActionKind.ClockJump, process) { JumpMicroseconds = byMicroseconds };
 }

@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Clusters.Timed;
 
 /// <summary>
-/// What is still to come in a run with time: messages on their way, timers, and what waits for paused processes.
+/// The pending events of a timed run: in-flight messages, timers, and inputs held for paused processes.
 /// </summary>
 internal sealed class TimedAgenda<TMessage>
     where TMessage : IEquatable<TMessage>
@@ -37,20 +37,16 @@ internal sealed class TimedAgenda<TMessage>
 
     public bool IsEmpty => _queue.IsEmpty;
 
-    /// <summary>When the next message arrives or the next timer may fire; there has to be one.</summary>
+    /// <summary>The time of the next queued event. The queue must not be empty.</summary>
     public long NextTime => _queue.NextTime;
 
-    /// <summary>The same agenda around a copy of the surroundings; with a seed, other draws are to come.</summary>
+    /// <summary>Copies the agenda for a forked run, optionally reseeding it.</summary>
     public TimedAgenda<TMessage> Copy(TimedSurroundings surroundings, ulong? seed) => new(this, surroundings, seed);
 
     public Pending<TMessage> Take() => _queue.Take();
 
-    /// <summary>A message leaves; whether it will be lost or repeated is drawn now.</summary>
-    /// <param name="from">The sender.</param>
-    /// <param name="to">The receiver.</param>
-    /// <param name="message">The message.</param>
+    /// <summary>Queues a message and decides up front whether to drop or duplicate it.</summary>
     /// <param name="sending">The event that sends it, or -1.</param>
-    /// <param name="now">The time.</param>
     public void Send(int from, int to, in TMessage message, int sending, long now)
     {
         var arrival = _links.Arrival(from, to, now, _random);
@@ -59,7 +55,7 @@ internal sealed class TimedAgenda<TMessage>
         _queue.Add(arrival, new(InputKind.Deliver, to, from, message, sending, isLost, hasCopy));
     }
 
-    /// <summary>A copy of a message follows it; on an ordered network nothing comes between the two.</summary>
+    /// <summary>Queues a duplicate. On an ordered network, it arrives right after the original.</summary>
     public void Repeat(in Pending<TMessage> copy, long now)
     {
         if (_options.Network == Network.Ordered)
@@ -92,7 +88,7 @@ internal sealed class TimedAgenda<TMessage>
 
     public void CancelTimers(int process) => _timers.CancelAll(process);
 
-    /// <summary>Whether an entry of a timer fires it; one that was put off goes back into the queue.</summary>
+    /// <summary>Determines whether a dequeued timer fires, and requeues it if it was postponed.</summary>
     public bool Fires(in Pending<TMessage> pending, long now)
     {
         var (fires, deadline, ticket) = _timers.TakeOut(pending.Process, pending.From, pending.Ticket, now);
@@ -104,11 +100,11 @@ internal sealed class TimedAgenda<TMessage>
         return fires;
     }
 
-    /// <summary>Lets something wait for a paused process.</summary>
+    /// <summary>Holds an input until its paused process resumes.</summary>
     public void Hold(in Pending<TMessage> pending) => _held[pending.Process].Add(pending);
 
     /// <summary>
-    /// Queues what waited for a process before all else; where it is down by now, the messages are lost on arrival.
+    /// Moves a process's held inputs to the front of the queue. If it has crashed, the messages are dropped on arrival.
     /// </summary>
     public void Release(int process, long now)
     {
@@ -121,7 +117,7 @@ internal sealed class TimedAgenda<TMessage>
         held.Clear();
     }
 
-    /// <summary>Adds the messages under way and the timers that are set to a state without time.</summary>
+    /// <summary>Copies in-flight messages and pending timers into an untimed state.</summary>
     public void CopyTo<TState>(ClusterDraft<TState, TMessage> draft)
         where TState : IEquatable<TState>
     {

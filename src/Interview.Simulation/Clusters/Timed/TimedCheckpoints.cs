@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Clusters.Timed;
 
-/// <summary>Any moment of a run with time, without running it from the start each time.</summary>
+/// <summary>Seeks to any event of a timed run without replaying it from the start.</summary>
 /// <typeparam name="TState">The state of one process.</typeparam>
-/// <typeparam name="TMessage">A message.</typeparam>
-/// <remarks>Keeps a copy of the run every so many events and repeats what lies between.</remarks>
+/// <typeparam name="TMessage">The message type.</typeparam>
+/// <remarks>Saves a copy of the run at regular intervals and replays from the preceding copy.</remarks>
 public sealed class TimedCheckpoints<TState, TMessage>
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
@@ -14,9 +14,8 @@ public sealed class TimedCheckpoints<TState, TMessage>
     private readonly long _start;
     private readonly int _every;
 
-    /// <summary>Starts with a run, which is copied.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="every">After how many events a copy is kept; at least 1.</param>
+    /// <summary>Creates checkpoints that start from a copy of a run.</summary>
+    /// <param name="every">The number of events between checkpoints; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="every"/> is under 1.</exception>
     public TimedCheckpoints(TimedRun<TState, TMessage> run, int every)
     {
@@ -24,9 +23,11 @@ public sealed class TimedCheckpoints<TState, TMessage>
         (_kept, _start, _every) = ([run.Copy()], run.Events, every);
     }
 
-    /// <summary>The run after so many events, or at its end where it has fewer; the caller's own.</summary>
-    /// <param name="events">The number of events; at least that of the run at the start.</param>
-    /// <exception cref="ArgumentOutOfRangeException">The run had gone beyond that already.</exception>
+    /// <summary>
+    /// Returns an independent copy of the run after a number of events, or at its end if it has fewer.
+    /// </summary>
+    /// <param name="events">The total event count; at least the initial run's count.</param>
+    /// <exception cref="ArgumentOutOfRangeException">The event count precedes the first checkpoint.</exception>
     public TimedRun<TState, TMessage> After(long events)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(events, _start);
@@ -40,15 +41,15 @@ public sealed class TimedCheckpoints<TState, TMessage>
         return StepTo(run, events) ?? run;
     }
 
-    /// <summary>The run after so many events, with another future.</summary>
-    /// <param name="events">The number of events; at least that of the run at the start.</param>
-    /// <param name="seed">Seed of what is drawn from then on.</param>
-    /// <param name="faults">The faults in the order of time; earlier ones are left out.</param>
-    /// <exception cref="ArgumentOutOfRangeException">The run had gone beyond that already.</exception>
+    /// <summary>Forks the run after a number of events, with a new seed and fault schedule.</summary>
+    /// <param name="events">The total event count; at least the initial run's count.</param>
+    /// <param name="seed">The random seed for the rest of the run.</param>
+    /// <param name="faults">The faults in chronological order. Those before the fork are ignored.</param>
+    /// <exception cref="ArgumentOutOfRangeException">The event count precedes the first checkpoint.</exception>
     public TimedRun<TState, TMessage> Fork(long events, ulong seed, ImmutableArray<ScheduledFault> faults) =>
         After(events).Fork(seed, faults);
 
-    /// <summary>Lets a run go on; null if it ends before.</summary>
+    /// <summary>Advances a run to an event count, or returns null if it ends first.</summary>
     private static TimedRun<TState, TMessage>? StepTo(TimedRun<TState, TMessage> run, long events)
     {
         while (run.Events < events)

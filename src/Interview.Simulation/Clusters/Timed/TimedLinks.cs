@@ -2,7 +2,7 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clusters.Timed;
 
-/// <summary>When messages arrive.</summary>
+/// <summary>Computes message arrival times for each link.</summary>
 internal sealed class TimedLinks
 {
     private readonly int _processes;
@@ -33,7 +33,7 @@ internal sealed class TimedLinks
 
     public TimedLinks Copy() => new(this);
 
-    /// <summary>Draws when a message arrives; on an ordered network not before an earlier one of its link.</summary>
+    /// <summary>Samples a message's arrival time, preserving FIFO order on an ordered network.</summary>
     public long Arrival(int from, int to, long now, Xoshiro256 random)
     {
         var link = (from * _processes) + to;

@@ -2,34 +2,32 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Clusters.Timed;
 
-/// <summary>A cluster with time: how many processes, how long messages take, what goes wrong when.</summary>
-/// <param name="Processes">How many processes there are, clients counted; from 1 to 64.</param>
+/// <summary>The configuration of a timed cluster: process count, latencies, clocks, and fault schedule.</summary>
+/// <param name="Processes">The number of processes, including clients; from 1 to 64.</param>
 public sealed record TimedOptions(int Processes)
 {
     /// <summary>
-    /// Ordered or unordered; the third sort has no meaning here, see <see cref="DuplicateProbability"/>.
+    /// The network model, which must be ordered or unordered. For duplicates, use <see cref="DuplicateProbability"/>.
     /// </summary>
     public Network Network { get; init; } = Network.Unordered;
 
-    /// <summary>
-    /// How long messages take on links that <see cref="Links"/> does not name; 1 ms if nothing is said.
-    /// </summary>
+    /// <summary>The latency of links not listed in <see cref="Links"/>; 1 ms by default.</summary>
     /// <remarks>On an ordered network a message waits for those that were sent before it.</remarks>
     public Latency Latency { get; init; } = new ConstantLatency(1_000);
 
-    /// <summary>Links with latencies of their own; a later one counts.</summary>
+    /// <summary>Per-link latency overrides. If a link is listed twice, the last entry wins.</summary>
     public ImmutableArray<LinkLatency> Links { get; init; } = [];
 
     /// <summary>The chance that a message is lost, from 0 to 1.</summary>
     public double DropProbability { get; init; }
 
-    /// <summary>The chance that a message arrives once more, from 0 to 1.</summary>
+    /// <summary>The probability that a message is duplicated, from 0 to 1.</summary>
     public double DuplicateProbability { get; init; }
 
-    /// <summary>The clocks of the processes, in order; empty where all are exact.</summary>
+    /// <summary>Each process's clock, or empty if all clocks are accurate.</summary>
     public ImmutableArray<LocalClock> Clocks { get; init; } = [];
 
-    /// <summary>The faults, in the order of time.</summary>
+    /// <summary>The scheduled faults, in chronological order.</summary>
     public ImmutableArray<ScheduledFault> Faults { get; init; } = [];
 
     internal void Check()
@@ -58,8 +56,8 @@ public sealed record TimedOptions(int Processes)
     }
 }
 
-/// <summary>How long messages take on one link.</summary>
-/// <param name="From">The number of the sender.</param>
-/// <param name="To">The number of the receiver.</param>
+/// <summary>The latency of one directed link.</summary>
+/// <param name="From">The sender's process index.</param>
+/// <param name="To">The receiver's process index.</param>
 /// <param name="Latency">The distribution.</param>
 public sealed record LinkLatency(int From, int To, Latency Latency);

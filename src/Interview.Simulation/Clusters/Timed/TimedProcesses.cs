@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Clusters.Timed;
 
-/// <summary>The processes of a run with time: they handle what reaches them, and what they do is carried out.</summary>
+/// <summary>Runs the process handlers of a timed run and applies their effects.</summary>
 internal sealed class TimedProcesses<TState, TMessage>
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
@@ -50,7 +50,7 @@ internal sealed class TimedProcesses<TState, TMessage>
 
     public TimedClients Clients => _clients;
 
-    /// <summary>The same processes within copies of what is around them.</summary>
+    /// <summary>Copies the processes for a forked run.</summary>
     public TimedProcesses<TState, TMessage> Copy(
         TimedSurroundings surroundings, TimedAgenda<TMessage> agenda, TimedRecorder<TState, TMessage>? recorder) =>
         new(_node, [.. _states], surroundings, agenda, _clients.Copy(), recorder);

@@ -4,10 +4,10 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Clusters.Timed;
 
-/// <summary>Writes down what happens in a run with time: as a trace, as choices, or both.</summary>
+/// <summary>Records a timed run as a trace, as untimed actions, or both.</summary>
 /// <remarks>
-/// A message that its receiver ignores is gone in a run with time, and stays under way in one without; the choices
-/// therefore lose it, which nobody can tell from ignoring it.
+/// A timed run consumes an ignored message, but an untimed run leaves it in flight. It is therefore recorded as a drop,
+/// which is indistinguishable.
 /// </remarks>
 internal sealed class TimedRecorder<TState, TMessage>
     where TState : IEquatable<TState>

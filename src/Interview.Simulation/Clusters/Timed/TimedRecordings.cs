@@ -1,15 +1,15 @@
 namespace Interview.Simulation.Clusters.Timed;
 
-/// <summary>What a run with time keeps beside its state; each costs speed.</summary>
+/// <summary>Specifies what a timed run records. Each option slows the run down.</summary>
 [Flags]
 public enum TimedRecordings
 {
-    /// <summary>Nothing: the fastest.</summary>
+    /// <summary>Records nothing, which is fastest.</summary>
     None = 0,
 
-    /// <summary>The trace.</summary>
+    /// <summary>Records a trace.</summary>
     Trace = 1,
 
-    /// <summary>The same run as choices that a cluster without time accepts.</summary>
+    /// <summary>Records actions that can replay the run on an untimed cluster.</summary>
     Choices = 2,
 }

@@ -3,12 +3,13 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Clusters.Timed;
 
-/// <summary>A run of a cluster in virtual time: events happen one by one, in the order of their times.</summary>
+/// <summary>A deterministic simulation of a cluster in virtual time, processing events chronologically.</summary>
 /// <typeparam name="TState">The state of one process.</typeparam>
-/// <typeparam name="TMessage">A message.</typeparam>
+/// <typeparam name="TMessage">The message type.</typeparam>
 /// <remarks>
-/// A discrete-event simulation (A. Law, "Simulation Modeling and Analysis", chapter 1): steps take no time, messages
-/// and timers do. Equal node code, options and seed give equal runs on every machine. One instance serves one thread.
+/// A discrete-event simulation (A. Law, "Simulation Modeling and Analysis", chapter 1): handlers take no time, while
+/// messages and timers do. The same node, options, and seed give the same run on every machine. Instances aren't
+/// thread-safe.
 /// </remarks>
 public sealed class TimedRun<TState, TMessage>
     where TState : IEquatable<TState>
@@ -22,10 +23,10 @@ public sealed class TimedRun<TState, TMessage>
     private int _nextFault;
 
     /// <summary>Starts every process at time 0.</summary>
-    /// <param name="node">The code of all processes.</param>
+    /// <param name="node">The protocol logic that every process runs.</param>
     /// <param name="options">The cluster, its network and its faults.</param>
-    /// <param name="seed">Seed of latencies, losses and the times of timers.</param>
-    /// <param name="kept">What to write down.</param>
+    /// <param name="seed">The random seed for latencies, losses, and timeouts.</param>
+    /// <param name="kept">What to record.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number in the options is out of range.</exception>
     public TimedRun(
         INode<TState, TMessage> node, TimedOptions options, ulong seed, TimedRecordings kept = TimedRecordings.None)
@@ -51,41 +52,43 @@ public sealed class TimedRun<TState, TMessage>
         _processes = other._processes.Copy(_surroundings, _agenda, _recorder);
     }
 
-    /// <summary>The time of the last event, or that until which the run was asked to go, in microseconds.</summary>
+    /// <summary>
+    /// The current virtual time in microseconds: that of the last event, or the time passed to <see cref="RunUntil"/>.
+    /// </summary>
     public long Now { get; private set; }
 
-    /// <summary>How many events have happened: arrivals, losses, timers and faults.</summary>
+    /// <summary>The number of events so far: deliveries, drops, timers, and faults.</summary>
     public long Events { get; private set; }
 
-    /// <summary>The links that carry nothing now.</summary>
+    /// <summary>The network links that are currently cut.</summary>
     public Cuts Cuts => _surroundings.Cuts;
 
-    /// <summary>The states of the processes now.</summary>
+    /// <summary>The current state of each process.</summary>
     public ReadOnlySpan<TState> States => _processes.States;
 
-    /// <summary>What every client asked for and got so far, in the order of the calls.</summary>
+    /// <summary>The client operations and results so far, in invocation order.</summary>
     public ImmutableArray<RecordedOperation> Operations => _processes.Clients.All;
 
-    /// <summary>The run so far as choices of <see cref="Untimed"/>; null unless they are kept.</summary>
+    /// <summary>The actions that replay this run on <see cref="Untimed"/>, or null if they aren't recorded.</summary>
     public ImmutableArray<ClusterAction>? Choices => _recorder?.Choices;
 
     /// <summary>Whether a process is crashed.</summary>
-    /// <param name="process">The number of the process.</param>
+    /// <param name="process">The process index.</param>
     public bool IsDown(int process) => _surroundings.IsDown(process);
 
-    /// <summary>Whether a process is stopped for a while.</summary>
-    /// <param name="process">The number of the process.</param>
+    /// <summary>Whether a process is paused.</summary>
+    /// <param name="process">The process index.</param>
     public bool IsPaused(int process) => _surroundings.IsPaused(process);
 
-    /// <summary>The trace so far; null unless it is kept.</summary>
+    /// <summary>Returns the trace so far, or null if it isn't recorded.</summary>
     public Trace? Trace() => _recorder?.Build();
 
-    /// <summary>Lets the next event happen.</summary>
-    /// <returns>False if nothing is left to happen.</returns>
+    /// <summary>Processes the next event.</summary>
+    /// <returns>False if no events remain.</returns>
     public bool Step() => StepUntil(long.MaxValue);
 
-    /// <summary>Lets everything happen up to a time.</summary>
-    /// <param name="atMicroseconds">The time; what happens at that very time is included.</param>
+    /// <summary>Processes all events up to and including a virtual time.</summary>
+    /// <param name="atMicroseconds">The inclusive end time.</param>
     public void RunUntil(long atMicroseconds)
     {
         while (StepUntil(atMicroseconds))
@@ -95,17 +98,19 @@ public sealed class TimedRun<TState, TMessage>
         Now = Math.Max(Now, atMicroseconds);
     }
 
-    /// <summary>The same run at the same moment, to go on with by itself.</summary>
+    /// <summary>Returns an independent copy of the run in its current state.</summary>
     public TimedRun<TState, TMessage> Copy() => new(this, seed: null, faults: null);
 
-    /// <summary>The same past with another future.</summary>
-    /// <param name="seed">Seed of what is drawn from now on.</param>
-    /// <param name="faults">The faults in the order of time; those before now are left out.</param>
-    /// <exception cref="ArgumentOutOfRangeException">The faults are not in order or name no process.</exception>
+    /// <summary>Returns a copy of the run that continues with a new seed and fault schedule.</summary>
+    /// <param name="seed">The random seed for the rest of the run.</param>
+    /// <param name="faults">The faults in chronological order. Those before the fork are ignored.</param>
+    /// <exception cref="ArgumentOutOfRangeException">
+    /// The faults are out of order or refer to a nonexistent process.
+    /// </exception>
     public TimedRun<TState, TMessage> Fork(ulong seed, ImmutableArray<ScheduledFault> faults) =>
         new(this, seed, faults);
 
-    /// <summary>The same cluster without time, with any number of faults.</summary>
+    /// <summary>Returns an untimed model of this cluster with an unlimited fault budget.</summary>
     public ClusterSystem<TState, TMessage> Untimed() => new(
         _processes.Node,
         new ClusterOptions(_options.Processes, _options.Network)
@@ -114,8 +119,8 @@ public sealed class TimedRun<TState, TMessage>
             Partitions = _recorder?.Partitions ?? [],
         });
 
-    /// <summary>This moment as a state of <see cref="Untimed"/>, the one to which <see cref="Choices"/> lead.</summary>
-    /// <exception cref="InvalidOperationException">The choices are not kept.</exception>
+    /// <summary>Returns the state of <see cref="Untimed"/> that <see cref="Choices"/> lead to.</summary>
+    /// <exception cref="InvalidOperationException">The run doesn't record choices.</exception>
     public ClusterState<TState, TMessage> ToClusterState()
     {
         if (Choices is null)

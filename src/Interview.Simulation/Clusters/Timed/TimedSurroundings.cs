@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Clusters.Timed;
 
-/// <summary>What is around the processes: who is down or paused, which links are cut, what the clocks show.</summary>
+/// <summary>The environment of a timed run: crashed and paused processes, cut links, and clocks.</summary>
 internal sealed class TimedSurroundings
 {
     public const long Never = long.MaxValue;
@@ -37,13 +37,13 @@ internal sealed class TimedSurroundings
     public long Reading(int process, long now) =>
         _jumps[process] + (_clocks.IsEmpty ? now : _clocks[process].Reading(now));
 
-    /// <summary>When a timer fires that is set now.</summary>
+    /// <summary>Returns the true time at which a timer set now will fire.</summary>
     public long After(int process, long now, long localMicroseconds) => _clocks.IsEmpty
         ? now + localMicroseconds
         : _clocks[process].TrueTime(localMicroseconds) is { } time ? now + time : Never;
 
-    /// <summary>Lets a fault happen.</summary>
-    /// <returns>False where it finds nothing to do.</returns>
+    /// <summary>Applies a fault.</summary>
+    /// <returns>False if the fault has no effect.</returns>
     public bool Take(ScheduledFault fault)
     {
         if (!CanHappen(fault))
@@ -78,7 +78,7 @@ internal sealed class TimedSurroundings
         return true;
     }
 
-    /// <summary>The same for a state without time, where any fault may still happen.</summary>
+    /// <summary>Converts to an untimed environment with an unlimited fault budget.</summary>
     public Surroundings Untimed() => new()
     {
         Cuts = Cuts,

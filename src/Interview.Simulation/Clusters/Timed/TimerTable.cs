@@ -5,9 +5,9 @@ namespace Interview.Simulation.Clusters.Timed;
 
 /// <summary>The timers of all processes.</summary>
 /// <remarks>
-/// A timer that is put off, as an election timer at every heartbeat, leaves its entry in the queue; when that comes out
-/// too early the timer is queued again for its new time. So the queue holds about one entry a timer. A timer is
-/// forgotten when its last entry comes out.
+/// Postponing a timer, as each heartbeat does to an election timer, leaves its queue entry in place. If that entry is
+/// dequeued early, it is requeued for the new deadline, so the queue holds about one entry per timer. A timer is
+/// removed when its last entry is dequeued.
 /// </remarks>
 internal sealed class TimerTable
 {
@@ -51,7 +51,7 @@ internal sealed class TimerTable
         timer.IsSet = false;
         if (timer.QueuedFor == TimedSurroundings.Never)
         {
-            // No entry will come out of the queue for it.
+            // It has no queue entry that would remove it later.
             _timers[process].Remove(number);
         }
     }
@@ -64,7 +64,7 @@ internal sealed class TimerTable
         }
     }
 
-    /// <summary>Judges an entry that came out of the queue.</summary>
+    /// <summary>Handles a dequeued timer entry.</summary>
     /// <returns>
     /// Whether the timer fires now, and otherwise a time and a ticket with which to queue it again, or ticket 0.
     /// </returns>
@@ -86,7 +86,7 @@ internal sealed class TimerTable
         return (fires, 0, 0);
     }
 
-    /// <summary>The numbers of the timers of a process that are set.</summary>
+    /// <summary>Returns the IDs of a process's pending timers.</summary>
     public IEnumerable<int> SetOf(int process) =>
         _timers[process].Where(timer => timer.Value.IsSet).Select(timer => timer.Key).Order();
 

@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Formulas.Availability;
 
-/// <summary>A group of nodes of which some may lie, not only stop.</summary>
+/// <summary>Quorum math for a group whose faulty nodes can lie as well as crash.</summary>
 /// <remarks>
 /// M. Castro, B. Liskov, "Practical Byzantine Fault Tolerance", OSDI 1999, section 3. On asynchronous links 3f + 1
 /// nodes are needed even if messages are signed: G. Bracha, S. Toueg, "Asynchronous Consensus and Broadcast
@@ -8,21 +8,21 @@ namespace Interview.Simulation.Formulas.Availability;
 /// </remarks>
 public sealed record ByzantineGroup
 {
-    /// <summary>The most nodes that the closed forms accept.</summary>
+    /// <summary>The maximum supported number of nodes.</summary>
     public const int MostNodes = 1000;
 
-    /// <summary>Describes a group.</summary>
-    /// <param name="nodes">How many nodes vote; from 1 to 1000.</param>
+    /// <summary>Creates a group with the given number of voting nodes.</summary>
+    /// <param name="nodes">The number of voting nodes; from 1 to 1000.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="nodes"/> is outside its range.</exception>
     public ByzantineGroup(int nodes)
     {
         Nodes = Required.Within(nodes, 1, MostNodes);
     }
 
-    /// <summary>How many nodes vote, from 1 to 1000.</summary>
+    /// <summary>The number of voting nodes; from 1 to 1000.</summary>
     public int Nodes { get; }
 
-    /// <summary>The lying nodes, at most, with which the others still agree.</summary>
+    /// <summary>The maximum number of Byzantine nodes that the group can tolerate.</summary>
     public Explained<int> LiarsTolerated
     {
         get
@@ -54,8 +54,8 @@ public sealed record ByzantineGroup
         }
     }
 
-    /// <summary>The smallest group that tolerates some lying nodes.</summary>
-    /// <param name="liars">f, the lying nodes; from 0 to 333.</param>
+    /// <summary>Returns the smallest group (3f + 1 nodes) that tolerates f Byzantine nodes.</summary>
+    /// <param name="liars">The number of Byzantine nodes (f); from 0 to 333.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="liars"/> is outside its range.</exception>
     public static ByzantineGroup Tolerating(int liars) =>
         new((3 * Required.Within(liars, 0, (MostNodes - 1) / 3)) + 1);

@@ -5,23 +5,23 @@ namespace Interview.Simulation.Formulas.Availability;
 
 /// <summary>A group of nodes that works while more than half of them are up.</summary>
 /// <remarks>
-/// The nodes fail independently of each other, each with the same probability: a shared rack, power line, release or
-/// network makes the group worse than these figures.
+/// Assumes that nodes fail independently with equal probability. A shared rack, power supply, release, or network
+/// lowers real availability.
 /// </remarks>
 public sealed record MajorityGroup
 {
-    /// <summary>The most nodes that the closed forms accept.</summary>
+    /// <summary>The maximum supported number of nodes.</summary>
     public const int MostNodes = 99;
 
-    /// <summary>Describes a group.</summary>
-    /// <param name="nodes">How many nodes vote; from 1 to 99.</param>
+    /// <summary>Creates a group with the given number of voting nodes.</summary>
+    /// <param name="nodes">The number of voting nodes; from 1 to 99.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="nodes"/> is outside its range.</exception>
     public MajorityGroup(int nodes)
     {
         Nodes = Required.Within(nodes, 1, MostNodes);
     }
 
-    /// <summary>How many nodes vote, from 1 to 99.</summary>
+    /// <summary>The number of voting nodes; from 1 to 99.</summary>
     public int Nodes { get; }
 
     /// <summary>The smallest number of nodes that is more than half.</summary>
@@ -39,7 +39,7 @@ public sealed record MajorityGroup
         }
     }
 
-    /// <summary>The nodes that may be down while the rest is still a majority.</summary>
+    /// <summary>The number of nodes that can fail while a majority remains.</summary>
     public Explained<int> CrashesTolerated
     {
         get
@@ -56,7 +56,7 @@ public sealed record MajorityGroup
         }
     }
 
-    /// <summary>The chance, from 0 to 1, that a majority is up at some moment.</summary>
+    /// <summary>Returns the probability that a majority of nodes is up.</summary>
     /// <param name="node">The chance, from 0 to 1, that one node is up.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="node"/> is outside 0 to 1.</exception>
     /// <remarks>The upper tail of the binomial distribution.</remarks>
@@ -83,10 +83,9 @@ public sealed record MajorityGroup
         return new(sum, [.. steps]);
     }
 
-    /// <summary>The same chance, found by drawing which nodes are up.</summary>
+    /// <summary>Estimates by simulation the probability that a majority of nodes is up.</summary>
     /// <param name="node">The chance, from 0 to 1, that one node is up.</param>
-    /// <param name="trials">How often to draw; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <param name="trials">The number of trials; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public Estimate SampleAvailability(double node, int trials, Xoshiro256 random)
     {

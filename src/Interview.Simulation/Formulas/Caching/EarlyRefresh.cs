@@ -9,9 +9,9 @@ namespace Interview.Simulation.Formulas.Caching;
 /// </remarks>
 public sealed record EarlyRefresh
 {
-    /// <summary>Describes the rule.</summary>
-    /// <param name="computeSeconds">Delta, how long the value takes to compute; more than 0.</param>
-    /// <param name="beta">How eager to be; more than 0, usually 1.</param>
+    /// <summary>Creates an early refresh policy.</summary>
+    /// <param name="computeSeconds">The time to recompute the cached value (delta), in seconds; greater than 0.</param>
+    /// <param name="beta">The eagerness factor: higher values refresh earlier. Greater than 0, and usually 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public EarlyRefresh(double computeSeconds, double beta)
     {
@@ -19,14 +19,14 @@ public sealed record EarlyRefresh
         Beta = Required.Positive(beta);
     }
 
-    /// <summary>Delta, how long the value takes to compute.</summary>
+    /// <summary>The time to recompute the cached value (delta), in seconds; greater than 0.</summary>
     public double ComputeSeconds { get; }
 
-    /// <summary>How eager the rule is.</summary>
+    /// <summary>The eagerness factor: higher values refresh earlier. Greater than 0, and usually 1.</summary>
     public double Beta { get; }
 
-    /// <summary>The chance, from 0 to 1, that one request renews the value.</summary>
-    /// <param name="remainingSeconds">The time until it expires; 0 or less once it has.</param>
+    /// <summary>Returns the probability that a request refreshes the cached value.</summary>
+    /// <param name="remainingSeconds">The remaining TTL; 0 or less if the value has expired.</param>
     public Explained<double> Chance(double remainingSeconds)
     {
         var scale = Beta * ComputeSeconds;
@@ -39,16 +39,14 @@ public sealed record EarlyRefresh
         ]);
     }
 
-    /// <summary>Whether one request renews the value.</summary>
-    /// <param name="remainingSeconds">The time until it expires; 0 or less once it has.</param>
-    /// <param name="random">Where the draw comes from.</param>
+    /// <summary>Randomly decides whether a request refreshes the cached value.</summary>
+    /// <param name="remainingSeconds">The remaining TTL; 0 or less if the value has expired.</param>
     public bool Renews(double remainingSeconds, Xoshiro256 random) =>
         random.Exponential(Beta * ComputeSeconds) >= remainingSeconds;
 
-    /// <summary>The share of requests that renew the value, found by asking the rule.</summary>
-    /// <param name="remainingSeconds">The time until it expires.</param>
-    /// <param name="trials">How many requests; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Estimates by simulation the probability that a request refreshes the cached value.</summary>
+    /// <param name="remainingSeconds">The remaining TTL; 0 or less if the value has expired.</param>
+    /// <param name="trials">The number of trials; at least 1.</param>
     public Estimate SampleChance(double remainingSeconds, int trials, Xoshiro256 random) =>
         Draw.Share(trials, () => Renews(remainingSeconds, random));
 }

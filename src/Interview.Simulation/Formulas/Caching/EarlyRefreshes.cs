@@ -3,36 +3,36 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Formulas.Caching;
 
 /// <summary>
-/// The refreshes of one key in one life of its value, under early refresh and evenly spaced requests.
+/// Models how often a key is recomputed in one TTL period, with early refresh and evenly spaced requests.
 /// </summary>
 /// <remarks>
-/// The first request that renews takes delta seconds to compute; every request meanwhile still decides by itself, and
-/// each that finds the value expired computes it too. One request falls on the expiry, the others 1 / rate apart.
+/// The first refresh takes delta seconds. Meanwhile, each request decides independently, and any that finds the value
+/// expired also recomputes it. Requests are 1 / rate apart, and one arrives exactly at expiration.
 /// </remarks>
-/// <param name="Rule">The rule of each request.</param>
-/// <param name="Rate">Requests a second; from 1 to 10,000.</param>
-/// <param name="LifeSeconds">The time from the moment the value is stored until it expires; from 0.001 to 3600.</param>
+/// <param name="Rule">The early refresh policy.</param>
+/// <param name="Rate">The number of requests per second; from 1 to 10,000.</param>
+/// <param name="LifeSeconds">The cached value's TTL in seconds; from 0.001 to 3600.</param>
 public sealed record EarlyRefreshes(EarlyRefresh Rule, int Rate, double LifeSeconds)
 {
-    /// <summary>Requests so early that all of them together renew less often than this are left out.</summary>
+    /// <summary>Early requests whose combined refresh probability is below this are ignored.</summary>
     private const double Negligible = 1e-7;
 
-    /// <summary>Requests a second.</summary>
+    /// <summary>The number of requests per second; from 1 to 10,000.</summary>
     public int Rate { get; } = Required.Within(Rate, 1, 10_000);
 
-    /// <summary>The life of a value in seconds.</summary>
+    /// <summary>The cached value's TTL in seconds; from 0.001 to 3600.</summary>
     public double LifeSeconds { get; } = Required.Within(LifeSeconds, 0.001, 3600);
 
     private double Scale => Rule.Beta * Rule.ComputeSeconds * Rate;
 
-    /// <summary>By how much the chance grows from one request to the next; kept finite.</summary>
+    /// <summary>The factor by which the refresh probability grows per request, capped to stay finite.</summary>
     private double Step => Math.Exp(Math.Min(700, 1 / Scale));
 
-    /// <summary>The requests that come while one computes, itself left out.</summary>
+    /// <summary>The number of other requests that arrive during one recomputation.</summary>
     private int Window =>
         (int)(Stampede.Misses(Rate, Math.Max(1, (int)Math.Round(Rule.ComputeSeconds * 1000))).Value - 1);
 
-    /// <summary>The request, counted back from the one at the expiry, with which to begin.</summary>
+    /// <summary>The first request to consider, counting back from expiration.</summary>
     private int Earliest
     {
         get
@@ -42,12 +42,10 @@ public sealed record EarlyRefreshes(EarlyRefresh Rule, int Rate, double LifeSeco
         }
     }
 
-    /// <summary>
-    /// The mean number of requests that compute the value, and the chance that one does before the expiry.
-    /// </summary>
+    /// <summary>The mean number of recomputations, and the probability that one starts before expiration.</summary>
     /// <remarks>
-    /// Exact but for what is negligible: the chance of every request to be the first, times what the others then add
-    /// in the time that it computes, which is a geometric sum.
+    /// Exact except for negligible terms. Sums each request's probability of refreshing first, times the expected
+    /// refreshes during its recomputation (a geometric series).
     /// </remarks>
     public (double Mean, double EarlyShare) Expected
     {
@@ -56,7 +54,7 @@ public sealed record EarlyRefreshes(EarlyRefresh Rule, int Rate, double LifeSeco
             var (step, window) = (Step, Window);
             var (none, mean, chance) = (1.0, 0.0, Math.Exp(-Earliest / Scale));
 
-            // Of a request at a distance of more than the window all others in it come before the expiry as well.
+            // These recomputations finish before expiration, so every overlapping request is also early.
             var sumOfAll = step * (Math.Pow(step, window) - 1) / (step - 1);
             var left = Earliest;
             for (; left > window && none > Negligible; left--)
@@ -78,20 +76,19 @@ public sealed record EarlyRefreshes(EarlyRefresh Rule, int Rate, double LifeSeco
         }
     }
 
-    /// <summary>The number of requests that compute the value in one life, drawn request by request.</summary>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Simulates one TTL period and returns the number of recomputations.</summary>
     public int Sample(Xoshiro256 random) => Refreshes(random).Length;
 
     /// <summary>
-    /// The requests that compute the value in one life, in seconds before the expiry (negative: after it).
+    /// Simulates one TTL period and returns each recomputation's start in seconds before expiration (negative if
+    /// after).
     /// </summary>
-    /// <param name="random">Where the draws come from.</param>
     public double[] Refreshes(Xoshiro256 random)
     {
         var (step, chance, none) = (Step, Math.Exp(-Earliest / Scale), 1.0);
         var (left, drawn) = (Earliest, 1 - random.NextDouble());
 
-        // The first is found with a single draw: the one at which the chance of none so far falls below it.
+        // Find the first refresh by inverse transform sampling, which needs only one random number.
         for (; left > 0 && (none *= 1 - chance) >= drawn; left--)
         {
             chance *= step;

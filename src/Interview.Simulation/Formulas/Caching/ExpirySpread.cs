@@ -2,13 +2,15 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Caching;
 
-/// <summary>How a random part of the time to live spreads the expiries of keys that were stored together.</summary>
+/// <summary>Models how TTL jitter spreads out the expiration of keys that were cached at the same time.</summary>
 public sealed record ExpirySpread
 {
-    /// <summary>Describes the keys.</summary>
+    /// <summary>Creates a TTL jitter model.</summary>
     /// <param name="keys">How many were stored together; from 1 to 100,000,000.</param>
     /// <param name="lifeSeconds">Their time to live; more than 0.</param>
-    /// <param name="jitter">The share of it that is added or taken at random, evenly; from 0 to 1.</param>
+    /// <param name="jitter">
+    /// The maximum fraction of the TTL that is added or subtracted, uniformly at random; from 0 to 1.
+    /// </param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public ExpirySpread(int keys, double lifeSeconds, double jitter)
     {
@@ -17,13 +19,15 @@ public sealed record ExpirySpread
         Jitter = Required.Within(jitter, 0, 1);
     }
 
-    /// <summary>How many keys there are.</summary>
+    /// <summary>The number of keys.</summary>
     public int Keys { get; }
 
-    /// <summary>Their time to live in seconds, without jitter.</summary>
+    /// <summary>The TTL in seconds, before jitter.</summary>
     public double LifeSeconds { get; }
 
-    /// <summary>The share of it that is random, to either side.</summary>
+    /// <summary>
+    /// The maximum fraction of the TTL that is added or subtracted, uniformly at random; from 0 to 1.
+    /// </summary>
     public double Jitter { get; }
 
     /// <summary>The seconds from the first possible expiry to the last.</summary>
@@ -40,7 +44,9 @@ public sealed record ExpirySpread
         }
     }
 
-    /// <summary>The mean number of expiries a second while they last; null without jitter: all come at once.</summary>
+    /// <summary>
+    /// The mean expirations per second during the spread, or null if there is no jitter and all keys expire together.
+    /// </summary>
     public Explained<double?> PerSecond
     {
         get
@@ -59,10 +65,7 @@ public sealed record ExpirySpread
         }
     }
 
-    /// <summary>
-    /// The share of keys that expire in the middle tenth of the spread, found by drawing each expiry.
-    /// </summary>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Estimates by simulation the fraction of keys that expire in the middle tenth of the spread.</summary>
     public Estimate SampleMiddleTenth(Xoshiro256 random) => Draw.Share(
         Keys,
         () => Math.Abs(random.Between(LifeSeconds * (1 - Jitter), LifeSeconds * (1 + Jitter)) - LifeSeconds)

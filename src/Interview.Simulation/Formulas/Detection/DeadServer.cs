@@ -2,15 +2,15 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Detection;
 
-/// <summary>The share of requests that a dead server draws while nobody has noticed.</summary>
+/// <summary>Calculates the fraction of traffic that a load balancer sends to an undetected dead server.</summary>
 /// <remarks>
-/// M. Mitzenmacher, "The Power of Two Choices in Randomized Load Balancing", 2001, for the rule. A dead server refuses
-/// at once, so it never has a request in flight and wins every comparison: two choices make it draw twice its share.
+/// M. Mitzenmacher, "The Power of Two Choices in Randomized Load Balancing", 2001. A dead server fails immediately, so
+/// it always looks idle and wins every comparison. With two choices, it attracts twice its share.
 /// </remarks>
 public static class DeadServer
 {
-    /// <summary>The share of requests, from 0 to 1, that goes to the dead server.</summary>
-    /// <param name="servers">n, the dead one included; from 2 to 1,000,000.</param>
+    /// <summary>Returns the fraction of requests that go to the dead server.</summary>
+    /// <param name="servers">The number of servers (n), including the dead one; from 2 to 1,000,000.</param>
     /// <param name="choice">How a server is chosen.</param>
     /// <exception cref="ArgumentOutOfRangeException">The number is outside its range.</exception>
     public static Explained<Fraction> Share(int servers, ServerChoice choice)
@@ -26,11 +26,10 @@ public static class DeadServer
                 [new("Every server gets the same share.", $"1 / n = 1 / {servers} = {Fraction.Of(1, servers)}")]);
     }
 
-    /// <summary>The share of requests that goes to the dead server, found by choosing servers.</summary>
-    /// <param name="servers">n, the dead one included; from 2 to 1,000,000.</param>
+    /// <summary>Estimates by simulation the fraction of requests that go to the dead server.</summary>
+    /// <param name="servers">The number of servers (n), including the dead one; from 2 to 1,000,000.</param>
     /// <param name="choice">How a server is chosen.</param>
-    /// <param name="trials">How many requests; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <param name="trials">The number of trials; at least 1.</param>
     public static Estimate Sample(int servers, ServerChoice choice, int trials, Xoshiro256 random)
     {
         Required.Within(servers, 2, 1_000_000);

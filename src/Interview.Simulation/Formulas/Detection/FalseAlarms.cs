@@ -3,19 +3,19 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Detection;
 
-/// <summary>How often a detector that counts missed heartbeats suspects a node that lives.</summary>
+/// <summary>Calculates how often a detector that counts missed heartbeats wrongly suspects a healthy node.</summary>
 public static class FalseAlarms
 {
-    /// <summary>The most heartbeats in a row that the closed form accepts.</summary>
+    /// <summary>The maximum supported threshold of consecutive missed heartbeats.</summary>
     public const int MostMissed = 100;
 
-    /// <summary>The mean number of heartbeats until so many in a row are lost; the count starts at 0.</summary>
+    /// <summary>Returns the mean number of heartbeats until k in a row are lost, starting with no misses.</summary>
     /// <param name="loss">The chance that a heartbeat is lost, independently; more than 0, below 1.</param>
-    /// <param name="missed">k, how many in a row raise the alarm; from 1 to 100.</param>
+    /// <param name="missed">The consecutive losses that raise an alarm (k); from 1 to 100.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     /// <remarks>
     /// W. Feller, "An Introduction to Probability Theory and Its Applications, Volume 1", 1968, section XIII.7: the
-    /// mean waiting time for a run. Real losses come together, so real alarms are more frequent.
+    /// mean waiting time for a run. Real losses are bursty, so false alarms are more frequent in practice.
     /// </remarks>
     public static Explained<Fraction> MeanHeartbeats(Fraction loss, int missed)
     {
@@ -36,11 +36,10 @@ public static class FalseAlarms
         ]);
     }
 
-    /// <summary>The mean number of heartbeats until the alarm, found by losing them one by one.</summary>
+    /// <summary>Estimates by simulation the mean number of heartbeats until a false alarm.</summary>
     /// <param name="loss">The chance that a heartbeat is lost; more than 0, up to 1.</param>
-    /// <param name="missed">How many in a row raise the alarm; from 1 to 100.</param>
+    /// <param name="missed">The consecutive losses that raise an alarm (k); from 1 to 100.</param>
     /// <param name="trials">How many alarms to wait for; at least 2.</param>
-    /// <param name="random">Where the draws come from.</param>
     public static MeanEstimate Sample(double loss, int missed, int trials, Xoshiro256 random)
     {
         Required.Within(loss, 1e-9, 1);

@@ -3,27 +3,29 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Detection;
 
-/// <summary>A rumour that spreads in rounds: who knew it at the start of a round sends it to random others.</summary>
+/// <summary>
+/// A round-based gossip model: every node that is informed at the start of a round sends the rumor to random peers.
+/// </summary>
 /// <remarks>
 /// A. Demers et al., "Epidemic Algorithms for Replicated Database Maintenance", PODC 1987, section 1.3. Rounds are
-/// synchronous; a node chooses different others, never itself, and never stops. With push-pull the nodes that do not
-/// know ask others in the same round, and learn from one that knew at its start. Each contact is lost independently.
+/// synchronous. A node picks distinct peers, never itself, and never stops gossiping. With push-pull, uninformed nodes
+/// also query peers, and learn from any that were informed at the start of the round. Each contact fails independently.
 /// </remarks>
 public sealed record Gossip
 {
-    /// <summary>The most nodes accepted: the exact computation grows with their third power.</summary>
+    /// <summary>The maximum number of nodes. The exact computation takes cubic time.</summary>
     public const int MostNodes = 512;
 
-    /// <summary>The most targets a round accepted.</summary>
+    /// <summary>The maximum number of peers that a node contacts per round.</summary>
     public const int MostTargets = 16;
 
-    /// <summary>Describes the group.</summary>
-    /// <param name="nodes">n, one of which knows at first; from 2 to 512.</param>
+    /// <summary>Creates a gossip model.</summary>
+    /// <param name="nodes">The number of nodes (n), one of which starts out informed; from 2 to 512.</param>
     /// <param name="targets">
-    /// How many others each node contacts in a round; from 1 to 16, below <paramref name="nodes"/>.
+    /// The fan-out per node per round; from 1 to 16, and less than <paramref name="nodes"/>.
     /// </param>
     /// <param name="loss">The chance that a contact is lost; from 0 to 0.99.</param>
-    /// <param name="pulls">Whether nodes that do not know ask others too.</param>
+    /// <param name="pulls">Whether uninformed nodes also query their peers (push-pull).</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public Gossip(int nodes, int targets = 1, double loss = 0, bool pulls = false)
     {
@@ -33,25 +35,26 @@ public sealed record Gossip
         Pulls = pulls;
     }
 
-    /// <summary>n, the nodes.</summary>
+    /// <summary>The number of nodes (n).</summary>
     public int Nodes { get; }
 
-    /// <summary>How many others each node contacts in a round.</summary>
+    /// <summary>The number of peers that each node contacts per round.</summary>
     public int Targets { get; }
 
     /// <summary>The chance that a contact is lost, from 0 to 0.99.</summary>
     public double Loss { get; }
 
-    /// <summary>Whether nodes that do not know ask others too.</summary>
+    /// <summary>Whether uninformed nodes also query their peers (push-pull).</summary>
     public bool Pulls { get; }
 
-    /// <summary>The exact numbers of this group.</summary>
+    /// <summary>The exact distribution of the number of rounds needed to inform every node.</summary>
     public GossipRounds Rounds => new(this);
 
-    /// <summary>Lets the rumour spread once.</summary>
-    /// <param name="random">Where the draws come from.</param>
-    /// <param name="mostRounds">When to stop; at least 1.</param>
-    /// <returns>For each round who learnt from whom, in order; node 0 knew at first.</returns>
+    /// <summary>Simulates one spread of the rumor.</summary>
+    /// <param name="mostRounds">The maximum number of rounds; at least 1.</param>
+    /// <returns>
+    /// For each round, the newly informed nodes and their sources, in order. Node 0 starts the rumor.
+    /// </returns>
     public ImmutableArray<ImmutableArray<Learning>> Spread(Xoshiro256 random, int mostRounds)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(mostRounds, 1);
@@ -69,15 +72,13 @@ public sealed record Gossip
         return rounds.ToImmutable();
     }
 
-    /// <summary>Lets the rumour spread once, and says whether everybody knows in time.</summary>
+    /// <summary>Simulates one spread and returns whether it reaches every node within the given rounds.</summary>
     /// <param name="rounds">The rounds allowed; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
     public bool SpreadsWithin(int rounds, Xoshiro256 random) =>
         1 + Spread(random, rounds).Sum(round => round.Length) == Nodes;
 
-    /// <summary>The mean number of rounds until everybody knows, found by spreading the rumour.</summary>
-    /// <param name="trials">How often; at least 2.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Estimates by simulation the mean number of rounds needed to inform every node.</summary>
+    /// <param name="trials">The number of trials; at least 2.</param>
     public MeanEstimate SampleRounds(int trials, Xoshiro256 random) =>
         MeanEstimate.Of(trials, () => Spread(random, int.MaxValue).Length);
 
@@ -93,7 +94,7 @@ public sealed record Gossip
                 continue;
             }
 
-            // The node itself is put aside, then a Fisher-Yates shuffle of the others is stopped early.
+            // Exclude the node itself, then pick its peers with a partial Fisher-Yates shuffle.
             var self = Array.IndexOf(order, node);
             (order[self], order[^1]) = (order[^1], order[self]);
             for (var i = 0; i < Targets; i++)
@@ -113,8 +114,8 @@ public sealed record Gossip
     }
 }
 
-/// <summary>A node learns the rumour.</summary>
-/// <param name="From">Who told it, from 0.</param>
-/// <param name="To">Who learns it, from 0.</param>
-/// <param name="IsPull">Whether it asked.</param>
+/// <summary>A transfer of the rumor to a previously uninformed node.</summary>
+/// <param name="From">The zero-based index of the source node.</param>
+/// <param name="To">The zero-based index of the newly informed node.</param>
+/// <param name="IsPull">Whether the newly informed node initiated the contact.</param>
 public sealed record Learning(int From, int To, bool IsPull);

@@ -3,11 +3,9 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Formulas.Detection;
 
 /// <summary>
-/// The exact distribution of the rounds that a rumour takes, by dynamic programming over how many know.
+/// The exact distribution of the rounds that gossip needs to reach every node, computed by dynamic programming.
 /// </summary>
-/// <remarks>
-/// The number of nodes that know is a Markov chain that never falls.
-/// </remarks>
+/// <remarks>The number of informed nodes is a nondecreasing Markov chain.</remarks>
 public sealed class GossipRounds
 {
     private readonly Gossip _group;
@@ -19,7 +17,7 @@ public sealed class GossipRounds
         _rows = new GossipRow(group).All();
     }
 
-    /// <summary>The mean number of rounds until everybody knows.</summary>
+    /// <summary>The mean number of rounds until every node is informed.</summary>
     public Explained<double> Mean
     {
         get
@@ -47,8 +45,8 @@ public sealed class GossipRounds
         }
     }
 
-    /// <summary>The chance, from 0 to 1, that everybody knows after a number of rounds.</summary>
-    /// <param name="rounds">How many; from 0 to 100,000.</param>
+    /// <summary>Returns the probability that every node is informed within a number of rounds.</summary>
+    /// <param name="rounds">The number of rounds; from 0 to 100,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">The number is outside its range.</exception>
     public double ChanceWithin(int rounds)
     {
@@ -59,11 +57,11 @@ public sealed class GossipRounds
             chances = Next(chances);
         }
 
-        // A sum of many products may exceed 1 in its last bits.
+        // Rounding errors can push the sum slightly above 1.
         return Math.Min(1, chances[^1]);
     }
 
-    /// <summary>The fewest rounds after which everybody knows with a given chance.</summary>
+    /// <summary>Returns the fewest rounds that inform every node with at least a given probability.</summary>
     /// <param name="chance">The chance; from 0 to 0.999999.</param>
     /// <exception cref="ArgumentOutOfRangeException">The chance is outside its range.</exception>
     public int RoundsFor(double chance)
@@ -78,9 +76,9 @@ public sealed class GossipRounds
         return rounds;
     }
 
-    /// <summary>The mean number of nodes that know at the start and after each of some rounds.</summary>
-    /// <param name="rounds">How many rounds; from 0 to 100,000.</param>
-    /// <returns>One number more than there are rounds; the first is 1.</returns>
+    /// <summary>Returns the mean number of informed nodes at the start and after each round.</summary>
+    /// <param name="rounds">The number of rounds; from 0 to 100,000.</param>
+    /// <returns>The initial value, 1, followed by one value per round.</returns>
     /// <exception cref="ArgumentOutOfRangeException">The number is outside its range.</exception>
     public ImmutableArray<double> MeanKnowing(int rounds)
     {

@@ -1,9 +1,9 @@
 namespace Interview.Simulation.Formulas.Detection;
 
-/// <summary>The chances of a round of gossip, by how many know at its start.</summary>
+/// <summary>Computes the transition probabilities for one gossip round, by number of informed nodes.</summary>
 /// <remarks>
-/// A row is built contact by contact: of the targets of one node some do not know, and of these some are reached. Nodes
-/// that ask do so independently of each other and of those that tell.
+/// A row is built one contact at a time: some of a node's targets are uninformed, and some of those receive the
+/// message. Pulls are independent of each other and of pushes.
 /// </remarks>
 internal sealed class GossipRow
 {
@@ -16,10 +16,10 @@ internal sealed class GossipRow
         _reached = [.. Enumerable.Range(0, group.Nodes).Select(Reached)];
     }
 
-    /// <summary>A row for each number of nodes that know, from 0, which has none, to n - 1.</summary>
+    /// <summary>Returns one row for each informed count from 0 (an empty row) to n - 1.</summary>
     public double[][] All() => [[], .. Enumerable.Range(1, _group.Nodes - 1).Select(RowOf)];
 
-    /// <summary>The chances that 0, 1, 2, ... nodes learn in a round that begins with some knowing.</summary>
+    /// <summary>Returns the distribution of newly informed nodes in a round, given the informed count.</summary>
     private double[] RowOf(int knowing)
     {
         var ignorant = _group.Nodes - knowing;
@@ -33,10 +33,10 @@ internal sealed class GossipRow
         return _group.Pulls ? AfterPulls(row, ReachedByPull(knowing)) : row;
     }
 
-    /// <summary>One more node contacts its targets; those among them that know already change nothing.</summary>
-    /// <param name="row">The chances that 0, 1, 2, ... have learnt from the nodes before.</param>
-    /// <param name="ignorant">How many did not know at the start of the round.</param>
-    /// <param name="most">How many can have learnt, at most.</param>
+    /// <summary>Updates the distribution for one more node's push. Informed targets are unaffected.</summary>
+    /// <param name="row">The distribution of nodes informed by earlier pushes.</param>
+    /// <param name="ignorant">The number of uninformed nodes at the start of the round.</param>
+    /// <param name="most">The maximum number of nodes informed by earlier pushes.</param>
     private double[] AfterPush(double[] row, int ignorant, int most)
     {
         var next = new double[row.Length];
@@ -52,7 +52,7 @@ internal sealed class GossipRow
         return next;
     }
 
-    /// <summary>Every node that still does not know has asked others, each with the same chance of an answer.</summary>
+    /// <summary>Updates the distribution after each uninformed node pulls with the same success rate.</summary>
     private static double[] AfterPulls(double[] row, double chance)
     {
         var next = new double[row.Length];
@@ -70,7 +70,7 @@ internal sealed class GossipRow
         return next;
     }
 
-    /// <summary>The chances of 0, 1, 2, ... hits with one more try.</summary>
+    /// <summary>Extends a distribution of success counts by one Bernoulli trial.</summary>
     private static double[] WithOneMore(double[] hits, double chance)
     {
         var next = new double[hits.Length + 1];
@@ -83,7 +83,7 @@ internal sealed class GossipRow
         return next;
     }
 
-    /// <summary>The chances that one node reaches 0, 1, 2, ... of those that do not know.</summary>
+    /// <summary>Returns the distribution of the number of uninformed nodes that one node reaches.</summary>
     private double[] Reached(int ignorant)
     {
         var most = Math.Min(_group.Targets, ignorant);
@@ -114,7 +114,10 @@ internal sealed class GossipRow
         return 1 - missed;
     }
 
-    /// <summary>The chance that of the targets of a node, all different, so many are of a kind.</summary>
+    /// <summary>
+    /// Returns the hypergeometric probability that exactly <paramref name="met"/> of a node's targets are in a given
+    /// subset.
+    /// </summary>
     private double Meets(int others, int ofKind, int met)
     {
         var chance = Choose(_group.Targets, met);

@@ -2,13 +2,15 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Detection;
 
-/// <summary>How long a load balancer sends requests to a dead server before its checks remove it.</summary>
-/// <remarks>A check fails at once; its own time-out comes on top where it has one.</remarks>
+/// <summary>
+/// Calculates how long a load balancer keeps routing to a dead server before health checks remove it.
+/// </summary>
+/// <remarks>Assumes that a check fails immediately. Add the check's timeout, if it has one.</remarks>
 public sealed record HealthChecks
 {
-    /// <summary>Describes the checks.</summary>
+    /// <summary>Creates a health check model.</summary>
     /// <param name="intervalSeconds">The time between checks; from 1 to 86,400.</param>
-    /// <param name="threshold">How many in a row must fail; from 1 to 1000.</param>
+    /// <param name="threshold">The consecutive failures needed to remove a server; from 1 to 1000.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public HealthChecks(int intervalSeconds, int threshold)
     {
@@ -19,17 +21,17 @@ public sealed record HealthChecks
     /// <summary>The time between checks in seconds.</summary>
     public int IntervalSeconds { get; }
 
-    /// <summary>How many in a row must fail.</summary>
+    /// <summary>The number of consecutive failed checks needed to remove a server.</summary>
     public int Threshold { get; }
 
-    /// <summary>The seconds until the removal if the crash comes right after a check: the most.</summary>
+    /// <summary>The worst-case seconds until removal, when the server crashes right after a check.</summary>
     public Explained<int> LongestSeconds => new(IntervalSeconds * Threshold,
     [
         new("The crash comes right after a check, so the first failure is a whole interval away.",
             $"{IntervalSeconds} s x {Threshold} = {IntervalSeconds * Threshold} s"),
     ]);
 
-    /// <summary>The mean seconds until the removal if the crash comes at a random moment.</summary>
+    /// <summary>The mean seconds until removal, when the server crashes at a random time.</summary>
     public Explained<Fraction> MeanSeconds
     {
         get
@@ -43,9 +45,8 @@ public sealed record HealthChecks
         }
     }
 
-    /// <summary>The mean seconds until the removal, found by letting servers crash at random moments.</summary>
-    /// <param name="trials">How many crashes; at least 2.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Estimates the mean seconds until removal by simulating crashes at random times.</summary>
+    /// <param name="trials">The number of trials; at least 2.</param>
     public MeanEstimate Sample(int trials, Xoshiro256 random) => MeanEstimate.Of(trials, () =>
     {
         var crash = random.Between(0, IntervalSeconds);

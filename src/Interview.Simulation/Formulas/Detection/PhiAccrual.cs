@@ -1,20 +1,25 @@
 namespace Interview.Simulation.Formulas.Detection;
 
-/// <summary>Suspicion as a number: phi = -log10 of the chance that a heartbeat comes even later than now.</summary>
+/// <summary>
+/// Formulas for the phi accrual failure detector. The suspicion level phi is -log10 of the probability that a heartbeat
+/// arrives later than now.
+/// </summary>
 /// <remarks>
-/// N. Hayashibara et al., "The phi Accrual Failure Detector", SRDS 2004, section 4. Phi 1 is wrong one time in ten,
-/// phi 8 one time in a hundred million, if the intervals are distributed as assumed.
+/// N. Hayashibara et al., "The phi Accrual Failure Detector", SRDS 2004, section 4. If intervals follow the assumed
+/// distribution, the false positive rate is 1 in 10 at phi 1, and 1 in 100 million at phi 8.
 /// </remarks>
 public static class PhiAccrual
 {
-    /// <summary>Phi for normally distributed intervals, with the logistic approximation that Akka uses.</summary>
+    /// <summary>
+    /// Computes phi for normally distributed heartbeat intervals, using Akka's logistic approximation.
+    /// </summary>
     /// <param name="elapsed">The time since the last heartbeat, in any unit; finite.</param>
     /// <param name="mean">The mean interval, in the same unit; finite.</param>
     /// <param name="deviation">Its standard deviation; more than 0.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     /// <remarks>
-    /// With y = (t - m) / s and e = exp(-y (1.5976 + 0.070566 y^2)), phi = -log10(e / (1 + e)). It is computed without
-    /// the exponential of a large number, so that it goes on growing where e is 0 in floating point.
+    /// With y = (t - m) / s and e = exp(-y (1.5976 + 0.070566 y^2)), phi = -log10(e / (1 + e)). The computation avoids
+    /// large exponentials, so phi keeps growing even when e underflows to 0.
     /// </remarks>
     public static Explained<double> Normal(double elapsed, double mean, double deviation)
     {
@@ -37,7 +42,7 @@ public static class PhiAccrual
         ]);
     }
 
-    /// <summary>Phi for exponentially distributed intervals, as Cassandra computes it.</summary>
+    /// <summary>Computes phi for exponentially distributed heartbeat intervals, as Cassandra does.</summary>
     /// <param name="elapsed">The time since the last heartbeat, in any unit; from 0.</param>
     /// <param name="mean">The mean interval, in the same unit; more than 0.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
@@ -53,7 +58,10 @@ public static class PhiAccrual
         ]);
     }
 
-    /// <summary>The silence after which phi reaches a threshold, for exponentially distributed intervals.</summary>
+    /// <summary>
+    /// Returns the time without a heartbeat at which phi reaches a threshold, assuming exponentially distributed
+    /// intervals.
+    /// </summary>
     /// <param name="threshold">Phi at which a node is suspected; from 0.</param>
     /// <param name="mean">The mean interval; more than 0.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>

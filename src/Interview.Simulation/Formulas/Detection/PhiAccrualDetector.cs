@@ -2,11 +2,11 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Formulas.Detection;
 
-/// <summary>An adaptive detector as a pure state machine: it learns the intervals between heartbeats.</summary>
+/// <summary>An immutable phi accrual failure detector, which adapts to observed heartbeat intervals.</summary>
 /// <remarks>
-/// The rules of Akka: the last intervals give mean and deviation; the deviation is never taken as less than a minimum,
-/// and an acceptable pause is added to the mean. Before the first interval an estimate stands in, as two samples a
-/// quarter of it to either side. Times are whole milliseconds and never go back.
+/// Follows Akka: recent intervals give the mean and standard deviation, the deviation has a floor, and an acceptable
+/// pause is added to the mean. The history is seeded with two samples, 25% above and below an initial estimate. Times
+/// are whole milliseconds and must not decrease.
 /// </remarks>
 public sealed record PhiAccrualDetector
 {
@@ -16,10 +16,10 @@ public sealed record PhiAccrualDetector
     private readonly double _squares;
     private readonly long? _lastMs;
 
-    /// <summary>A detector that has heard nothing.</summary>
+    /// <summary>Creates a detector that hasn't received any heartbeats.</summary>
     /// <param name="samples">How many intervals to remember; from 2 to 100,000.</param>
-    /// <param name="leastDeviationMs">The least standard deviation to assume; more than 0.</param>
-    /// <param name="acceptablePauseMs">A pause that is no reason for suspicion; from 0.</param>
+    /// <param name="leastDeviationMs">The minimum standard deviation; greater than 0.</param>
+    /// <param name="acceptablePauseMs">The pause to tolerate without raising suspicion; at least 0.</param>
     /// <param name="firstEstimateMs">The interval to assume at first; from 1 to 86,400,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public PhiAccrualDetector(int samples, double leastDeviationMs, long acceptablePauseMs, int firstEstimateMs)
@@ -51,24 +51,24 @@ public sealed record PhiAccrualDetector
         _lastMs = atMs;
     }
 
-    /// <summary>How many intervals it remembers.</summary>
+    /// <summary>The number of recent heartbeat intervals to keep.</summary>
     public int Samples { get; }
 
-    /// <summary>The least standard deviation that it assumes, in milliseconds.</summary>
+    /// <summary>The minimum standard deviation, in milliseconds.</summary>
     public double LeastDeviationMs { get; }
 
-    /// <summary>A pause that is no reason for suspicion, in milliseconds.</summary>
+    /// <summary>The pause to tolerate without raising suspicion, in milliseconds.</summary>
     public long AcceptablePauseMs { get; }
 
     /// <summary>The mean interval of the samples, in milliseconds.</summary>
     public double MeanMs => _sum / _count;
 
-    /// <summary>The standard deviation of the samples, in milliseconds, without the minimum.</summary>
+    /// <summary>The standard deviation of the samples in milliseconds, before applying the minimum.</summary>
     public double DeviationMs => Math.Sqrt(Math.Max(0, (_squares / _count) - (MeanMs * MeanMs)));
 
-    /// <summary>The detector after a heartbeat.</summary>
-    /// <param name="atMs">When it came, in milliseconds; not before the last one.</param>
-    /// <exception cref="ArgumentOutOfRangeException">The time goes back.</exception>
+    /// <summary>Returns the detector after recording a heartbeat.</summary>
+    /// <param name="atMs">The arrival time in milliseconds; no earlier than the previous heartbeat.</param>
+    /// <exception cref="ArgumentOutOfRangeException">The time is earlier than the previous heartbeat.</exception>
     public PhiAccrualDetector Heartbeat(long atMs)
     {
         if (_lastMs is not { } last)
@@ -87,7 +87,7 @@ public sealed record PhiAccrualDetector
         return new(this, intervals, interval, removed, atMs);
     }
 
-    /// <summary>How much the node is suspected; 0 before its first heartbeat.</summary>
+    /// <summary>Returns the suspicion level at a given time, or 0 before the first heartbeat.</summary>
     /// <param name="atMs">The time, in milliseconds.</param>
     public double Phi(long atMs) => _lastMs is not { } last
         ? 0

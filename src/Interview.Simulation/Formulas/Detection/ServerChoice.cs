@@ -3,12 +3,12 @@ namespace Interview.Simulation.Formulas.Detection;
 /// <summary>How a load balancer chooses a server.</summary>
 public enum ServerChoice
 {
-    /// <summary>Each in turn.</summary>
+    /// <summary>Picks each server in turn.</summary>
     RoundRobin,
 
-    /// <summary>One at random.</summary>
+    /// <summary>Picks a random server.</summary>
     Random,
 
-    /// <summary>Two different ones at random, of which the less loaded one gets the request.</summary>
+    /// <summary>Picks the less loaded of two distinct random servers.</summary>
     TwoChoices,
 }

@@ -2,23 +2,21 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Detection;
 
-/// <summary>How long a group in which everybody pings one random member a period takes to notice a dead one.</summary>
+/// <summary>Calculates failure detection time in SWIM, where each member pings one random peer per period.</summary>
 /// <remarks>
 /// A. Das, I. Gupta, A. Motivala, "SWIM", DSN 2002, section 3.1. Each of the n - 1 live members pings one of its n - 1
-/// peers; messages are not lost, so a ping to the dead member finds it out.
+/// peers. No messages are lost, so any ping to the dead member detects the failure.
 /// </remarks>
 public static class Swim
 {
-    /// <summary>The most members accepted.</summary>
+    /// <summary>The maximum number of members.</summary>
     public const int MostMembers = 1_000_000;
 
-    /// <summary>The periods that no group exceeds on average: e / (e - 1).</summary>
+    /// <summary>The upper bound on mean detection time for any group size: e / (e - 1) periods.</summary>
     public const double LimitPeriods = Math.E / (Math.E - 1);
 
-    /// <summary>
-    /// The mean number of periods until somebody pings the dead member, the period of the ping included.
-    /// </summary>
-    /// <param name="members">n, the dead one included; from 2 to 1,000,000.</param>
+    /// <summary>Returns the mean number of periods up to and including the first ping of a dead member.</summary>
+    /// <param name="members">The group size (n), including the dead member; from 2 to 1,000,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">The number is outside its range.</exception>
     public static Explained<double> MeanPeriods(int members)
     {
@@ -33,10 +31,9 @@ public static class Swim
         ]);
     }
 
-    /// <summary>The mean number of periods, found by pinging.</summary>
-    /// <param name="members">n, the dead one included; from 2 to 1,000,000.</param>
-    /// <param name="trials">How many deaths; at least 2.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Estimates by simulation the mean number of periods to detect a dead member.</summary>
+    /// <param name="members">The group size (n), including the dead member; from 2 to 1,000,000.</param>
+    /// <param name="trials">The number of trials; at least 2.</param>
     public static MeanEstimate Sample(int members, int trials, Xoshiro256 random)
     {
         Required.Within(members, 2, MostMembers);

@@ -3,7 +3,7 @@ using static Interview.Simulation.InvariantText;
 
 namespace Interview.Simulation.Formulas.Elections;
 
-/// <summary>Servers that each wait for a random time before they stand for election: the closed forms.</summary>
+/// <summary>Formulas for randomized leader election timeouts, including the split vote probability.</summary>
 /// <remarks>
 /// Every timeout is drawn uniformly and independently from a window that begins at a shortest timeout, as in D. Ongaro,
 /// J. Ousterhout, USENIX ATC 2014, section 5.2. The gap between the two earliest of n uniform draws exceeds d with the
@@ -11,13 +11,13 @@ namespace Interview.Simulation.Formulas.Elections;
 /// </remarks>
 public sealed record ElectionTimeouts
 {
-    /// <summary>The most servers that the closed forms accept.</summary>
+    /// <summary>The maximum supported number of servers.</summary>
     public const int MostServers = 1000;
 
-    /// <summary>Describes the timeouts.</summary>
-    /// <param name="servers">n, the servers that wait; from 1 to 1000.</param>
+    /// <summary>Creates an election timeout model.</summary>
+    /// <param name="servers">The number of servers with running election timers (n); from 1 to 1000.</param>
     /// <param name="shortestMs">The shortest timeout in milliseconds; at least 0.</param>
-    /// <param name="windowMs">w, how far the longest is beyond the shortest, in milliseconds; more than 0.</param>
+    /// <param name="windowMs">The width of the timeout range (w), in milliseconds; greater than 0.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public ElectionTimeouts(int servers, double shortestMs, double windowMs)
     {
@@ -26,13 +26,13 @@ public sealed record ElectionTimeouts
         WindowMs = Required.Positive(windowMs);
     }
 
-    /// <summary>n, the servers that wait; from 1 to 1000.</summary>
+    /// <summary>The number of servers with running election timers (n); from 1 to 1000.</summary>
     public int Servers { get; }
 
     /// <summary>The shortest timeout in milliseconds.</summary>
     public double ShortestMs { get; }
 
-    /// <summary>w, how far the longest timeout is beyond the shortest, in milliseconds.</summary>
+    /// <summary>The longest timeout minus the shortest (w), in milliseconds.</summary>
     public double WindowMs { get; }
 
     /// <summary>The mean of the earliest timeout, in milliseconds.</summary>
@@ -51,11 +51,11 @@ public sealed record ElectionTimeouts
         }
     }
 
-    /// <summary>The chance, from 0 to 1, that the two earliest timeouts are closer together than a delay.</summary>
-    /// <param name="delayMs">d, the delay in milliseconds; at least 0.</param>
+    /// <summary>Returns the probability that the two earliest timeouts are less than a given delay apart.</summary>
+    /// <param name="delayMs">The message delay (d), in milliseconds; at least 0.</param>
     /// <returns>
-    /// The chance; 0 with one server, 1 where the delay is not below the window. Not every such case splits the vote:
-    /// it bounds the chance of a split vote.
+    /// An upper bound on the split vote probability. It is 0 with one server, and 1 if the delay is at least the
+    /// window.
     /// </returns>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="delayMs"/> is negative.</exception>
     public Explained<double> ChanceWithin(double delayMs)
@@ -84,16 +84,16 @@ public sealed record ElectionTimeouts
         ]);
     }
 
-    /// <summary>The chance, from 0 to 1, that the first round of the election has no winner.</summary>
-    /// <param name="delayMs">d, how long every message takes, in milliseconds; at least 0.</param>
+    /// <summary>Returns the probability that the first election round has no winner.</summary>
+    /// <param name="delayMs">The message delay (d), in milliseconds; at least 0.</param>
     /// <returns>
-    /// The chance where the n servers are what is left of n + 1, with equal logs, and each votes once.
+    /// The probability, assuming that n of n + 1 servers remain, have identical logs, and vote once each.
     /// </returns>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="delayMs"/> is negative.</exception>
     /// <remarks>
-    /// Whoever times out less than one delay after the first stands too and votes for itself; all others vote for the
-    /// first. Seen from the end of the window, "j others within d of the earliest of n" is as likely as "j of n within
-    /// d", a binomial distribution; j = n - 1 takes in j = n.
+    /// A server that times out within one delay of the first also becomes a candidate and votes for itself. All others
+    /// vote for the first. By symmetry, "j others within d of the earliest of n" is as likely as "j of n within d",
+    /// which is binomial; the case j = n - 1 includes j = n.
     /// </remarks>
     public Explained<double> SplitVote(double delayMs)
     {
@@ -119,10 +119,9 @@ public sealed record ElectionTimeouts
         ]);
     }
 
-    /// <summary>The same chance, found by drawing timeouts and counting votes.</summary>
-    /// <param name="delayMs">d, how long every message takes, in milliseconds; at least 0.</param>
-    /// <param name="trials">How often to draw; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Estimates by simulation the probability that the first election round has no winner.</summary>
+    /// <param name="delayMs">The message delay (d), in milliseconds; at least 0.</param>
+    /// <param name="trials">The number of trials; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public Estimate SampleSplitVote(double delayMs, int trials, Xoshiro256 random)
     {
@@ -140,10 +139,11 @@ public sealed record ElectionTimeouts
         });
     }
 
-    /// <summary>The same chance, found by drawing timeouts.</summary>
-    /// <param name="delayMs">d, the delay in milliseconds; at least 0.</param>
-    /// <param name="trials">How often to draw; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>
+    /// Estimates by simulation the probability that the two earliest timeouts are less than a given delay apart.
+    /// </summary>
+    /// <param name="delayMs">The message delay (d), in milliseconds; at least 0.</param>
+    /// <param name="trials">The number of trials; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public Estimate SampleChanceWithin(double delayMs, int trials, Xoshiro256 random)
     {
@@ -151,17 +151,16 @@ public sealed record ElectionTimeouts
         return Draw.Share(trials, () => Earliest(random) is var (first, second) && second - first < delayMs);
     }
 
-    /// <summary>The mean of the earliest timeout in milliseconds, found by drawing timeouts.</summary>
-    /// <param name="trials">How often to draw; at least 2.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Estimates by simulation the mean of the earliest timeout, in milliseconds.</summary>
+    /// <param name="trials">The number of trials; at least 2.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public MeanEstimate SampleMeanEarliestMs(int trials, Xoshiro256 random) =>
         MeanEstimate.Of(trials, () => Earliest(random).First);
 
-    /// <summary>How many others may stand beside the first of n + 1 servers without costing its majority.</summary>
+    /// <summary>The maximum number of rivals that still leaves the first candidate a majority of n + 1.</summary>
     private int MostRivals => Servers - (((Servers + 1) / 2) + 1);
 
-    /// <summary>Draws all timeouts; the two earliest, the second infinite with one server.</summary>
+    /// <summary>Samples all timeouts and returns the two earliest. With one server, the second is infinite.</summary>
     private (double First, double Second) Earliest(Xoshiro256 random)
     {
         var (first, second) = (double.PositiveInfinity, double.PositiveInfinity);

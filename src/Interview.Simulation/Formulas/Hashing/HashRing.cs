@@ -7,8 +7,8 @@ namespace Interview.Simulation.Formulas.Hashing;
 /// Consistent hashing: nodes have points on a ring, and a key belongs to the first point at or after it.
 /// </summary>
 /// <remarks>
-/// D. Karger et al., "Consistent Hashing and Random Trees", STOC 1997; several points a node as in I. Stoica et al.,
-/// "Chord", SIGCOMM 2001, section 6.1. The ring has 2^128 places and wraps.
+/// D. Karger et al., "Consistent Hashing and Random Trees", STOC 1997; virtual nodes as in I. Stoica et al., "Chord",
+/// SIGCOMM 2001, section 6.1. The ring has 2^128 positions and wraps around.
 /// </remarks>
 public sealed class HashRing
 {
@@ -16,11 +16,15 @@ public sealed class HashRing
     private readonly UInt128[] _positions;
     private readonly int[] _owners;
 
-    /// <summary>Places every node.</summary>
-    /// <param name="nodes">The names of the nodes; at least one, none twice.</param>
-    /// <param name="pointsPerNode">How many points each has; from 1 to 10,000. Point r of n0 is the text n0#r.</param>
-    /// <param name="hash">Gives the place of a text, of a point and of a key alike.</param>
-    /// <exception cref="ArgumentOutOfRangeException">There is no node, or a wrong number of points.</exception>
+    /// <summary>Creates a ring and places each node's points on it.</summary>
+    /// <param name="nodes">The unique node names; at least one.</param>
+    /// <param name="pointsPerNode">
+    /// The virtual nodes per node; from 1 to 10,000. Point r of n0 is the hash of "n0#r".
+    /// </param>
+    /// <param name="hash">Maps a point's name or a key to a ring position.</param>
+    /// <exception cref="ArgumentOutOfRangeException">
+    /// There are no nodes, or the point count is out of range.
+    /// </exception>
     /// <exception cref="ArgumentException">A node is named twice.</exception>
     public HashRing(ImmutableArray<string> nodes, int pointsPerNode, Func<string, UInt128> hash)
     {
@@ -40,7 +44,7 @@ public sealed class HashRing
             points[i] = (hash($"{nodes[node]}#{point}"), node);
         }
 
-        // Two points in one place are told apart by the node, so the order is the same on every machine.
+        // Ties are broken by node index, so the order is the same on every machine.
         Array.Sort(points);
         _positions = [.. points.Select(point => point.Position)];
         _owners = [.. points.Select(point => point.Owner)];
@@ -49,21 +53,23 @@ public sealed class HashRing
     /// <summary>The names of the nodes, in the order given.</summary>
     public ImmutableArray<string> Nodes { get; }
 
-    /// <summary>All points along the ring; each owns what lies behind the point before it, up to itself.</summary>
+    /// <summary>
+    /// The points in ring order. Each owns the range after the previous point, up to and including itself.
+    /// </summary>
     public ImmutableArray<RingPoint> Points =>
         [.. _positions.Zip(_owners, (position, owner) => new RingPoint(position, owner))];
 
-    /// <summary>The index of the node that owns a key.</summary>
+    /// <summary>Returns the index of the node that owns a key.</summary>
     /// <param name="key">The key, which is hashed.</param>
     public int OwnerOf(string key) => OwnerOf(_hash(key));
 
-    /// <summary>The index of the node that owns a place.</summary>
-    /// <param name="position">Any place on the ring.</param>
+    /// <summary>Returns the index of the node that owns a ring position.</summary>
+    /// <param name="position">The position on the ring.</param>
     public int OwnerOf(UInt128 position) => _owners[FirstAtOrAfter(position)];
 
-    /// <summary>The nodes that keep copies of a place: the next different ones along the ring.</summary>
-    /// <param name="position">Any place on the ring.</param>
-    /// <param name="copies">How many; from 1 to the number of nodes.</param>
+    /// <summary>Returns the replicas for a position: the next distinct nodes along the ring.</summary>
+    /// <param name="position">The position on the ring.</param>
+    /// <param name="copies">The replication factor; from 1 to the number of nodes.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="copies"/> is outside its range.</exception>
     public ImmutableArray<int> OwnersOf(UInt128 position, int copies)
     {
@@ -72,12 +78,12 @@ public sealed class HashRing
     }
 
     /// <summary>
-    /// Places keys one after the other, each on the first node along the ring that has room for it, so that no node
-    /// gets more than 1 + e times its fair share.
+    /// Assigns keys with bounded loads: each goes to the first node along the ring that holds less than 1 + e times its
+    /// fair share.
     /// </summary>
-    /// <param name="positions">The place of each key.</param>
+    /// <param name="positions">The ring position of each key.</param>
     /// <param name="slack">
-    /// e, the room beyond the fair share; from 0 to 1000. The less, the more keys go astray.
+    /// The capacity above the fair share (e); from 0 to 1000. Lower values displace more keys.
     /// </param>
     /// <returns>The index of the node of each key.</returns>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="slack"/> is outside its range.</exception>
@@ -115,7 +121,7 @@ public sealed class HashRing
         }
     }
 
-    /// <summary>The owners of all points along the ring, from the first at or after a place.</summary>
+    /// <summary>Enumerates point owners in ring order, starting at or after a position.</summary>
     private IEnumerable<int> OwnersFrom(UInt128 position)
     {
         var first = FirstAtOrAfter(position);
@@ -135,8 +141,8 @@ public sealed class HashRing
     }
 }
 
-/// <summary>A point on a ring.</summary>
-/// <param name="Position">Its place.</param>
+/// <summary>A virtual node on a consistent hash ring.</summary>
+/// <param name="Position">The position on the ring.</param>
 /// <param name="Owner">The index of its node.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct RingPoint(UInt128 Position, int Owner);

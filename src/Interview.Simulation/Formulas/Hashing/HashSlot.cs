@@ -2,25 +2,24 @@ using System.Text;
 
 namespace Interview.Simulation.Formulas.Hashing;
 
-/// <summary>Keys in a fixed number of slots, as Redis Cluster has them.</summary>
+/// <summary>Maps keys to a fixed number of hash slots, as Redis Cluster does.</summary>
 /// <remarks>
 /// Redis Cluster specification, "Key distribution model" and "Hash tags": the slot of a key never changes; slots move
 /// between nodes.
 /// </remarks>
 public static class HashSlot
 {
-    /// <summary>How many slots there are.</summary>
+    /// <summary>The number of hash slots.</summary>
     public const int Count = 16_384;
 
-    /// <summary>The slot of a key, from 0 to 16,383.</summary>
+    /// <summary>Returns a key's slot, from 0 to 16,383.</summary>
     /// <param name="key">The key; keys with the same hash tag share a slot.</param>
     public static int Of(string key) => Crc16(Encoding.UTF8.GetBytes(Hashed(key))) % Count;
 
     /// <summary>
-    /// The part of a key that counts: what stands between its first <c>{</c> and the first <c>}</c> after it, if that
-    /// is not empty; else all of it.
+    /// Returns the part of a key that is hashed: the text between the first <c>{</c> and the next <c>}</c> if it isn't
+    /// empty; otherwise the whole key.
     /// </summary>
-    /// <param name="key">The key.</param>
     public static string Hashed(string key)
     {
         var open = key.IndexOf('{', StringComparison.Ordinal);
@@ -28,8 +27,7 @@ public static class HashSlot
         return close > open + 1 ? key[(open + 1)..close] : key;
     }
 
-    /// <summary>CRC-16/XMODEM: polynomial 0x1021, start 0, no reflection, no final inversion.</summary>
-    /// <param name="bytes">Any bytes.</param>
+    /// <summary>Computes CRC-16/XMODEM: polynomial 0x1021, initial value 0, no reflection, no final XOR.</summary>
     public static ushort Crc16(ReadOnlySpan<byte> bytes)
     {
         const int Polynomial = 0x1021;

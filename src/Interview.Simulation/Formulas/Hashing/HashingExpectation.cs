@@ -3,21 +3,21 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Hashing;
 
-/// <summary>What placing keys by hash costs and how evenly it spreads, on average over all hashes.</summary>
+/// <summary>Formulas for the expected key movement and load balance of hash partitioning.</summary>
 /// <remarks>
 /// D. Karger et al., STOC 1997, for the ring. With v random points for each of N nodes the arcs are uniform spacings
 /// (R. Pyke, "Spacings", JRSS B 27(3), 1965), so a node's share has a beta distribution.
 /// </remarks>
 public static class HashingExpectation
 {
-    /// <summary>The most nodes that the closed forms accept.</summary>
+    /// <summary>The maximum supported number of nodes.</summary>
     public const int MostNodes = 10_000;
 
-    /// <summary>The share of keys that change owner when hash mod N becomes hash mod M.</summary>
-    /// <param name="from">N; from 1 to 10,000.</param>
-    /// <param name="to">M; from 1 to 10,000.</param>
+    /// <summary>Returns the fraction of keys that move when hash mod N becomes hash mod M.</summary>
+    /// <param name="from">The old node count (N); from 1 to 10,000.</param>
+    /// <param name="to">The new node count (M); from 1 to 10,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
-    /// <remarks>Both remainders repeat after lcm(N, M) hashes, and in each such stretch min(N, M) are equal.</remarks>
+    /// <remarks>Both remainders repeat every lcm(N, M) hashes, and are equal for min(N, M) of them.</remarks>
     public static Explained<Fraction> MovedByModulo(int from, int to)
     {
         Required.Within(from, 1, MostNodes);
@@ -33,9 +33,12 @@ public static class HashingExpectation
         ]);
     }
 
-    /// <summary>The share that moves where only needed moves are made: ring, jump and rendezvous hashing.</summary>
-    /// <param name="from">The nodes before; from 1 to 10,000.</param>
-    /// <param name="to">The nodes after; from 1 to 10,000.</param>
+    /// <summary>
+    /// Returns the minimum fraction of keys that must move when the node count changes, as achieved by ring, jump, and
+    /// rendezvous hashing.
+    /// </summary>
+    /// <param name="from">The old node count (N); from 1 to 10,000.</param>
+    /// <param name="to">The new node count (M); from 1 to 10,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<Fraction> MovedAtLeast(int from, int to)
     {
@@ -53,8 +56,8 @@ public static class HashingExpectation
         ]);
     }
 
-    /// <summary>The expected largest share on a ring with one random point for each node: H_N / N.</summary>
-    /// <param name="nodes">N; from 1 to 10,000.</param>
+    /// <summary>Returns the expected largest share of a ring with one random point per node: H_N / N.</summary>
+    /// <param name="nodes">The number of nodes (N); from 1 to 10,000.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="nodes"/> is outside its range.</exception>
     public static Explained<double> LargestArc(int nodes)
     {
@@ -74,11 +77,9 @@ public static class HashingExpectation
         ]);
     }
 
-    /// <summary>
-    /// Standard deviation of a node's share divided by its mean, on a ring with v points for each node.
-    /// </summary>
-    /// <param name="nodes">N; from 1 to 10,000.</param>
-    /// <param name="points">v; from 1 to 10,000.</param>
+    /// <summary>Returns the coefficient of variation (standard deviation / mean) of a node's share of a ring.</summary>
+    /// <param name="nodes">The number of nodes (N); from 1 to 10,000.</param>
+    /// <param name="points">The number of points per node (v); from 1 to 10,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<double> RelativeSpread(int nodes, int points)
     {
@@ -94,10 +95,9 @@ public static class HashingExpectation
         ]);
     }
 
-    /// <summary>The largest arc of rings with one random point for each node, drawn again and again.</summary>
-    /// <param name="nodes">N; from 1 to 10,000.</param>
-    /// <param name="trials">How many rings; at least 2.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Estimates by simulation the largest share of a ring with one random point per node.</summary>
+    /// <param name="nodes">The number of nodes (N); from 1 to 10,000.</param>
+    /// <param name="trials">The number of trials; at least 2.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static MeanEstimate SampleLargestArc(int nodes, int trials, Xoshiro256 random)
     {
@@ -106,12 +106,11 @@ public static class HashingExpectation
     }
 
     /// <summary>
-    /// The squared relative spread: the mean of (N times a node's share - 1)^2 over rings drawn again and again.
+    /// Estimates by simulation the squared coefficient of variation of a node's share: the mean of (N * share - 1)^2.
     /// </summary>
-    /// <param name="nodes">N; from 1 to 10,000.</param>
-    /// <param name="points">v; from 1 to 10,000.</param>
-    /// <param name="trials">How many rings; at least 2.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <param name="nodes">The number of nodes (N); from 1 to 10,000.</param>
+    /// <param name="points">The number of points per node (v); from 1 to 10,000.</param>
+    /// <param name="trials">The number of trials; at least 2.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static MeanEstimate SampleSquaredSpread(int nodes, int points, int trials, Xoshiro256 random)
     {
@@ -119,17 +118,16 @@ public static class HashingExpectation
         Required.Within(points, 1, MostNodes);
         return MeanEstimate.Of(trials, () =>
         {
-            // Which arcs are a node's own does not matter to their sum: they can be exchanged.
+            // The arcs are exchangeable, so it doesn't matter which ones the node owns.
             var share = Arcs(nodes * points, random).Take(points).Sum();
             return Math.Pow((nodes * share) - 1, 2);
         });
     }
 
-    /// <summary>The share of random hashes whose remainder changes.</summary>
-    /// <param name="from">N; from 1 to 10,000.</param>
-    /// <param name="to">M; from 1 to 10,000.</param>
-    /// <param name="trials">How many hashes; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Estimates by sampling the fraction of keys that move when hash mod N becomes hash mod M.</summary>
+    /// <param name="from">The old node count (N); from 1 to 10,000.</param>
+    /// <param name="to">The new node count (M); from 1 to 10,000.</param>
+    /// <param name="trials">The number of trials; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Estimate SampleMovedByModulo(int from, int to, int trials, Xoshiro256 random)
     {
@@ -142,8 +140,8 @@ public static class HashingExpectation
         });
     }
 
-    /// <summary>The arcs between random points of a ring of length 1, turned so that one point stands at 0.</summary>
-    /// <remarks>Without the turn, the arc across 0 would be larger: a long arc is met more often.</remarks>
+    /// <summary>Samples the arcs between random points on a ring of length 1, with one point fixed at 0.</summary>
+    /// <remarks>Otherwise the arc that covers 0 would be biased toward being longer.</remarks>
     private static double[] Arcs(int points, Xoshiro256 random)
     {
         var places = new double[points];

@@ -1,15 +1,15 @@
 namespace Interview.Simulation.Formulas.Hashing;
 
-/// <summary>Jump consistent hash: numbered buckets, no memory, and only needed moves.</summary>
+/// <summary>Jump consistent hashing: maps keys to numbered buckets with no state and minimal movement.</summary>
 /// <remarks>
 /// J. Lamping, E. Veach, "A Fast, Minimal Memory, Consistent Hash Algorithm", 2014. With n + 1 buckets a key stays or
 /// jumps to the new one, with chance 1/(n+1). Buckets are added and removed at the end only.
 /// </remarks>
 public static class JumpHash
 {
-    /// <summary>The bucket of a key, from 0 to <paramref name="buckets"/> - 1.</summary>
+    /// <summary>Returns a key's bucket, from 0 to <paramref name="buckets"/> - 1.</summary>
     /// <param name="key">The hash of a key; any value.</param>
-    /// <param name="buckets">How many buckets there are; at least 1.</param>
+    /// <param name="buckets">The number of buckets; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="buckets"/> is under 1.</exception>
     public static int BucketOf(ulong key, int buckets)
     {
@@ -20,7 +20,7 @@ public static class JumpHash
             bucket = next;
             key = unchecked((key * 2862933555777941757) + 1);
 
-            // The upper 31 bits, as a number in (0, 1], say how far the key stays before it jumps again.
+            // The upper 31 bits, as a number in (0, 1], determine the next bucket that the key jumps to.
             next = (long)((bucket + 1) * ((1L << 31) / (double)((key >> 33) + 1)));
         }
 

@@ -2,28 +2,28 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Formulas.Hashing;
 
-/// <summary>What a change of the nodes does to a set of keys.</summary>
-/// <param name="Keys">How many keys there are; at least 1.</param>
-/// <param name="Moved">How many have another owner afterwards.</param>
-/// <param name="Needless">How many of those moved although neither owner is the node added or removed.</param>
-/// <param name="Given">How many keys each node lost, by its index.</param>
-/// <param name="Received">How many keys each node got, by its index.</param>
+/// <summary>Statistics on the keys that move when a node is added or removed.</summary>
+/// <param name="Keys">The total number of keys; at least 1.</param>
+/// <param name="Moved">The number of keys that changed owner.</param>
+/// <param name="Needless">The number of keys that moved between nodes other than the added or removed node.</param>
+/// <param name="Given">The number of keys that each node lost, by node index.</param>
+/// <param name="Received">The number of keys that each node gained, by node index.</param>
 public sealed record KeyMovement(
     int Keys, int Moved, int Needless, ImmutableArray<int> Given, ImmutableArray<int> Received)
 {
     /// <summary>The share of keys that moved, from 0 to 1.</summary>
     public Fraction Share => Fraction.Of(Moved, Keys);
 
-    /// <summary>How many nodes lost keys.</summary>
+    /// <summary>The number of nodes that lost keys.</summary>
     public int Donors => Given.Count(keys => keys > 0);
 
-    /// <summary>How many nodes got keys.</summary>
+    /// <summary>The number of nodes that gained keys.</summary>
     public int Receivers => Received.Count(keys => keys > 0);
 
-    /// <summary>Compares the owners before and after.</summary>
+    /// <summary>Compares key owners before and after a node is added or removed.</summary>
     /// <param name="before">The owner of each key before; at least one key.</param>
     /// <param name="after">The owner of each key after, in the same order.</param>
-    /// <param name="changed">The index of the node that was added or removed; the highest of all.</param>
+    /// <param name="changed">The index of the added or removed node, which must be the highest index.</param>
     /// <exception cref="ArgumentOutOfRangeException">There is no key, or the lengths differ.</exception>
     public static KeyMovement Between(ImmutableArray<int> before, ImmutableArray<int> after, int changed)
     {

@@ -2,20 +2,18 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Formulas.Hashing;
 
-/// <summary>The lookup table of Maglev: backends take turns to claim the slots that they prefer.</summary>
+/// <summary>Builds Maglev lookup tables, in which backends take turns claiming their preferred slots.</summary>
 /// <remarks>
 /// D. Eisenbud et al., "Maglev: A Fast and Reliable Software Network Load Balancer", NSDI 2016, section 3.4. Shares
 /// differ by at most one slot; a lost backend moves its own slots and, unlike on a ring, a few others.
 /// </remarks>
 public static class MaglevTable
 {
-    /// <summary>The order in which a backend prefers the slots: <c>(offset + j * skip) mod size</c>.</summary>
+    /// <summary>Returns a backend's slot preference order: <c>(offset + j * skip) mod size</c>.</summary>
     /// <param name="offset">The first slot; from 0 to <paramref name="size"/> - 1.</param>
     /// <param name="skip">The stride; from 1 to <paramref name="size"/> - 1.</param>
     /// <param name="size">The number of slots, a prime from 2 to 65,537, so that every stride meets every slot.</param>
-    /// <exception cref="ArgumentOutOfRangeException">
-    /// A number is outside its range, or the size is no prime.
-    /// </exception>
+    /// <exception cref="ArgumentOutOfRangeException">An argument is out of range, or the size isn't prime.</exception>
     public static ImmutableArray<int> Permutation(int offset, int skip, int size)
     {
         Required.Within(size, 2, 65_537);
@@ -26,11 +24,11 @@ public static class MaglevTable
             : throw new ArgumentOutOfRangeException(nameof(size), size, "Must be a prime from 2 to 65537.");
     }
 
-    /// <summary>The preferences of a backend, from two hashes of its name.</summary>
+    /// <summary>Returns a backend's slot preference order, given two hashes of its name.</summary>
     /// <param name="first">The hash that gives the offset.</param>
     /// <param name="second">The hash that gives the stride.</param>
     /// <param name="size">The number of slots, a prime from 2 to 65,537.</param>
-    /// <exception cref="ArgumentOutOfRangeException">The size is outside its range or no prime.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">An argument is out of range, or the size isn't prime.</exception>
     public static ImmutableArray<int> Preferences(ulong first, ulong second, int size)
     {
         Required.Within(size, 2, 65_537);
@@ -38,7 +36,7 @@ public static class MaglevTable
     }
 
     /// <summary>Fills the table: in turn, each backend takes the free slot that it prefers.</summary>
-    /// <param name="permutations">One for each backend, all of one length; at least one.</param>
+    /// <param name="permutations">Each backend's preference order, all the same length; at least one.</param>
     /// <returns>For each slot the index of its backend.</returns>
     /// <exception cref="ArgumentOutOfRangeException">There is no backend, or the lengths differ.</exception>
     public static ImmutableArray<int> Populate(ImmutableArray<ImmutableArray<int>> permutations)

@@ -5,12 +5,11 @@ using System.Text;
 
 namespace Interview.Simulation.Formulas.Hashing;
 
-/// <summary>Places on a ring of 2^128 by MD5.</summary>
-/// <remarks>R. Rivest, RFC 1321. It only spreads texts evenly here; nothing is kept secret by it.</remarks>
+/// <summary>Maps strings to 128-bit ring positions using MD5.</summary>
+/// <remarks>R. Rivest, RFC 1321. MD5 is used only for even distribution, not for security.</remarks>
 public static class Md5Position
 {
-    /// <summary>The MD5 digest of a text in UTF-8, read as a whole number with its first byte highest.</summary>
-    /// <param name="text">Any text.</param>
+    /// <summary>Returns the MD5 hash of a string's UTF-8 bytes as a big-endian integer.</summary>
     [SuppressMessage("Security", "CA5351", Justification = "MD5 spreads keys; it protects nothing.")]
     public static UInt128 Of(string text)
     {

@@ -3,23 +3,23 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Hashing;
 
-/// <summary>Ready-made ways to find the node of a key, among nodes that are numbered from 0.</summary>
+/// <summary>Creates functions that map a key to a zero-based node index.</summary>
 public static class NumberedNodes
 {
-    /// <summary>A prime of about 100 entries a node, as the Maglev paper advises in section 3.4.</summary>
+    /// <summary>A prime that allows about 100 entries per node, as section 3.4 of the Maglev paper advises.</summary>
     private const int MaglevEntries = 10_007;
 
-    /// <summary>Finds a key's node with <see cref="JumpHash"/>.</summary>
-    /// <param name="nodes">How many nodes there are; at least 1.</param>
+    /// <summary>Returns a function that maps keys to nodes with <see cref="JumpHash"/>.</summary>
+    /// <param name="nodes">The number of nodes; at least 1.</param>
     public static Func<string, int> ByJump(int nodes) => key => JumpHash.BucketOf(HashOf(key), nodes);
 
-    /// <summary>Finds a key's node with <see cref="RendezvousHash"/>.</summary>
-    /// <param name="nodes">How many nodes there are; at least 1.</param>
+    /// <summary>Returns a function that maps keys to nodes with <see cref="RendezvousHash"/>.</summary>
+    /// <param name="nodes">The number of nodes; at least 1.</param>
     public static Func<string, int> ByRendezvous(int nodes) =>
         new RendezvousHash([.. Names(nodes)], (node, key) => SplitMix64.Mix(HashOf(node) ^ HashOf(key))).OwnerOf;
 
-    /// <summary>Finds a key's node in a <see cref="MaglevTable"/> of 10,007 entries.</summary>
-    /// <param name="nodes">How many nodes there are; at least 1.</param>
+    /// <summary>Returns a function that maps keys to nodes with a 10,007-entry <see cref="MaglevTable"/>.</summary>
+    /// <param name="nodes">The number of nodes; at least 1.</param>
     public static Func<string, int> ByMaglev(int nodes)
     {
         var table = MaglevTableOf(nodes);

@@ -2,19 +2,16 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Formulas.Hashing;
 
-/// <summary>
-/// Rendezvous hashing, also highest random weight: a key belongs to the node that scores highest for it.
-/// </summary>
+/// <summary>Rendezvous (highest random weight) hashing: a key belongs to its highest-scoring node.</summary>
 /// <param name="Nodes">The names of the nodes; at least one for a key to have an owner.</param>
-/// <param name="Score">Gives the score of a node for a key; of equal scores the earlier node's counts.</param>
+/// <param name="Score">Returns a node's score for a key. Ties go to the earlier node.</param>
 /// <remarks>
 /// D. Thaler, C. Ravishankar, "Using Name-Based Mappings to Increase Hit Rates", IEEE/ACM ToN 6(1), 1998. A removed
-/// node gives its keys to those that came second, so they spread over all others; each lookup asks every node.
+/// node's keys go to their runners-up, so they spread across all other nodes. Each lookup scores every node.
 /// </remarks>
 public sealed record RendezvousHash(ImmutableArray<string> Nodes, Func<string, string, UInt128> Score)
 {
-    /// <summary>The index of the node that owns a key.</summary>
-    /// <param name="key">The key.</param>
+    /// <summary>Returns the index of the node that owns a key.</summary>
     /// <exception cref="ArgumentOutOfRangeException">There is no node.</exception>
     public int OwnerOf(string key)
     {
@@ -29,8 +26,7 @@ public sealed record RendezvousHash(ImmutableArray<string> Nodes, Func<string, s
         return owner;
     }
 
-    /// <summary>All nodes, best first: the first k keep k copies of the key.</summary>
-    /// <param name="key">The key.</param>
+    /// <summary>Returns node indexes by descending score for a key. The first k hold its k replicas.</summary>
     public ImmutableArray<int> Ranking(string key) =>
         [.. Enumerable.Range(0, Nodes.Length).OrderByDescending(node => Score(Nodes[node], key))];
 }

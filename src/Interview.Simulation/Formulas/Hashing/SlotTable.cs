@@ -2,12 +2,15 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Formulas.Hashing;
 
-/// <summary>Which node has which slot, and the fewest moves that keep the numbers of slots within one.</summary>
+/// <summary>
+/// An assignment of hash slots to nodes that rebalances with minimal moves, keeping the nodes' slot counts within one
+/// of each other.
+/// </summary>
 /// <param name="Owners">For each slot the index of its node.</param>
-/// <param name="Nodes">How many nodes there are; at least 1.</param>
+/// <param name="Nodes">The number of nodes; at least 1.</param>
 public sealed record SlotTable(ImmutableArray<int> Owners, int Nodes)
 {
-    /// <summary>Ranges of slots for each node, their lengths within one.</summary>
+    /// <summary>Creates a table of contiguous slot ranges whose sizes differ by at most one.</summary>
     /// <param name="slots">How many slots; from 1 to 65,536.</param>
     /// <param name="nodes">How many nodes; from 1 to <paramref name="slots"/>.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
@@ -18,7 +21,7 @@ public sealed record SlotTable(ImmutableArray<int> Owners, int Nodes)
         return new([.. Enumerable.Range(0, slots).Select(slot => (int)((long)slot * nodes / slots))], nodes);
     }
 
-    /// <summary>How many slots each node has.</summary>
+    /// <summary>The number of slots that each node owns.</summary>
     public ImmutableArray<int> Sizes
     {
         get
@@ -33,7 +36,9 @@ public sealed record SlotTable(ImmutableArray<int> Owners, int Nodes)
         }
     }
 
-    /// <summary>The table with one more node: it takes slots, each from the fullest, up to its fair share.</summary>
+    /// <summary>
+    /// Returns a table with an added node, which takes its fair share of slots from the fullest nodes.
+    /// </summary>
     public SlotTable WithNode()
     {
         var sizes = Sizes.ToArray();
@@ -48,7 +53,7 @@ public sealed record SlotTable(ImmutableArray<int> Owners, int Nodes)
         return new([.. Owners.Select(owner => gives[owner]-- > 0 ? Nodes : owner)], Nodes + 1);
     }
 
-    /// <summary>The table without the last node: each of its slots goes to the node that has fewest by then.</summary>
+    /// <summary>Returns a table without the last node, moving each of its slots to the emptiest node.</summary>
     /// <exception cref="InvalidOperationException">There is only one node.</exception>
     public SlotTable WithoutLastNode()
     {

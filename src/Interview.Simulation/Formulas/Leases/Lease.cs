@@ -2,36 +2,36 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Leases;
 
-/// <summary>A right that ends by itself, renewed while its holder runs.</summary>
+/// <summary>A time-limited lock that expires unless its holder renews it.</summary>
 /// <param name="TtlMs">How long a grant or renewal is good for, in milliseconds; from 1 to 10^9.</param>
-/// <param name="GrantedAtMs">When it was granted or last renewed, in milliseconds; at least 0.</param>
+/// <param name="GrantedAtMs">The time of the grant or latest renewal, in milliseconds; at least 0.</param>
 /// <remarks>
 /// C. Gray, D. Cheriton, "Leases: An Efficient Fault-Tolerant Mechanism for Distributed File Cache Consistency", SOSP
-/// 1989. The right holds from the grant up to but not including its end.
+/// 1989. A lease is valid from its grant time, inclusive, to its end, exclusive.
 /// </remarks>
 public sealed record Lease(int TtlMs, long GrantedAtMs)
 {
-    /// <summary>The longest time to live in milliseconds: about 11 days.</summary>
+    /// <summary>The maximum TTL in milliseconds: about 11 days.</summary>
     public const int MostMs = 1_000_000_000;
 
     /// <summary>How long a grant or renewal is good for, in milliseconds; from 1 to 10^9.</summary>
     public int TtlMs { get; } = Required.Within(TtlMs, 1, MostMs, nameof(TtlMs));
 
-    /// <summary>When it was granted or last renewed, in milliseconds; at least 0.</summary>
+    /// <summary>The time of the grant or latest renewal, in milliseconds; at least 0.</summary>
     public long GrantedAtMs { get; } = Required.Within(GrantedAtMs, 0, long.MaxValue / 2, nameof(GrantedAtMs));
 
-    /// <summary>The first millisecond in which it no longer holds.</summary>
+    /// <summary>The expiration time: the first millisecond at which the lease is no longer valid.</summary>
     public long EndsAtMs => GrantedAtMs + TtlMs;
 
-    /// <summary>Whether it holds at a time.</summary>
+    /// <summary>Determines whether the lease is valid at a given time.</summary>
     /// <param name="atMs">The time in milliseconds.</param>
     public bool HoldsAt(long atMs) => atMs >= GrantedAtMs && atMs < EndsAtMs;
 
-    /// <summary>The lease after its renewals: at every third of its time to live, before the holder pauses.</summary>
+    /// <summary>Returns the lease after its holder renews it every third of the TTL until pausing.</summary>
     /// <param name="pausedFromMs">
-    /// When the holder pauses, in milliseconds; a renewal due right then is not made.
+    /// The start of the pause, in milliseconds. A renewal due at exactly that time is missed.
     /// </param>
-    /// <remarks>A third that is no whole millisecond is rounded down.</remarks>
+    /// <remarks>Renewal times are rounded down to whole milliseconds.</remarks>
     public Lease RenewedUntil(long pausedFromMs)
     {
         var renewals = Math.Max(0, pausedFromMs - GrantedAtMs) * 3 / TtlMs;
@@ -40,22 +40,24 @@ public sealed record Lease(int TtlMs, long GrantedAtMs)
             renewals--;
         }
 
-        // The holder renews no lease that has ended: with thirds on time, none ends while the holder runs.
+        // Renewing every third of the TTL means that the lease can't expire while the holder is running.
         return new Lease(TtlMs, RenewalAt(renewals));
     }
 
-    /// <summary>When the k-th renewal is due, in milliseconds.</summary>
+    /// <summary>Returns the time of the kth renewal in milliseconds, at one renewal per third of the TTL.</summary>
     /// <param name="k">Which renewal; 0 is the grant.</param>
     public long RenewalAt(long k) => GrantedAtMs + (k * TtlMs / 3);
 
     /// <summary>
-    /// How long a holder may trust its own clock after it asked for the lease, in milliseconds, when every clock may
-    /// run too fast or too slow by a share.
+    /// Returns how many milliseconds a holder can safely use a lease after requesting it, by its own clock, given a
+    /// bound on clock drift.
     /// </summary>
     /// <param name="ttlMs">The time to live on the server's clock in milliseconds; from 1 to 10^9.</param>
     /// <param name="clockError">The largest error of a clock's rate; from 0 to less than 1, such as .0001.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
-    /// <remarks>The same, section 5: it is the rate of clocks that must be bounded, not what they show.</remarks>
+    /// <remarks>
+    /// Gray and Cheriton, SOSP 1989, section 5: leases need bounded clock drift, not synchronized clocks.
+    /// </remarks>
     public static Explained<double> SafeTerm(int ttlMs, double clockError)
     {
         Required.Within(ttlMs, 1, MostMs);
@@ -73,10 +75,10 @@ public sealed record Lease(int TtlMs, long GrantedAtMs)
         ]);
     }
 
-    /// <summary>How long a lease lasts in real time on a clock that runs at another rate, in milliseconds.</summary>
+    /// <summary>Returns a lease's real duration in milliseconds when it is timed by a fast or slow clock.</summary>
     /// <param name="ttlMs">The time to live on that clock in milliseconds; from 1 to 10^9.</param>
-    /// <param name="rate">The rate of the clock; 1 is right, 0.5 half as fast, 0 stands still.</param>
-    /// <returns>The real time; infinite for a clock that stands still.</returns>
+    /// <param name="rate">The clock rate: 1 is accurate, 0.5 is half speed, and 0 is stopped.</param>
+    /// <returns>The real duration, or infinity for a stopped clock.</returns>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static double LastsMs(int ttlMs, double rate)
     {
@@ -86,13 +88,13 @@ public sealed record Lease(int TtlMs, long GrantedAtMs)
     }
 
     /// <summary>
-    /// The chance, from 0 to 1, that a write comes after the lease has ended, when the holder checks the lease and then
-    /// pauses for an exponential time before it writes.
+    /// Returns the probability that a lease expires before a write, if the holder pauses for an exponentially
+    /// distributed time between checking the lease and writing.
     /// </summary>
     /// <param name="leftMs">What is left of the lease at the check, in milliseconds; from 0 to 10^9.</param>
     /// <param name="meanPauseMs">The mean pause in milliseconds; over 0, to 10^9.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
-    /// <remarks>Checking again makes it rarer and never 0: a pause can fall between any check and the write.</remarks>
+    /// <remarks>Rechecking lowers the probability but never to 0: a pause can follow any check.</remarks>
     public static Explained<double> LateWrite(double leftMs, double meanPauseMs)
     {
         Required.Within(leftMs, 0, MostMs);
@@ -107,11 +109,12 @@ public sealed record Lease(int TtlMs, long GrantedAtMs)
         ]);
     }
 
-    /// <summary>The same chance, found by drawing pauses.</summary>
+    /// <summary>
+    /// Estimates by simulation the probability that a pause delays a write past the lease's expiration.
+    /// </summary>
     /// <param name="leftMs">What is left of the lease at the check, in milliseconds; from 0 to 10^9.</param>
     /// <param name="meanPauseMs">The mean pause in milliseconds; over 0, to 10^9.</param>
-    /// <param name="trials">How many pauses; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <param name="trials">The number of trials; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Estimate SampleLateWrite(double leftMs, double meanPauseMs, int trials, Xoshiro256 random)
     {

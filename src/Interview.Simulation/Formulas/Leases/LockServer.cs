@@ -1,23 +1,26 @@
 namespace Interview.Simulation.Formulas.Leases;
 
-/// <summary>One independent lock server: at most one key, which it drops when its own clock says so.</summary>
-/// <param name="Holder">Whose key it has; null for none.</param>
-/// <param name="EndsAtMs">When the key is over on the server's own clock, in milliseconds.</param>
-/// <param name="AheadMs">How far that clock is ahead of real time, in milliseconds.</param>
+/// <summary>An immutable lock server that holds at most one lock and expires it by its own clock.</summary>
+/// <param name="Holder">The client that holds the lock, or null.</param>
+/// <param name="EndsAtMs">The lock's expiration time on the server's clock, in milliseconds.</param>
+/// <param name="AheadMs">How far the server's clock is ahead of real time, in milliseconds.</param>
 /// <remarks>
-/// The commands of "Distributed Locks with Redis", redis.io: SET NX PX, and delete if the key is mine.
+/// Models the commands in "Distributed Locks with Redis", redis.io: SET NX PX, and delete only if the caller owns the
+/// key.
 /// </remarks>
 public sealed record LockServer(string? Holder, long EndsAtMs, long AheadMs)
 {
-    /// <summary>A server with no key and a right clock.</summary>
+    /// <summary>A server with no lock and an accurate clock.</summary>
     public static LockServer Empty { get; } = new(null, 0, 0);
 
-    /// <summary>Whether the server has a key that is not over.</summary>
+    /// <summary>Determines whether the lock is held and unexpired at a given time.</summary>
     /// <param name="nowMs">Real time in milliseconds.</param>
     public bool IsHeldAt(long nowMs) => Holder is not null && nowMs + AheadMs < EndsAtMs;
 
-    /// <summary>The server after a client has asked for the key; unchanged if another key is there.</summary>
-    /// <param name="client">Who asks.</param>
+    /// <summary>
+    /// Returns the server after a client tries to acquire the lock, or unchanged if it is already held.
+    /// </summary>
+    /// <param name="client">The client's name.</param>
     /// <param name="ttlMs">The time to live in milliseconds; from 1 to 10^9.</param>
     /// <param name="nowMs">Real time in milliseconds.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="ttlMs"/> is outside its range.</exception>
@@ -27,14 +30,16 @@ public sealed record LockServer(string? Holder, long EndsAtMs, long AheadMs)
         return IsHeldAt(nowMs) ? this : this with { Holder = client, EndsAtMs = nowMs + AheadMs + ttlMs };
     }
 
-    /// <summary>The server after a client has taken its key back; unchanged if the key is another's.</summary>
-    /// <param name="client">Who takes it back.</param>
+    /// <summary>
+    /// Returns the server after a client releases the lock, or unchanged if that client isn't the holder.
+    /// </summary>
+    /// <param name="client">The client's name.</param>
     public LockServer Released(string client) => Holder == client ? Forgetful() : this;
 
-    /// <summary>The server after a restart that lost the key.</summary>
+    /// <summary>Returns the server after a restart that loses the lock.</summary>
     public LockServer Forgetful() => this with { Holder = null };
 
-    /// <summary>The server after its clock has jumped forward.</summary>
+    /// <summary>Returns the server after its clock jumps forward.</summary>
     /// <param name="byMs">How far, in milliseconds; at least 0.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="byMs"/> is negative.</exception>
     public LockServer Jumped(long byMs) => this with { AheadMs = AheadMs + Required.Within(byMs, 0, int.MaxValue) };

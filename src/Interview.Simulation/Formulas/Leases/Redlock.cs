@@ -1,20 +1,20 @@
 namespace Interview.Simulation.Formulas.Leases;
 
-/// <summary>The numbers of Redlock: one lock kept on a majority of independent servers for a limited time.</summary>
+/// <summary>Formulas for Redlock, a lock with a TTL that is held on a majority of independent servers.</summary>
 /// <remarks>
-/// "Distributed Locks with Redis", redis.io, the Redlock algorithm; the allowance for clock drift, 1 % of the time to
-/// live and 2 ms for the precision of expiry, is that of its reference implementation redlock-rb.
+/// "Distributed Locks with Redis", redis.io, the Redlock algorithm. The clock drift allowance (1% of the TTL, plus 2 ms
+/// for expiration precision) comes from the reference implementation, redlock-rb.
 /// </remarks>
 public static class Redlock
 {
-    /// <summary>The most servers that the closed forms accept.</summary>
+    /// <summary>The maximum supported number of servers.</summary>
     public const int MostServers = 1000;
 
-    /// <summary>The longest time that the closed forms accept, in milliseconds: about 11 days.</summary>
+    /// <summary>The maximum supported duration in milliseconds: about 11 days.</summary>
     public const int MostMs = 1_000_000_000;
 
-    /// <summary>How many servers must grant the lock: floor(N / 2) + 1.</summary>
-    /// <param name="servers">N; from 1 to 1000.</param>
+    /// <summary>Returns the number of servers that must grant the lock: floor(N / 2) + 1.</summary>
+    /// <param name="servers">The number of servers (N); from 1 to 1000.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="servers"/> is outside its range.</exception>
     public static Explained<int> Majority(int servers)
     {
@@ -24,8 +24,8 @@ public static class Redlock
             [new("More than half of the servers must grant the lock.", $"floor({servers} / 2) + 1 = {majority}")]);
     }
 
-    /// <summary>How many servers may be down while the lock can still be got: N less the majority.</summary>
-    /// <param name="servers">N; from 1 to 1000.</param>
+    /// <summary>Returns the number of server failures that the lock tolerates: N minus a majority.</summary>
+    /// <param name="servers">The number of servers (N); from 1 to 1000.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="servers"/> is outside its range.</exception>
     public static Explained<int> Tolerates(int servers)
     {
@@ -34,7 +34,7 @@ public static class Redlock
             [.. steps, new("The others may be down.", $"{servers} - {majority} = {servers - majority}")]);
     }
 
-    /// <summary>How far the clocks of servers and client are allowed to drift apart, in milliseconds.</summary>
+    /// <summary>Returns the clock drift allowance in milliseconds: 1% of the TTL plus 2.</summary>
     /// <param name="ttlMs">The time to live of the lock in milliseconds; from 1 to 10^9.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="ttlMs"/> is outside its range.</exception>
     public static Explained<decimal> Drift(int ttlMs)
@@ -50,7 +50,8 @@ public static class Redlock
     }
 
     /// <summary>
-    /// How long the lock is valid once a majority has granted it, in milliseconds; 0 or less means not acquired.
+    /// Returns the lock's remaining validity in milliseconds after a majority grants it. Zero or less means that
+    /// acquisition failed.
     /// </summary>
     /// <param name="ttlMs">The time to live of the lock in milliseconds; from 1 to 10^9.</param>
     /// <param name="elapsedMs">How long it took to ask the servers, in milliseconds; from 0 to 10^9.</param>

@@ -1,20 +1,20 @@
 namespace Interview.Simulation.Formulas.Queueing;
 
-/// <summary>A queue in front of a worker as a fluid: a burst comes in, then a lower or higher rate for good.</summary>
+/// <summary>A fluid model of a queue's backlog during a traffic burst and the steady load that follows.</summary>
 /// <remarks>
-/// Rates are whole messages a second, the burst is in whole seconds, and the queue is empty when it begins. A fluid
-/// has no randomness: what is below capacity leaves no backlog, which M/M/1 corrects near saturation.
+/// Rates are whole messages per second, the burst lasts whole seconds, and the queue starts empty. The model has no
+/// randomness, so load below capacity causes no backlog. Use M/M/1 near saturation.
 /// </remarks>
 public sealed record FluidBacklog
 {
     private const int MostRate = 1_000_000;
 
-    /// <summary>Describes a burst.</summary>
-    /// <param name="burstRate">Messages a second during the burst; from 0 to 1,000,000.</param>
-    /// <param name="capacity">Messages a second that the workers finish; from 1 to 1,000,000.</param>
+    /// <summary>Creates a backlog model for a burst.</summary>
+    /// <param name="burstRate">Arrivals per second during the burst; from 0 to 1,000,000.</param>
+    /// <param name="capacity">Messages that the workers process per second; from 1 to 1,000,000.</param>
     /// <param name="burstSeconds">How long the burst lasts; from 0 to 1,000,000.</param>
-    /// <param name="laterRate">Messages a second after the burst; from 0 to 1,000,000.</param>
-    /// <param name="bound">How many messages the queue holds, from 0; null if it has no bound.</param>
+    /// <param name="laterRate">Arrivals per second after the burst; from 0 to 1,000,000.</param>
+    /// <param name="bound">The maximum queue length (at least 0), or null if unbounded.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public FluidBacklog(int burstRate, int capacity, int burstSeconds, int laterRate, int? bound)
     {
@@ -25,22 +25,22 @@ public sealed record FluidBacklog
         Bound = bound is { } most ? Required.Within(most, 0, int.MaxValue, nameof(bound)) : null;
     }
 
-    /// <summary>Messages a second during the burst.</summary>
+    /// <summary>The arrival rate during the burst, in messages per second.</summary>
     public int BurstRate { get; }
 
-    /// <summary>Messages a second that the workers finish.</summary>
+    /// <summary>The workers' processing rate, in messages per second.</summary>
     public int Capacity { get; }
 
     /// <summary>The length of the burst in seconds.</summary>
     public int BurstSeconds { get; }
 
-    /// <summary>Messages a second after the burst.</summary>
+    /// <summary>The arrival rate after the burst, in messages per second.</summary>
     public int LaterRate { get; }
 
-    /// <summary>How many messages the queue holds, or null.</summary>
+    /// <summary>The maximum queue length (at least 0), or null if unbounded.</summary>
     public int? Bound { get; }
 
-    /// <summary>By how many messages a second the backlog grows in the burst; from 0.</summary>
+    /// <summary>The backlog's growth during the burst, in messages per second; at least 0.</summary>
     public Explained<long> Growth
     {
         get
@@ -55,7 +55,7 @@ public sealed record FluidBacklog
         }
     }
 
-    /// <summary>The messages that are over capacity at the end of the burst; from 0.</summary>
+    /// <summary>The number of messages that the burst delivers beyond processing capacity; at least 0.</summary>
     public Explained<long> Excess
     {
         get
@@ -70,7 +70,7 @@ public sealed record FluidBacklog
         }
     }
 
-    /// <summary>The backlog at the end of the burst: what is over capacity, as far as the queue holds it.</summary>
+    /// <summary>The queue length at the end of the burst, capped by the queue's bound.</summary>
     public Explained<long> AfterBurst
     {
         get
@@ -88,7 +88,8 @@ public sealed record FluidBacklog
     }
 
     /// <summary>
-    /// The messages that a full queue turned away in the burst: with back-pressure, that producers hold.
+    /// The number of messages that overflow the queue during the burst. They are rejected or, with backpressure, held
+    /// by producers.
     /// </summary>
     public Explained<long> OverBound
     {
@@ -102,20 +103,20 @@ public sealed record FluidBacklog
         }
     }
 
-    /// <summary>Whether the backlog goes on growing after the burst.</summary>
+    /// <summary>Whether the backlog keeps growing after the burst.</summary>
     public bool GrowsForEver => LaterRate > Capacity;
 
     /// <summary>Seconds from the end of the burst until the queue is empty; null if it never is.</summary>
     public Explained<Fraction?> DrainSeconds => Draining(AfterBurst);
 
     /// <summary>
-    /// Seconds from the end of the burst until producers that were held back have handed over everything; null if
-    /// never.
+    /// Seconds from the end of the burst until producers under backpressure have sent everything, or null if they never
+    /// do.
     /// </summary>
     /// <remarks>The queue stays full meanwhile, so the spare capacity goes to what the producers hold.</remarks>
     public Explained<Fraction?> HeldBackSeconds => Draining(OverBound);
 
-    /// <summary>The messages that wait at a time.</summary>
+    /// <summary>Returns the queue length at a given time.</summary>
     /// <param name="seconds">The seconds since the burst began; from 0, and finite.</param>
     /// <exception cref="ArgumentOutOfRangeException">The time is outside its range.</exception>
     public double WaitingAt(double seconds)

@@ -1,15 +1,17 @@
 namespace Interview.Simulation.Formulas.Queueing;
 
-/// <summary>Little's law: what is inside equals what enters a unit of time, times how long it stays.</summary>
+/// <summary>
+/// Little's law: the mean number of items in a system is the arrival rate times the mean time in the system.
+/// </summary>
 /// <remarks>
 /// J. D. C. Little, "A Proof for the Queuing Formula L = lambda W", Operations Research 9(3), 1961. It needs no
 /// assumption about the order of service or the distributions, only that the system is stable.
 /// </remarks>
 public static class LittlesLaw
 {
-    /// <summary>The mean number inside: requests in flight, threads in use, messages waiting.</summary>
-    /// <param name="rate">What enters a unit of time; from 0.</param>
-    /// <param name="time">How long it stays, in the same unit; from 0.</param>
+    /// <summary>Returns the mean number of items in the system, such as in-flight requests or busy threads.</summary>
+    /// <param name="rate">The arrivals per unit of time; at least 0.</param>
+    /// <param name="time">The mean time in the system, in the same unit; at least 0.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is negative or not finite.</exception>
     public static Explained<double> Inside(double rate, double time)
     {
@@ -23,9 +25,9 @@ public static class LittlesLaw
         ]);
     }
 
-    /// <summary>The mean time that each stays.</summary>
-    /// <param name="inside">The mean number inside; from 0.</param>
-    /// <param name="rate">What enters a unit of time; more than 0.</param>
+    /// <summary>Returns the mean time that an item spends in the system.</summary>
+    /// <param name="inside">The mean number of items in the system; at least 0.</param>
+    /// <param name="rate">The arrivals per unit of time (lambda); greater than 0.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<double> TimeInside(double inside, double rate)
     {

@@ -4,20 +4,20 @@ namespace Interview.Simulation.Formulas.Queueing;
 
 /// <summary>The M/M/c queue: random arrivals and service times, several servers, one line.</summary>
 /// <remarks>
-/// A. K. Erlang, 1917; L. Kleinrock, "Queueing Systems, Volume 1", 1975, section 3.5. Times are in the unit whose
-/// inverse the rates use.
+/// A. K. Erlang, 1917; L. Kleinrock, "Queueing Systems, Volume 1", 1975, section 3.5. Times and rates use the same unit
+/// of time.
 /// </remarks>
 public sealed record ServerPoolQueue
 {
-    /// <summary>The most servers that the closed form accepts.</summary>
+    /// <summary>The maximum supported number of servers.</summary>
     public const int MostServers = 10_000;
 
     private const int MostCustomers = 1_000_000_000;
 
-    /// <summary>Describes a queue.</summary>
-    /// <param name="arrivalRate">Lambda, the arrivals a unit of time; more than 0.</param>
-    /// <param name="serviceRate">Mu, what one server can finish a unit of time; more than 0.</param>
-    /// <param name="servers">c, how many servers; from 1 to 10,000, and so many that c x mu exceeds lambda.</param>
+    /// <summary>Creates an M/M/c queue model.</summary>
+    /// <param name="arrivalRate">The arrivals per unit of time (lambda); greater than 0.</param>
+    /// <param name="serviceRate">Each server's completions per unit of time (mu); greater than 0.</param>
+    /// <param name="servers">The number of servers (c); from 1 to 10,000. c x mu must exceed lambda.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public ServerPoolQueue(double arrivalRate, double serviceRate, int servers)
     {
@@ -33,19 +33,19 @@ public sealed record ServerPoolQueue
         }
     }
 
-    /// <summary>Lambda, the arrivals a unit of time.</summary>
+    /// <summary>The number of arrivals per unit of time (lambda).</summary>
     public double ArrivalRate { get; }
 
-    /// <summary>Mu, the services of one server a unit of time.</summary>
+    /// <summary>The number of requests that one server can complete per unit of time (mu).</summary>
     public double ServiceRate { get; }
 
-    /// <summary>c, the number of servers.</summary>
+    /// <summary>The number of servers (c).</summary>
     public int Servers { get; }
 
-    /// <summary>The share of time in which a server works, from 0 to 1.</summary>
+    /// <summary>The fraction of time that a server is busy, from 0 to 1.</summary>
     public double Utilisation => ArrivalRate / (Servers * ServiceRate);
 
-    /// <summary>Erlang's C: the chance, from 0 to 1, that an arrival finds every server busy and has to wait.</summary>
+    /// <summary>The probability that an arrival finds every server busy and must wait (Erlang C).</summary>
     public Explained<double> WaitProbability
     {
         get
@@ -104,10 +104,9 @@ public sealed record ServerPoolQueue
         }
     }
 
-    /// <summary>The mean wait, found by serving customers one by one.</summary>
+    /// <summary>Estimates the mean time in the queue by simulation.</summary>
     /// <param name="batches">How many independent runs to average; at least 2.</param>
-    /// <param name="customers">How many customers each run counts, after as many to warm up; from 1 to 10^9.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <param name="customers">The customers measured per run, after an equally long warm-up; from 1 to 10^9.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public MeanEstimate SampleWait(int batches, int customers, Xoshiro256 random)
     {
@@ -115,7 +114,7 @@ public sealed record ServerPoolQueue
         return MeanEstimate.Of(batches, () => OneRun(customers, random));
     }
 
-    /// <summary>Erlang's B by its recursion, which neither overflows nor loses digits.</summary>
+    /// <summary>Computes Erlang B by recurrence, which avoids overflow and loss of precision.</summary>
     private static double Blocking(double load, int servers)
     {
         var blocked = 1.0;

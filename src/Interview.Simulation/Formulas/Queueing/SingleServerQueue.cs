@@ -5,15 +5,15 @@ namespace Interview.Simulation.Formulas.Queueing;
 /// <summary>The M/M/1 queue: random arrivals, random service times, one server, first come first served.</summary>
 /// <remarks>
 /// L. Kleinrock, "Queueing Systems, Volume 1", 1975, section 3.2; time in system is exponential with rate mu - lambda.
-/// All times are in the unit whose inverse the rates use: with rates a second they are seconds.
+/// Times and rates use the same unit: per-second rates give times in seconds.
 /// </remarks>
 public sealed record SingleServerQueue
 {
     private const int MostCustomers = 1_000_000_000;
 
-    /// <summary>Describes a queue.</summary>
-    /// <param name="arrivalRate">Lambda, the arrivals a unit of time; more than 0.</param>
-    /// <param name="serviceRate">Mu, what the server can finish a unit of time; more than the arrival rate.</param>
+    /// <summary>Creates an M/M/1 queue model.</summary>
+    /// <param name="arrivalRate">The arrivals per unit of time (lambda); greater than 0.</param>
+    /// <param name="serviceRate">The completions per unit of time (mu); greater than the arrival rate.</param>
     /// <exception cref="ArgumentOutOfRangeException">
     /// A rate is outside its range: at or above capacity the queue has no steady state.
     /// </exception>
@@ -28,13 +28,13 @@ public sealed record SingleServerQueue
         }
     }
 
-    /// <summary>Lambda, the arrivals a unit of time.</summary>
+    /// <summary>The number of arrivals per unit of time (lambda).</summary>
     public double ArrivalRate { get; }
 
-    /// <summary>Mu, the services a unit of time.</summary>
+    /// <summary>The number of requests that one server can complete per unit of time (mu).</summary>
     public double ServiceRate { get; }
 
-    /// <summary>The share of time in which the server works, from 0 to 1.</summary>
+    /// <summary>The fraction of time that a server is busy, from 0 to 1.</summary>
     public Explained<double> Utilisation => new(ArrivalRate / ServiceRate,
     [
         new(
@@ -76,8 +76,8 @@ public sealed record SingleServerQueue
         }
     }
 
-    /// <summary>The time in the system that a share of the customers does not exceed.</summary>
-    /// <param name="share">The share, from 0 to below 1, such as 0.99.</param>
+    /// <summary>Returns a quantile of the time in the system, such as the p99 latency.</summary>
+    /// <param name="share">The quantile, such as 0.99; at least 0 and less than 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">The share is outside its range.</exception>
     public Explained<double> TimeQuantile(double share)
     {
@@ -93,19 +93,17 @@ public sealed record SingleServerQueue
         ]);
     }
 
-    /// <summary>The mean time in the system, found by serving customers one by one.</summary>
+    /// <summary>Estimates the mean time in the system by simulation.</summary>
     /// <param name="batches">How many independent runs to average; at least 2.</param>
-    /// <param name="customers">How many customers each run counts, after as many to warm up; from 1 to 10^9.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <param name="customers">The customers measured per run, after an equally long warm-up; from 1 to 10^9.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public MeanEstimate SampleTimeInSystem(int batches, int customers, Xoshiro256 random) =>
         Sample(batches, customers, time => time, random);
 
-    /// <summary>The share of customers that do not exceed a time in the system, found in the same way.</summary>
+    /// <summary>Estimates by simulation the fraction of customers that finish within a given time.</summary>
     /// <param name="time">The time, such as that of <see cref="TimeQuantile"/>; from 0.</param>
     /// <param name="batches">How many independent runs to average; at least 2.</param>
-    /// <param name="customers">How many customers each run counts, after as many to warm up; from 1 to 10^9.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <param name="customers">The customers measured per run, after an equally long warm-up; from 1 to 10^9.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public MeanEstimate SampleShareWithin(double time, int batches, int customers, Xoshiro256 random)
     {
@@ -113,7 +111,7 @@ public sealed record SingleServerQueue
         return Sample(batches, customers, one => one <= time ? 1 : 0, random);
     }
 
-    /// <summary>The mean, over the customers of each run, of what counts for their time in the system.</summary>
+    /// <summary>Estimates the mean of a function of each customer's time in the system.</summary>
     /// <remarks>
     /// D. V. Lindley, "The Theory of Queues with a Single Server", 1952: the recursion of waiting times.
     /// </remarks>

@@ -1,13 +1,13 @@
 namespace Interview.Simulation.Formulas.Quorums;
 
-/// <summary>How many of n independent things happen.</summary>
+/// <summary>The binomial distribution.</summary>
 internal static class Binomial
 {
-    /// <summary>The chance that exactly k of n happen, each with chance p.</summary>
+    /// <summary>Returns the probability of exactly k successes in n trials with probability p.</summary>
     public static double Exactly(int n, int k, double p) =>
         Math.Exp(LogCount(n, k) + Log(p, k) + Log(1 - p, n - k));
 
-    /// <summary>The chance that at least k of n happen, each with chance p.</summary>
+    /// <summary>Returns the probability of at least k successes in n trials with probability p.</summary>
     public static double AtLeast(int n, int k, double p)
     {
         var chance = 0.0;
@@ -19,7 +19,7 @@ internal static class Binomial
         return Math.Min(chance, 1);
     }
 
-    /// <summary>The logarithm of C(n, k): the count itself is too large for a double from about n = 1030 on.</summary>
+    /// <summary>Returns ln C(n, k). The coefficient itself overflows a double at about n = 1030.</summary>
     private static double LogCount(int n, int k)
     {
         var sum = 0.0;

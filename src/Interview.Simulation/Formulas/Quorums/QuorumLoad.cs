@@ -2,15 +2,17 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Quorums;
 
-/// <summary>What quorums cost when all is up, and how often they are found when replicas fail.</summary>
+/// <summary>Formulas for the load and availability of quorum systems.</summary>
 /// <remarks>
 /// M. Naor, A. Wool, "The Load, Capacity, and Availability of Quorum Systems", SIAM J. Comput. 27(2), 1998: the load is
 /// the share of operations that the busiest replica takes part in, under the best way to choose quorums.
 /// </remarks>
 public static class QuorumLoad
 {
-    /// <summary>The load, from 0 to 1, where every set of W or R replicas is chosen equally often.</summary>
-    /// <param name="system">N, W and R.</param>
+    /// <summary>
+    /// Returns the fraction of operations that each replica serves when quorums are chosen uniformly.
+    /// </summary>
+    /// <param name="system">The replica count (N) and the write and read quorum sizes (W and R).</param>
     /// <param name="readShare">The share of operations that are reads; from 0 to 1.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="readShare"/> is outside its range.</exception>
     public static Explained<double> OfThreshold(QuorumSystem system, double readShare)
@@ -30,8 +32,11 @@ public static class QuorumLoad
         ]);
     }
 
-    /// <summary>The load, from 0 to 1, of a square grid whose quorums are one row and one column.</summary>
-    /// <param name="side">The rows and the columns; from 1 to 1000.</param>
+    /// <summary>
+    /// Returns the fraction of operations that each replica serves in a square grid, where a quorum is one row plus one
+    /// column.
+    /// </summary>
+    /// <param name="side">The number of rows, and of columns; from 1 to 1000.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="side"/> is outside its range.</exception>
     public static Explained<Fraction> OfGrid(int side)
     {
@@ -45,8 +50,8 @@ public static class QuorumLoad
         ]);
     }
 
-    /// <summary>The chance, from 0 to 1, that enough of the replicas are up.</summary>
-    /// <param name="replicas">N; from 1 to 1000.</param>
+    /// <summary>Returns the probability that a quorum of replicas is up.</summary>
+    /// <param name="replicas">The number of replicas (N); from 1 to 1000.</param>
     /// <param name="quorum">How many must be up; from 1 to N.</param>
     /// <param name="up">The chance that a replica is up, independently of the others; from 0 to 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
@@ -65,12 +70,11 @@ public static class QuorumLoad
         ]);
     }
 
-    /// <summary>The same chance, found by drawing which replicas are up.</summary>
-    /// <param name="replicas">N; from 1 to 1000.</param>
+    /// <summary>Estimates by simulation the probability that a quorum of replicas is up.</summary>
+    /// <param name="replicas">The number of replicas (N); from 1 to 1000.</param>
     /// <param name="quorum">How many must be up; from 1 to N.</param>
     /// <param name="up">The chance that a replica is up; from 0 to 1.</param>
-    /// <param name="trials">How many draws; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <param name="trials">The number of trials; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Estimate SampleAvailability(int replicas, int quorum, double up, int trials, Xoshiro256 random)
     {

@@ -3,23 +3,27 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Quorums;
 
-/// <summary>How a write that goes on spreading after its acknowledgement becomes visible to reads.</summary>
+/// <summary>
+/// Models how stale reads become less likely as an acknowledged write propagates to the remaining replicas.
+/// </summary>
 /// <remarks>
-/// The expanding quorums of P. Bailis et al., VLDB 2012, section 3.4, with one simple law for the delay: each replica
-/// that did not acknowledge gets the version after an exponential time, independently of the others.
+/// The expanding quorums of P. Bailis et al., VLDB 2012, section 3.4, with a simple delay model: each replica outside
+/// the write quorum receives the write after an independent, exponentially distributed delay.
 /// </remarks>
-/// <param name="System">N, W and R.</param>
-/// <param name="MeanDelayMs">m, the mean delay to a replica in milliseconds; 0 means at once.</param>
+/// <param name="System">The replica count (N) and the write and read quorum sizes (W and R).</param>
+/// <param name="MeanDelayMs">The mean propagation delay (m), in milliseconds; 0 for immediate.</param>
 public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
 {
-    /// <summary>The most that a delay or a time may be, in milliseconds: about 11 days.</summary>
+    /// <summary>The maximum delay or time in milliseconds: about 11 days.</summary>
     public const double MostMs = 1e9;
 
-    /// <summary>m, the mean delay to a replica in milliseconds; from 0 to 10^9.</summary>
+    /// <summary>The mean propagation delay to a replica (m), in milliseconds; from 0 to 10^9.</summary>
     public double MeanDelayMs { get; } = Required.Within(MeanDelayMs, 0, MostMs, nameof(MeanDelayMs));
 
-    /// <summary>The chance, from 0 to 1, that one of the other N - W replicas has the version by then.</summary>
-    /// <param name="readMs">t, the time from the acknowledgement to the read in milliseconds; from 0 to 10^9.</param>
+    /// <summary>
+    /// Returns the probability that a given replica outside the write quorum has the write by the time of a read.
+    /// </summary>
+    /// <param name="readMs">The milliseconds from the acknowledgment to the read (t); from 0 to 10^9.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="readMs"/> is outside its range.</exception>
     public double ReachedBy(double readMs)
     {
@@ -27,8 +31,8 @@ public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
         return MeanDelayMs == 0 ? 1 : 1 - Math.Exp(-readMs / MeanDelayMs);
     }
 
-    /// <summary>The chance, from 0 to 1, that a read misses the version.</summary>
-    /// <param name="readMs">t, the time from the acknowledgement to the read in milliseconds; from 0 to 10^9.</param>
+    /// <summary>Returns the probability that a read misses a write, a given time after its acknowledgment.</summary>
+    /// <param name="readMs">The milliseconds from the acknowledgment to the read (t); from 0 to 10^9.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="readMs"/> is outside its range.</exception>
     public Explained<double> Miss(double readMs)
     {
@@ -51,17 +55,18 @@ public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
         ]);
     }
 
-    /// <summary>The chance that a read misses the version, found by drawing sets and delays.</summary>
-    /// <param name="readMs">t in milliseconds; from 0 to 10^9.</param>
-    /// <param name="trials">How many reads; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Estimates by simulation the probability that a read misses an acknowledged write.</summary>
+    /// <param name="readMs">The milliseconds from the acknowledgment to the read (t); from 0 to 10^9.</param>
+    /// <param name="trials">The number of trials; at least 1.</param>
     public Estimate SampleMiss(double readMs, int trials, Xoshiro256 random) => SampleMiss(readMs, 1, trials, random);
 
-    /// <summary>The chance that a read misses several versions, each of which has spread for the same time.</summary>
-    /// <param name="readMs">t in milliseconds; from 0 to 10^9.</param>
+    /// <summary>
+    /// Estimates by simulation the probability that a read misses all of several versions, each of which has propagated
+    /// for the same time.
+    /// </summary>
+    /// <param name="readMs">The milliseconds from the acknowledgment to the read (t); from 0 to 10^9.</param>
     /// <param name="versions">How many versions; from 1 to 100.</param>
-    /// <param name="trials">How many reads; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <param name="trials">The number of trials; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public Estimate SampleMiss(double readMs, int versions, int trials, Xoshiro256 random)
     {

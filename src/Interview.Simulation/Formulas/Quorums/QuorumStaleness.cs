@@ -2,19 +2,23 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Quorums;
 
-/// <summary>How old an answer of partial quorums can be, by versions and by time.</summary>
+/// <summary>
+/// Formulas for probabilistically bounded staleness (PBS): how stale reads from partial quorums can be.
+/// </summary>
 /// <remarks>
 /// P. Bailis et al., "Probabilistically Bounded Staleness for Practical Partial Quorums", VLDB 2012, section 3. Every
 /// read set and the write set of every version are drawn independently, each set of its size equally likely.
 /// </remarks>
 public static class QuorumStaleness
 {
-    /// <summary>The most versions that the closed forms accept.</summary>
+    /// <summary>The maximum supported number of versions.</summary>
     public const int MostVersions = 100;
 
-    /// <summary>The chance, from 0 to 1, that a read returns one of the k newest versions (section 3.1).</summary>
-    /// <param name="system">N, W and R.</param>
-    /// <param name="versions">k; from 1 to 100.</param>
+    /// <summary>
+    /// Returns the probability that a read returns one of the k latest versions (Bailis et al., section 3.1).
+    /// </summary>
+    /// <param name="system">The replica count (N) and the write and read quorum sizes (W and R).</param>
+    /// <param name="versions">The number of versions (k); from 1 to 100.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="versions"/> is outside its range.</exception>
     public static Explained<Fraction> WithinVersions(QuorumSystem system, int versions)
     {
@@ -32,11 +36,10 @@ public static class QuorumStaleness
         ]);
     }
 
-    /// <summary>The same chance, found by drawing a read set and the write set of each version.</summary>
-    /// <param name="system">N, W and R.</param>
-    /// <param name="versions">k; from 1 to 100.</param>
-    /// <param name="trials">How many reads; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Estimates by simulation the probability that a read returns one of the k latest versions.</summary>
+    /// <param name="system">The replica count (N) and the write and read quorum sizes (W and R).</param>
+    /// <param name="versions">The number of versions (k); from 1 to 100.</param>
+    /// <param name="trials">The number of trials; at least 1.</param>
     public static Estimate SampleWithinVersions(QuorumSystem system, int versions, int trials, Xoshiro256 random)
     {
         Required.Within(versions, 1, MostVersions);
@@ -49,9 +52,9 @@ public static class QuorumStaleness
     }
 
     /// <summary>
-    /// The chance, from 0 to 1, that a client does not read an older version than it read before (section 3.2).
+    /// Returns the probability that a client's read is no older than its previous read (Bailis et al., section 3.2).
     /// </summary>
-    /// <param name="system">N, W and R.</param>
+    /// <param name="system">The replica count (N) and the write and read quorum sizes (W and R).</param>
     /// <param name="writesPerRead">
     /// How many versions are written, by all clients, between two reads of the client; from 0 to 1000.
     /// </param>
@@ -73,11 +76,12 @@ public static class QuorumStaleness
     }
 
     /// <summary>
-    /// The least load of the busiest replica, from 0 to 1, where reads may miss k versions with chance p (section 3.3).
+    /// Returns a lower bound on the busiest replica's load, from 0 to 1, if reads can miss the k latest versions with
+    /// probability p (Bailis et al., section 3.3).
     /// </summary>
-    /// <param name="replicas">N; from 1 to 1000.</param>
-    /// <param name="missed">p, the chance to miss all k newest versions; from 0 to 1.</param>
-    /// <param name="versions">k; from 1 to 100.</param>
+    /// <param name="replicas">The number of replicas (N); from 1 to 1000.</param>
+    /// <param name="missed">The probability of missing all k latest versions (p); from 0 to 1.</param>
+    /// <param name="versions">The number of versions (k); from 1 to 100.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     /// <remarks>
     /// A bound: p = 0 gives 1/sqrt(N), that of strict quorums (M. Naor, A. Wool, "The Load, Capacity, and Availability
@@ -101,7 +105,7 @@ public static class QuorumStaleness
         ]);
     }
 
-    /// <summary>The fraction itself while it is short enough to read, else its value.</summary>
+    /// <summary>Formats a fraction exactly if it is short, or as a decimal otherwise.</summary>
     private static string Short(Fraction share) =>
         share.ToString() is { Length: <= 15 } text ? text : Figure.Of(share.ToDouble(), 6);
 }

@@ -2,17 +2,19 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Quorums;
 
-/// <summary>Reads and writes that each wait for a number of the replicas: the closed forms.</summary>
-/// <remarks>D. K. Gifford, "Weighted Voting for Replicated Data", SOSP 1979, section 2; one vote a replica.</remarks>
+/// <summary>Quorum math for N replicas, where a write waits for W of them and a read waits for R.</summary>
+/// <remarks>
+/// D. K. Gifford, "Weighted Voting for Replicated Data", SOSP 1979, section 2, with one vote per replica.
+/// </remarks>
 public sealed record QuorumSystem
 {
-    /// <summary>The most replicas that the closed forms accept.</summary>
+    /// <summary>The maximum supported number of replicas.</summary>
     public const int MostReplicas = 1000;
 
-    /// <summary>Describes a system.</summary>
-    /// <param name="replicas">N, the replicas; from 1 to 1000.</param>
-    /// <param name="writeQuorum">W, the replicas that acknowledge a write; from 1 to N.</param>
-    /// <param name="readQuorum">R, the replicas that answer a read; from 1 to N.</param>
+    /// <summary>Creates a quorum system from N, W, and R.</summary>
+    /// <param name="replicas">The number of replicas (N); from 1 to 1000.</param>
+    /// <param name="writeQuorum">The number of replicas that must acknowledge a write (W); from 1 to N.</param>
+    /// <param name="readQuorum">The number of replicas that must answer a read (R); from 1 to N.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public QuorumSystem(int replicas, int writeQuorum, int readQuorum)
     {
@@ -21,16 +23,16 @@ public sealed record QuorumSystem
         ReadQuorum = Required.Within(readQuorum, 1, replicas);
     }
 
-    /// <summary>N, the replicas; from 1 to 1000.</summary>
+    /// <summary>The number of replicas (N); from 1 to 1000.</summary>
     public int Replicas { get; }
 
-    /// <summary>W, the replicas that acknowledge a write; from 1 to N.</summary>
+    /// <summary>The number of replicas that must acknowledge a write (W); from 1 to N.</summary>
     public int WriteQuorum { get; }
 
-    /// <summary>R, the replicas that answer a read; from 1 to N.</summary>
+    /// <summary>The number of replicas that must answer a read (R); from 1 to N.</summary>
     public int ReadQuorum { get; }
 
-    /// <summary>The replicas, at least, that every read set shares with every write set; from 0 to N.</summary>
+    /// <summary>The minimum number of replicas shared by any read and write quorum: max(0, W + R - N).</summary>
     public Explained<int> Overlap
     {
         get
@@ -45,13 +47,13 @@ public sealed record QuorumSystem
         }
     }
 
-    /// <summary>The crashed replicas with which every write still finds its quorum, from 0 to N - 1.</summary>
+    /// <summary>The number of replica crashes that writes can tolerate: N - W.</summary>
     public Explained<int> WriteCrashesTolerated => Spare("A write needs W live replicas.", "W", WriteQuorum);
 
-    /// <summary>The crashed replicas with which every read still finds its quorum, from 0 to N - 1.</summary>
+    /// <summary>The number of replica crashes that reads can tolerate: N - R.</summary>
     public Explained<int> ReadCrashesTolerated => Spare("A read needs R live replicas.", "R", ReadQuorum);
 
-    /// <summary>Whether every two write sets share a replica, so that two writes cannot both go unnoticed.</summary>
+    /// <summary>Whether any two write quorums overlap (2W &gt; N), so that some replica sees both writes.</summary>
     public Explained<bool> WriteQuorumsIntersect
     {
         get
@@ -66,7 +68,7 @@ public sealed record QuorumSystem
         }
     }
 
-    /// <summary>The chance, from 0 to 1, that a random read set holds none of the W replicas written.</summary>
+    /// <summary>The probability that a random read quorum includes none of the W replicas with the write.</summary>
     /// <remarks>
     /// P. Bailis et al., "Probabilistically Bounded Staleness for Practical Partial Quorums", VLDB 2012, section 3.1:
     /// every set of R replicas is equally likely, and the write has spread no further. A coordinator that asks all
@@ -74,9 +76,8 @@ public sealed record QuorumSystem
     /// </remarks>
     public Explained<Fraction> MissProbability => Miss(Replicas, WriteQuorum, ReadQuorum);
 
-    /// <summary>The chance that a read set misses the write, found by drawing read sets.</summary>
+    /// <summary>Estimates by simulation the probability that a random read quorum misses a write.</summary>
     /// <param name="trials">How many sets to draw; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
     public Estimate SampleMissProbability(int trials, Xoshiro256 random)
     {
         // Only the choice of the read set matters, so the write set is drawn once.
@@ -85,7 +86,7 @@ public sealed record QuorumSystem
         return Draw.Share(trials, () => !draw.MeetsMarked(ReadQuorum));
     }
 
-    /// <summary>The chance that a random set of the replicas asked holds none of those with the write.</summary>
+    /// <summary>Returns the probability that a random subset of replicas includes none that hold the write.</summary>
     internal static Explained<Fraction> Miss(int replicas, int holders, int asked)
     {
         var missing = Combinations.Count(replicas - holders, asked);

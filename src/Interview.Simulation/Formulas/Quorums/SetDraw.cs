@@ -2,13 +2,13 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Quorums;
 
-/// <summary>Draws sets of replicas, each set of a size equally likely.</summary>
+/// <summary>Samples subsets of replicas uniformly.</summary>
 internal sealed class SetDraw(int replicas, Xoshiro256 random)
 {
     private readonly int[] _order = [.. Enumerable.Range(0, replicas)];
     private readonly bool[] _marked = new bool[replicas];
 
-    /// <summary>Draws a set and marks it in place of the one marked before.</summary>
+    /// <summary>Replaces the marked set with a new random subset.</summary>
     public void Mark(int size)
     {
         Array.Clear(_marked);
@@ -18,7 +18,7 @@ internal sealed class SetDraw(int replicas, Xoshiro256 random)
         }
     }
 
-    /// <summary>Whether another set, drawn now, shares a replica with the marked one.</summary>
+    /// <summary>Samples another subset and returns whether it intersects the marked set.</summary>
     public bool MeetsMarked(int size)
     {
         for (var i = 0; i < size; i++)
@@ -32,7 +32,7 @@ internal sealed class SetDraw(int replicas, Xoshiro256 random)
         return false;
     }
 
-    /// <summary>Marks, beside those marked already, each other replica with a chance.</summary>
+    /// <summary>Marks each unmarked replica with the given probability.</summary>
     public void Spread(double chance)
     {
         for (var i = 0; i < replicas; i++)
@@ -41,7 +41,9 @@ internal sealed class SetDraw(int replicas, Xoshiro256 random)
         }
     }
 
-    /// <summary>The i-th of a set: a Fisher-Yates shuffle, stopped early and fair from any order left.</summary>
+    /// <summary>
+    /// Picks a subset's ith member by a partial Fisher-Yates shuffle, which is unbiased from any starting order.
+    /// </summary>
     private int Next(int i)
     {
         var drawn = i + random.Below(replicas - i);

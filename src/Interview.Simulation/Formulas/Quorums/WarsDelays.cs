@@ -2,18 +2,18 @@ using Interview.Simulation.Clusters.Timed;
 
 namespace Interview.Simulation.Formulas.Quorums;
 
-/// <summary>The four one-way delays of replicated reads and writes.</summary>
-/// <param name="Write">W: a write travels from its coordinator to a replica.</param>
-/// <param name="Acknowledgement">A: the replica's acknowledgement travels back.</param>
-/// <param name="Read">R: a read travels from its coordinator to a replica.</param>
-/// <param name="Response">S: the replica's response travels back.</param>
+/// <summary>The four one-way latencies of the WARS model: write, acknowledgment, read, and response.</summary>
+/// <param name="Write">The latency of a write from the coordinator to a replica (W).</param>
+/// <param name="Acknowledgement">The latency of the replica's acknowledgment (A).</param>
+/// <param name="Read">The latency of a read from the coordinator to a replica (R).</param>
+/// <param name="Response">The latency of the replica's response (S).</param>
 /// <param name="FarMicroseconds">
-/// What each delay takes longer to all replicas but the one beside the coordinator, in microseconds. With more than 0
-/// the coordinators of a write and of a read stand beside replicas drawn independently.
+/// The extra one-way latency to every replica except the coordinator's local one, in microseconds. If positive, the
+/// write and read coordinators each get an independently chosen local replica.
 /// </param>
 /// <remarks>
-/// P. Bailis et al., VLDB 2012, section 4.1 and table 3: fits to measurements of 2012. By these fits the waits for
-/// 99.9 % of the reads are up to 15 % longer than in table 4 of the paper: 52 ms on spinning disks, not 45.5.
+/// P. Bailis et al., VLDB 2012, section 4.1 and table 3: fits to measurements from 2012. With these fits, 99.9%
+/// t-visibility is up to 15% longer than in the paper's table 4: 52 ms on spinning disks, not 45.5.
 /// </remarks>
 public sealed record WarsDelays(
     Latency Write, Latency Acknowledgement, Latency Read, Latency Response, long FarMicroseconds = 0)
@@ -23,19 +23,23 @@ public sealed record WarsDelays(
     private static readonly Latency YammerWrite = Fit(.939, 3, 3.35, .0028);
     private static readonly Latency YammerRest = Fit(.982, 1.5, 3.8, .0217);
 
-    /// <summary>LinkedIn's Voldemort on solid-state disks (LNKD-SSD).</summary>
+    /// <summary>The latencies of LinkedIn's Voldemort on SSDs (LNKD-SSD).</summary>
     public static WarsDelays LinkedInSsd { get; } = new(Ssd, Ssd, Ssd, Ssd);
 
-    /// <summary>LinkedIn's Voldemort on spinning disks (LNKD-DISK): only writes wait for the disk.</summary>
+    /// <summary>
+    /// The latencies of LinkedIn's Voldemort on spinning disks (LNKD-DISK). Only writes wait for the disk.
+    /// </summary>
     public static WarsDelays LinkedInDisk { get; } = new(DiskWrite, Ssd, Ssd, Ssd);
 
-    /// <summary>Yammer's Riak (YMMR).</summary>
+    /// <summary>The latencies of Yammer's Riak (YMMR).</summary>
     public static WarsDelays Yammer { get; } = new(YammerWrite, YammerRest, YammerRest, YammerRest);
 
-    /// <summary>LNKD-DISK with each replica in a data centre of its own, 75 ms apart one way (WAN).</summary>
+    /// <summary>The LNKD-DISK latencies with each replica in its own data center, 75 ms apart one way (WAN).</summary>
     public static WarsDelays Wan { get; } = LinkedInDisk with { FarMicroseconds = 75_000 };
 
-    /// <summary>A Pareto body and an exponential tail, in milliseconds as the paper has them.</summary>
+    /// <summary>
+    /// Creates a mixture of a Pareto body and an exponential tail from the paper's millisecond parameters.
+    /// </summary>
     private static MixedLatency Fit(double bodyShare, double scaleMs, double shape, double tailRate) => new(
     [
         new(bodyShare, new ParetoLatency(1000 * scaleMs, shape)),

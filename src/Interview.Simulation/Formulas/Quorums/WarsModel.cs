@@ -3,19 +3,18 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Quorums;
 
-/// <summary>Reads and writes of partial quorums in time, by the order of their messages: the WARS model.</summary>
+/// <summary>The WARS model: simulates the staleness and latency of partial quorums from message delays.</summary>
 /// <remarks>
 /// P. Bailis et al., VLDB 2012, section 4.1: a write goes to all N and returns at the W-th acknowledgement; a read that
 /// starts t later goes to all N and returns at the R-th response. It is stale if each of those R replicas got the read
 /// before the write. There is no closed form for real delays, so the model is sampled.
 /// </remarks>
-/// <param name="System">N, W and R.</param>
+/// <param name="System">The replica count (N) and the write and read quorum sizes (W and R).</param>
 /// <param name="Delays">The delays of the messages.</param>
 public sealed record WarsModel(QuorumSystem System, WarsDelays Delays)
 {
-    /// <summary>Draws writes, each with a read after it.</summary>
-    /// <param name="trials">How many; from 1 to 10,000,000.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Simulates pairs of a write and a subsequent read.</summary>
+    /// <param name="trials">The number of pairs; from 1 to 10,000,000.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="trials"/> is outside its range.</exception>
     public WarsSample Sample(int trials, Xoshiro256 random)
     {
@@ -36,7 +35,7 @@ public sealed record WarsModel(QuorumSystem System, WarsDelays Delays)
                 missing[i] = Math.Max(0, arrival[i] - writes[trial] - asked[i]);
             }
 
-            // In the order of the answers, of which the first R count.
+            // Sort by response time: only the first R responses count.
             Array.Sort(answered, missing);
             reads[trial] = answered[System.ReadQuorum - 1];
             waits[trial] = Least(missing.AsSpan(0, System.ReadQuorum));
@@ -71,7 +70,7 @@ public sealed record WarsModel(QuorumSystem System, WarsDelays Delays)
     }
 }
 
-/// <summary>What a run of the WARS model found.</summary>
+/// <summary>The staleness and latency results of a WARS simulation.</summary>
 public sealed class WarsSample
 {
     private readonly double[] _waits;
@@ -83,9 +82,9 @@ public sealed class WarsSample
         (_waits, _writes, _reads) = (waits, writes, reads);
     }
 
-    /// <summary>The share of reads that see the write when they start some time after it returned.</summary>
-    /// <param name="afterMs">t in milliseconds; at least 0.</param>
-    /// <exception cref="ArgumentOutOfRangeException"><paramref name="afterMs"/> is negative or no number.</exception>
+    /// <summary>Estimates the fraction of reads that see a write if they start a given time after it returns.</summary>
+    /// <param name="afterMs">The time since the write returned, in milliseconds; at least 0.</param>
+    /// <exception cref="ArgumentOutOfRangeException"><paramref name="afterMs"/> is negative or not finite.</exception>
     public Estimate ConsistentAfter(double afterMs)
     {
         Required.Within(afterMs, 0, double.MaxValue);
@@ -93,18 +92,18 @@ public sealed class WarsSample
         return new Estimate(after < 0 ? _waits.Length : after, _waits.Length);
     }
 
-    /// <summary>The wait in milliseconds after which a share of the reads see the write (t-visibility).</summary>
-    /// <param name="share">From 0 to 1, such as .999.</param>
+    /// <summary>Returns the milliseconds until a given fraction of reads see a write (t-visibility).</summary>
+    /// <param name="share">The quantile, from 0 to 1, such as 0.999.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="share"/> is outside its range.</exception>
     public double VisibleAfterMs(double share) => Quantile(_waits, share);
 
-    /// <summary>The time in milliseconds within which a share of the writes return.</summary>
-    /// <param name="share">From 0 to 1.</param>
+    /// <summary>Returns a quantile of write latency, in milliseconds.</summary>
+    /// <param name="share">The quantile, from 0 to 1, such as 0.999.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="share"/> is outside its range.</exception>
     public double WriteMs(double share) => Quantile(_writes, share);
 
-    /// <summary>The time in milliseconds within which a share of the reads return.</summary>
-    /// <param name="share">From 0 to 1.</param>
+    /// <summary>Returns a quantile of read latency, in milliseconds.</summary>
+    /// <param name="share">The quantile, from 0 to 1, such as 0.999.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="share"/> is outside its range.</exception>
     public double ReadMs(double share) => Quantile(_reads, share);
 

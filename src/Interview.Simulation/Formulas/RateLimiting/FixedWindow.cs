@@ -1,16 +1,14 @@
 namespace Interview.Simulation.Formulas.RateLimiting;
 
-/// <summary>A counter that starts again in each window; windows are aligned at multiples of their length.</summary>
-/// <remarks>
-/// Twice the limit passes around a boundary: all of one window at its end, all of the next at its start.
-/// </remarks>
+/// <summary>A fixed window rate limiter, whose counter resets at every multiple of the window length.</summary>
+/// <remarks>Twice the limit can pass around a boundary: at the end of one window and the start of the next.</remarks>
 public sealed record FixedWindow : IRateLimiter
 {
     private long _window;
     private int _count;
 
-    /// <summary>A counter at 0.</summary>
-    /// <param name="limit">How many requests pass in each window; from 1 to 1,000,000.</param>
+    /// <summary>Creates a limiter with no recorded requests.</summary>
+    /// <param name="limit">The maximum requests per window; from 1 to 1,000,000.</param>
     /// <param name="windowMs">The length of a window in milliseconds; from 1 to 86,400,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public FixedWindow(int limit, int windowMs)
@@ -19,20 +17,20 @@ public sealed record FixedWindow : IRateLimiter
         WindowMs = Required.Within(windowMs, 1, 86_400_000);
     }
 
-    /// <summary>How many requests pass in each window.</summary>
+    /// <summary>The maximum number of requests per window.</summary>
     public int Limit { get; }
 
     /// <summary>The length of a window in milliseconds.</summary>
     public int WindowMs { get; }
 
-    /// <summary>The most requests that pass in any stretch of a given length, its end excluded.</summary>
+    /// <summary>Returns the maximum requests admitted in any interval of a given length, excluding its end.</summary>
     /// <param name="spanMs">The length in milliseconds; from 1 to 1,000,000,000,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">The length is outside its range.</exception>
     public Explained<long> MostIn(long spanMs)
     {
         Required.Within(spanMs, 1, 1_000_000_000_000);
 
-        // A stretch of one millisecond lies in one window; a longer one can lie across a boundary more.
+        // A 1 ms interval fits in one window. A longer one can straddle an extra boundary.
         var windows = ((spanMs - 2 + WindowMs) / WindowMs) + 1;
         return new(windows * Limit,
         [

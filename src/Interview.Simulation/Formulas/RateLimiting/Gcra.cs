@@ -1,17 +1,19 @@
 namespace Interview.Simulation.Formulas.RateLimiting;
 
-/// <summary>The generic cell rate algorithm: a token bucket that keeps one time instead of a count.</summary>
+/// <summary>
+/// A rate limiter that uses the generic cell rate algorithm: a token bucket that stores a timestamp instead of a count.
+/// </summary>
 /// <remarks>
-/// ITU-T I.371, 2004, annex A (virtual scheduling). The time kept is the theoretical arrival time: when the next
-/// request would come if all came evenly. A request may come ahead of it by the burst.
+/// ITU-T I.371, 2004, annex A (virtual scheduling). The timestamp is the theoretical arrival time: when the next
+/// request would arrive at the steady rate. A request can be early by up to the burst allowance.
 /// </remarks>
 public sealed record Gcra : IRateLimiter
 {
     private long _theoreticalMs;
 
-    /// <summary>A limiter that nobody has asked.</summary>
+    /// <summary>Creates a limiter with no recorded requests.</summary>
     /// <param name="intervalMs">The milliseconds between evenly spread requests; from 1 to 86,400,000.</param>
-    /// <param name="burst">How many more than one may come at the same moment; from 0 to 1,000,000.</param>
+    /// <param name="burst">The simultaneous requests allowed beyond the first; from 0 to 1,000,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public Gcra(int intervalMs, int burst)
     {
@@ -19,13 +21,13 @@ public sealed record Gcra : IRateLimiter
         Burst = Required.Within(burst, 0, 1_000_000);
     }
 
-    /// <summary>The milliseconds between evenly spread requests.</summary>
+    /// <summary>The interval between requests at the steady rate, in milliseconds.</summary>
     public int IntervalMs { get; }
 
-    /// <summary>How many more than one may come at the same moment.</summary>
+    /// <summary>The number of simultaneous requests allowed beyond the first.</summary>
     public int Burst { get; }
 
-    /// <summary>After how many milliseconds from a time the limiter is as new, if nothing comes.</summary>
+    /// <summary>Returns the milliseconds until the limiter fully resets, assuming no more requests.</summary>
     /// <param name="atMs">The time, in milliseconds.</param>
     public long ResetAfterMs(long atMs) => Math.Max(0, _theoreticalMs - atMs);
 

@@ -1,22 +1,22 @@
 namespace Interview.Simulation.Formulas.RateLimiting;
 
-/// <summary>A rate limiter as a pure state machine: asking gives the decision and the limiter after it.</summary>
-/// <remarks>Times are whole milliseconds and never go back.</remarks>
+/// <summary>An immutable rate limiter. Each request returns a decision and the updated limiter.</summary>
+/// <remarks>Times are whole milliseconds and must not decrease.</remarks>
 public interface IRateLimiter
 {
-    /// <summary>Asks whether some requests that come together may pass; all of them or none.</summary>
+    /// <summary>Tries to admit a batch of requests, all or nothing.</summary>
     /// <param name="atMs">The time, in milliseconds; from 0.</param>
-    /// <param name="requests">How many; from 0. Asking for 0 passes and looks at the state.</param>
+    /// <param name="requests">The batch size; at least 0. Pass 0 to inspect the state without using capacity.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is negative.</exception>
     Admission Ask(long atMs, int requests = 1);
 }
 
-/// <summary>What a rate limiter answers.</summary>
-/// <param name="Next">The limiter after the question.</param>
-/// <param name="Passes">Whether the requests pass.</param>
-/// <param name="Remaining">How many more would pass at the same moment.</param>
+/// <summary>A rate limiter's decision and its updated state.</summary>
+/// <param name="Next">The limiter to use for the next request.</param>
+/// <param name="Passes">Whether the requests were admitted.</param>
+/// <param name="Remaining">The number of additional requests that would be admitted at the same time.</param>
 /// <param name="RetryAfterMs">
-/// After how many milliseconds the same question would pass if nothing else came, rounded up; 0 where it passes, null
-/// where it never would.
+/// The milliseconds, rounded up, until a retry would succeed with no other traffic; 0 if admitted, or null if it can
+/// never succeed.
 /// </param>
 public sealed record Admission(IRateLimiter Next, bool Passes, int Remaining, long? RetryAfterMs);

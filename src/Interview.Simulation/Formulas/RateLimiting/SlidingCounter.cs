@@ -1,11 +1,11 @@
 namespace Interview.Simulation.Formulas.RateLimiting;
 
 /// <summary>
-/// Two counters that estimate a sliding window: the one before counts by the share that still lies in it.
+/// A rate limiter that approximates a sliding window by weighting the previous window's count by its overlap.
 /// </summary>
 /// <remarks>
-/// It takes the requests of the window before as spread evenly, so it can be wrong in both directions, and needs two
-/// numbers where the log needs one for every request. The sum is compared without rounding.
+/// It assumes that the previous window's requests were evenly spaced, so it can err in either direction, but it stores
+/// two counters instead of an entry per request. The weighted sum isn't rounded.
 /// </remarks>
 public sealed record SlidingCounter : IRateLimiter
 {
@@ -13,8 +13,8 @@ public sealed record SlidingCounter : IRateLimiter
     private int _before;
     private int _count;
 
-    /// <summary>Counters at 0.</summary>
-    /// <param name="limit">How many requests pass in a window; from 1 to 1,000,000.</param>
+    /// <summary>Creates a limiter with no recorded requests.</summary>
+    /// <param name="limit">The maximum requests per window; from 1 to 1,000,000.</param>
     /// <param name="windowMs">The length of a window in milliseconds; from 1 to 86,400,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public SlidingCounter(int limit, int windowMs)
@@ -23,7 +23,7 @@ public sealed record SlidingCounter : IRateLimiter
         WindowMs = Required.Within(windowMs, 1, 86_400_000);
     }
 
-    /// <summary>How many requests pass in a window.</summary>
+    /// <summary>The maximum number of requests per window.</summary>
     public int Limit { get; }
 
     /// <summary>The length of a window in milliseconds.</summary>
@@ -38,7 +38,7 @@ public sealed record SlidingCounter : IRateLimiter
         var before = window == _window ? _before : window == _window + 1 ? _count : 0;
         var count = window == _window ? _count : 0;
 
-        // Weighted counts are in parts of 1 / window, so that nothing is rounded.
+        // Weighted counts are scaled by the window length to avoid rounding.
         var free = ((long)(Limit - count) * WindowMs) - (before * (WindowMs - since));
         var passes = (long)requests * WindowMs <= free;
         var next = this with { _window = window, _before = before, _count = passes ? count + requests : count };
@@ -47,9 +47,7 @@ public sealed record SlidingCounter : IRateLimiter
         return new(next, passes, (int)Math.Max(0, remaining), retry);
     }
 
-    /// <summary>
-    /// The milliseconds until the weighted sum leaves room; in the next window this one is the one before.
-    /// </summary>
+    /// <summary>Returns the milliseconds until the requests fit, which may be in the next window.</summary>
     private long Wait(int before, int count, long since, int requests)
     {
         if (count + requests <= Limit)

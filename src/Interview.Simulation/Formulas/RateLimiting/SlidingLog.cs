@@ -2,17 +2,17 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Formulas.RateLimiting;
 
-/// <summary>Remembers when every request of the last window passed: exact, at the price of that memory.</summary>
-/// <remarks>
-/// A request is forgotten when it is a whole window old, so no stretch of that length holds more than the limit.
-/// </remarks>
+/// <summary>
+/// An exact sliding window rate limiter, which stores the time of every request admitted in the window.
+/// </summary>
+/// <remarks>An entry expires after one full window, so no interval of that length exceeds the limit.</remarks>
 public sealed record SlidingLog : IRateLimiter
 {
     private ImmutableQueue<Passed> _log = [];
     private int _count;
 
-    /// <summary>An empty log.</summary>
-    /// <param name="limit">How many requests pass in any window; from 1 to 1,000,000.</param>
+    /// <summary>Creates a limiter with no recorded requests.</summary>
+    /// <param name="limit">The maximum requests per window; from 1 to 1,000,000.</param>
     /// <param name="windowMs">The length of a window in milliseconds; from 1 to 86,400,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public SlidingLog(int limit, int windowMs)
@@ -21,13 +21,13 @@ public sealed record SlidingLog : IRateLimiter
         WindowMs = Required.Within(windowMs, 1, 86_400_000);
     }
 
-    /// <summary>How many requests pass in any window.</summary>
+    /// <summary>The maximum number of requests per window.</summary>
     public int Limit { get; }
 
     /// <summary>The length of a window in milliseconds.</summary>
     public int WindowMs { get; }
 
-    /// <summary>The most requests that pass in any stretch of a given length, its end excluded.</summary>
+    /// <summary>Returns the maximum requests admitted in any interval of a given length, excluding its end.</summary>
     /// <param name="spanMs">The length in milliseconds; from 1 to 1,000,000,000,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">The length is outside its range.</exception>
     public Explained<long> MostIn(long spanMs)
@@ -62,7 +62,7 @@ public sealed record SlidingLog : IRateLimiter
         return new(this with { _log = log, _count = count }, passes, Limit - count, retry);
     }
 
-    /// <summary>The milliseconds until so many of the requests remembered are forgotten.</summary>
+    /// <summary>Returns the milliseconds until the given number of logged requests have expired.</summary>
     private long RoomAfter(ImmutableQueue<Passed> log, int room, long atMs)
     {
         foreach (var passed in log)

@@ -1,6 +1,8 @@
 namespace Interview.Simulation.Formulas.RateLimiting;
 
-/// <summary>A bucket that refills evenly and holds so many tokens; a request takes one.</summary>
+/// <summary>
+/// A token bucket rate limiter. Tokens refill at a constant rate up to a capacity, and each request uses one.
+/// </summary>
 /// <remarks>
 /// It starts full, so in any time T at most burst + rate x T requests pass. Tokens are counted in parts of
 /// 1 / <see cref="PeriodMs"/>, so that no refill is ever rounded.
@@ -10,8 +12,8 @@ public sealed record TokenBucket : IRateLimiter
     private long _parts;
     private long _filledAtMs;
 
-    /// <summary>A full bucket.</summary>
-    /// <param name="permits">How many tokens flow in each period; from 1 to 1,000,000.</param>
+    /// <summary>Creates a full bucket.</summary>
+    /// <param name="permits">The tokens added per period; from 1 to 1,000,000.</param>
     /// <param name="periodMs">The period in milliseconds; from 1 to 86,400,000.</param>
     /// <param name="burst">How many tokens the bucket holds; from 1 to 1,000,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
@@ -23,18 +25,18 @@ public sealed record TokenBucket : IRateLimiter
         _parts = Full;
     }
 
-    /// <summary>How many tokens flow in each period.</summary>
+    /// <summary>The number of tokens added per period.</summary>
     public int Permits { get; }
 
-    /// <summary>The period in milliseconds.</summary>
+    /// <summary>The refill period, in milliseconds.</summary>
     public int PeriodMs { get; }
 
-    /// <summary>How many tokens the bucket holds.</summary>
+    /// <summary>The bucket's capacity, in tokens.</summary>
     public int Burst { get; }
 
     private long Full => (long)Burst * PeriodMs;
 
-    /// <summary>The most requests that pass in any stretch of a given length, both ends included.</summary>
+    /// <summary>Returns the maximum requests admitted in any interval of a given length, including both ends.</summary>
     /// <param name="spanMs">The length in milliseconds; from 0 to 1,000,000,000,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">The length is outside its range.</exception>
     public Explained<long> MostIn(long spanMs)
@@ -54,7 +56,7 @@ public sealed record TokenBucket : IRateLimiter
         ArgumentOutOfRangeException.ThrowIfNegative(atMs);
         ArgumentOutOfRangeException.ThrowIfNegative(requests);
         var now = Math.Max(atMs, _filledAtMs);
-        // A bucket that is full after the time that fills it needs no product, which could overflow.
+        // Check for a full refill first, because the multiplication could overflow.
         var missing = Full - _parts;
         var parts = now - _filledAtMs > missing / Permits ? Full : _parts + ((now - _filledAtMs) * Permits);
         var cost = (long)requests * PeriodMs;

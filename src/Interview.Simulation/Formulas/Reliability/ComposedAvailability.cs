@@ -2,15 +2,15 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Reliability;
 
-/// <summary>The availability of parts put together, when they fail independently.</summary>
+/// <summary>Formulas for the availability of a system whose components fail independently.</summary>
 public static class ComposedAvailability
 {
-    /// <summary>The most parts accepted.</summary>
+    /// <summary>The maximum number of components.</summary>
     public const int MostParts = 1000;
 
-    /// <summary>Of parts that are all needed.</summary>
-    /// <param name="each">The availability of each, from 0 to 1.</param>
-    /// <param name="parts">How many; from 0 to 1000. None are always available.</param>
+    /// <summary>Returns the availability of a system that needs all of its components.</summary>
+    /// <param name="each">The availability of each component, from 0 to 1.</param>
+    /// <param name="parts">The number of components; from 0 to 1000. With 0, the availability is 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<Fraction> Series(Fraction each, int parts)
     {
@@ -23,9 +23,9 @@ public static class ComposedAvailability
         ]);
     }
 
-    /// <summary>Of parts of which one is enough.</summary>
-    /// <param name="each">The availability of each, from 0 to 1.</param>
-    /// <param name="parts">How many; from 0 to 1000. None are never available.</param>
+    /// <summary>Returns the availability of a system that needs any one of its components.</summary>
+    /// <param name="each">The availability of each component, from 0 to 1.</param>
+    /// <param name="parts">The number of components; from 0 to 1000. With 0, the availability is 0.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<Fraction> Parallel(Fraction each, int parts)
     {
@@ -39,12 +39,11 @@ public static class ComposedAvailability
         ]);
     }
 
-    /// <summary>The share of moments at which enough parts are up, found by drawing.</summary>
-    /// <param name="each">The availability of each, from 0 to 1.</param>
-    /// <param name="parts">How many; from 0 to 1000.</param>
+    /// <summary>Estimates by simulation the probability that enough components are up.</summary>
+    /// <param name="each">The availability of each component, from 0 to 1.</param>
+    /// <param name="parts">The number of components; from 0 to 1000.</param>
     /// <param name="needed">How many must be up; from 0 to <paramref name="parts"/>.</param>
-    /// <param name="trials">How many moments; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <param name="trials">The number of trials; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Estimate Sample(double each, int parts, int needed, int trials, Xoshiro256 random)
     {

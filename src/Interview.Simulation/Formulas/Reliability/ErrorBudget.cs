@@ -1,17 +1,17 @@
 namespace Interview.Simulation.Formulas.Reliability;
 
-/// <summary>The errors that an objective allows in a window of time, and how incidents use them up.</summary>
+/// <summary>The errors that an SLO allows over a time window, and how quickly incidents consume them.</summary>
 /// <remarks>
 /// B. Beyer et al., "Site Reliability Engineering", 2016, chapters 3 and 4; burn rates from "The Site Reliability
-/// Workbook", 2018, chapter 5. Traffic is even, so a minute at an error share of 10 % uses a tenth of a minute.
+/// Workbook", 2018, chapter 5. Assumes constant traffic, so one minute at a 10% error rate uses 0.1 minutes.
 /// </remarks>
 public sealed record ErrorBudget
 {
     private const int MinutesADay = 1440;
 
-    /// <summary>Describes a budget.</summary>
-    /// <param name="objective">The share of good requests promised; from 0, below 1.</param>
-    /// <param name="windowDays">The days over which it is promised; from 1 to 3660.</param>
+    /// <summary>Creates the error budget for an SLO.</summary>
+    /// <param name="objective">The target success rate; at least 0 and less than 1.</param>
+    /// <param name="windowDays">The SLO window in days; from 1 to 3660.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public ErrorBudget(Fraction objective, int windowDays)
     {
@@ -22,10 +22,10 @@ public sealed record ErrorBudget
         WindowDays = Required.Within(windowDays, 1, 3660);
     }
 
-    /// <summary>The share of good requests promised.</summary>
+    /// <summary>The SLO: the target fraction of successful requests.</summary>
     public Fraction Objective { get; }
 
-    /// <summary>The days over which it is promised.</summary>
+    /// <summary>The length of the SLO window, in days.</summary>
     public int WindowDays { get; }
 
     private Fraction Allowed => ComposedAvailability.OneMinus(Objective);
@@ -44,9 +44,9 @@ public sealed record ErrorBudget
         }
     }
 
-    /// <summary>The minutes of budget that an incident uses.</summary>
-    /// <param name="minutes">How long it lasts; from 0.</param>
-    /// <param name="errorShare">The share of requests that fail meanwhile; from 0 to 1.</param>
+    /// <summary>Returns the minutes of error budget that an incident consumes.</summary>
+    /// <param name="minutes">The incident's duration; at least 0.</param>
+    /// <param name="errorShare">The error rate; from 0 to 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<Fraction> Used(int minutes, Fraction errorShare)
     {
@@ -60,8 +60,8 @@ public sealed record ErrorBudget
         ]);
     }
 
-    /// <summary>How many times faster than allowed the budget is used while a share of requests fails.</summary>
-    /// <param name="errorShare">The share; from 0 to 1.</param>
+    /// <summary>Returns the burn rate: the error rate divided by the rate that the SLO allows.</summary>
+    /// <param name="errorShare">The error rate; from 0 to 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">The share is outside its range.</exception>
     public Explained<Fraction> BurnRate(Fraction errorShare)
     {
@@ -74,8 +74,8 @@ public sealed record ErrorBudget
         ]);
     }
 
-    /// <summary>The hours after which a full budget is empty; null if nothing fails.</summary>
-    /// <param name="errorShare">The share of requests that fail; from 0 to 1.</param>
+    /// <summary>Returns the hours until a full budget is exhausted, or null if the error rate is 0.</summary>
+    /// <param name="errorShare">The error rate; from 0 to 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">The share is outside its range.</exception>
     public Explained<Fraction?> HoursToEmpty(Fraction errorShare)
     {
@@ -96,10 +96,10 @@ public sealed record ErrorBudget
         ]);
     }
 
-    /// <summary>The minutes used by an incident, counted request by request at an even rate.</summary>
-    /// <param name="minutes">How long it lasts; from 0.</param>
-    /// <param name="requestsAMinute">Requests a minute; at least 1.</param>
-    /// <param name="failsEvery">The last of so many requests fails; at least 1.</param>
+    /// <summary>Counts the minutes of budget that an incident consumes by simulating evenly spaced requests.</summary>
+    /// <param name="minutes">The incident's duration; at least 0.</param>
+    /// <param name="requestsAMinute">The requests per minute; at least 1.</param>
+    /// <param name="failsEvery">The failure interval n, where every nth request fails; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static double CountUsed(int minutes, int requestsAMinute, int failsEvery)
     {

@@ -2,14 +2,16 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Replication;
 
-/// <summary>What is lost when a replica that is behind becomes the leader.</summary>
+/// <summary>Calculates the writes lost in a failover to a lagging replica.</summary>
 public static class FailoverLoss
 {
-    /// <summary>Acknowledged writes that the new leader lacks: those of the last moments before the crash.</summary>
-    /// <param name="writesPerSecond">How many writes are acknowledged a second; from 0 to 10^9.</param>
+    /// <summary>
+    /// Returns the number of acknowledged writes that the new leader lacks: the write rate times its lag.
+    /// </summary>
+    /// <param name="writesPerSecond">The acknowledged writes per second; from 0 to 10^9.</param>
     /// <param name="lagSeconds">How far the new leader is behind, in seconds; from 0 to 10^6.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
-    /// <remarks>The leader had run for longer than the lag, at an even rate.</remarks>
+    /// <remarks>Assumes that the old leader accepted writes at a constant rate for longer than the lag.</remarks>
     public static Explained<decimal> Lost(decimal writesPerSecond, decimal lagSeconds)
     {
         Required.Within(writesPerSecond, 0, 1_000_000_000);
@@ -24,11 +26,10 @@ public static class FailoverLoss
         ]);
     }
 
-    /// <summary>The mean loss when writes come at random moments, found by drawing them one by one.</summary>
-    /// <param name="writesPerSecond">The mean rate a second; over 0, to 10^9.</param>
+    /// <summary>Estimates the mean number of lost writes by simulating Poisson arrivals.</summary>
+    /// <param name="writesPerSecond">The mean write rate; greater than 0 and at most 10^9.</param>
     /// <param name="lagSeconds">How far the new leader is behind, in seconds; from 0 to 10^6.</param>
-    /// <param name="trials">How many crashes; at least 2.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <param name="trials">The number of trials; at least 2.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static MeanEstimate SampleLost(
         double writesPerSecond, double lagSeconds, int trials, Xoshiro256 random)

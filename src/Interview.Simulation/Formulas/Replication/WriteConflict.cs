@@ -2,10 +2,12 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Replication;
 
-/// <summary>Writes to one key in two regions that each take writes and send them to the other after a delay.</summary>
+/// <summary>
+/// Calculates conflict rates for one key written in two active-active regions with a replication delay.
+/// </summary>
 /// <remarks>
-/// Writes come as a Poisson process of equal rate in each region. Two writes conflict when neither region had got the
-/// other's write: when they are less than the delay apart.
+/// Writes arrive as a Poisson process with the same rate in each region. Two writes conflict if they are less than the
+/// delay apart, so that neither region has seen the other's.
 /// </remarks>
 public static class WriteConflict
 {
@@ -13,39 +15,36 @@ public static class WriteConflict
     private const double MostMs = 1e6;
 
     /// <summary>
-    /// The share of writes, from 0 to 1, that conflict with one in the other region: 1 - exp(-2 L d).
+    /// Returns the fraction of writes that conflict with a write in the other region: 1 - exp(-2 L d).
     /// </summary>
-    /// <param name="writesPerSecond">L, the rate of writes to the key in each region; from 0 to 10^6 a second.</param>
-    /// <param name="delayMs">d, the delay between the regions in milliseconds; from 0 to 10^6.</param>
+    /// <param name="writesPerSecond">The key's write rate in each region (L); from 0 to 10^6.</param>
+    /// <param name="delayMs">The replication delay (d), in milliseconds; from 0 to 10^6.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<double> Share(double writesPerSecond, double delayMs) =>
         Chance(
             writesPerSecond, delayMs, 2, "A write conflicts if the other region writes within d before or after it.");
 
     /// <summary>
-    /// The share of writes, from 0 to 1, that last-write-wins discards: a conflicting write has a later timestamp,
-    /// 1 - exp(-L d), with exact clocks.
+    /// Returns the fraction of writes that last-write-wins discards, assuming accurate clocks: 1 - exp(-L d).
     /// </summary>
-    /// <param name="writesPerSecond">L, the rate of writes to the key in each region; from 0 to 10^6 a second.</param>
-    /// <param name="delayMs">d, the delay between the regions in milliseconds; from 0 to 10^6.</param>
+    /// <param name="writesPerSecond">The key's write rate in each region (L); from 0 to 10^6.</param>
+    /// <param name="delayMs">The replication delay (d), in milliseconds; from 0 to 10^6.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<double> LostShare(double writesPerSecond, double delayMs) =>
         Chance(writesPerSecond, delayMs, 1, "A write survives if the other region doesn't write within d after it.");
 
-    /// <summary>The share of writes with a conflicting write, counted over a run of both regions.</summary>
-    /// <param name="writesPerSecond">L, the rate of writes to the key in each region; from 0 to 10^6 a second.</param>
-    /// <param name="delayMs">d, the delay between the regions in milliseconds; from 0 to 10^6.</param>
-    /// <param name="trials">How many writes of the first region to look at; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
-    /// <remarks>Each write is looked at in a stretch of its own, so that the trials are independent.</remarks>
+    /// <summary>Estimates by simulation the fraction of writes that conflict.</summary>
+    /// <param name="writesPerSecond">The key's write rate in each region (L); from 0 to 10^6.</param>
+    /// <param name="delayMs">The replication delay (d), in milliseconds; from 0 to 10^6.</param>
+    /// <param name="trials">The number of writes to sample in the first region; at least 1.</param>
+    /// <remarks>Each write is simulated in its own interval, so the trials are independent.</remarks>
     public static Estimate Sample(double writesPerSecond, double delayMs, int trials, Xoshiro256 random) =>
         Count(writesPerSecond, delayMs, trials, random, fromDelays: 0);
 
-    /// <summary>The share of writes that last-write-wins discards, counted in the same way.</summary>
-    /// <param name="writesPerSecond">L, the rate of writes to the key in each region; from 0 to 10^6 a second.</param>
-    /// <param name="delayMs">d, the delay between the regions in milliseconds; from 0 to 10^6.</param>
-    /// <param name="trials">How many writes of the first region to look at; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Estimates by simulation the fraction of writes that last-write-wins discards.</summary>
+    /// <param name="writesPerSecond">The key's write rate in each region (L); from 0 to 10^6.</param>
+    /// <param name="delayMs">The replication delay (d), in milliseconds; from 0 to 10^6.</param>
+    /// <param name="trials">The number of writes to sample in the first region; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Estimate SampleLost(double writesPerSecond, double delayMs, int trials, Xoshiro256 random) =>
         Count(writesPerSecond, delayMs, trials, random, fromDelays: 1);
@@ -66,7 +65,7 @@ public static class WriteConflict
         ]);
     }
 
-    /// <summary>Runs the other region from two delays before a write (at 2 d) to two delays after it.</summary>
+    /// <summary>Simulates the other region's writes around a local write at time 2d.</summary>
     private static Estimate Count(
         double writesPerSecond, double delayMs, int trials, Xoshiro256 random, int fromDelays)
     {

@@ -2,17 +2,17 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Resilience;
 
-/// <summary>A client that refuses its own requests when the server accepts too few of them.</summary>
+/// <summary>Client-side throttling: a client rejects requests locally when the server accepts too few.</summary>
 /// <remarks>
-/// B. Beyer et al., "Site Reliability Engineering", 2016, chapter 21, "Client-Side Throttling". Both counts are of the
-/// last two minutes there.
+/// B. Beyer et al., "Site Reliability Engineering", 2016, chapter 21, "Client-Side Throttling", where both counts cover
+/// the last two minutes.
 /// </remarks>
 public static class AdaptiveThrottle
 {
-    /// <summary>The chance, from 0 to 1, that the client refuses its next request.</summary>
-    /// <param name="requests">Requests that the application made, refused ones included; from 0.</param>
-    /// <param name="accepts">Those that the server accepted; from 0 to <paramref name="requests"/>.</param>
-    /// <param name="multiplier">K, the requests let through for each accepted one; from 1 to 1000, usually 2.</param>
+    /// <summary>Returns the probability that the client rejects its next request locally.</summary>
+    /// <param name="requests">The number of requests attempted, including rejected ones; at least 0.</param>
+    /// <param name="accepts">The number that the server accepted; from 0 to <paramref name="requests"/>.</param>
+    /// <param name="multiplier">The requests allowed per accepted request (K); from 1 to 1000, usually 2.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<Fraction> Refusal(int requests, int accepts, int multiplier)
     {
@@ -28,18 +28,17 @@ public static class AdaptiveThrottle
         ]);
     }
 
-    /// <summary>The share of requests refused, found by drawing.</summary>
-    /// <param name="requests">Requests made; from 0.</param>
-    /// <param name="accepts">Those accepted; from 0 to <paramref name="requests"/>.</param>
-    /// <param name="multiplier">K; from 1 to 1000.</param>
-    /// <param name="trials">How many draws; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Estimates by simulation the fraction of requests that the client rejects.</summary>
+    /// <param name="requests">The number of requests attempted, including rejected ones; at least 0.</param>
+    /// <param name="accepts">The number that the server accepted; from 0 to <paramref name="requests"/>.</param>
+    /// <param name="multiplier">The requests allowed per accepted request (K); from 1 to 1000, usually 2.</param>
+    /// <param name="trials">The number of trials; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Estimate Sample(int requests, int accepts, int multiplier, int trials, Xoshiro256 random)
     {
         Check(requests, accepts, multiplier);
 
-        // One of requests + 1 places is drawn; K of them for each accepted request, and the one more, let it through.
+        // Of the requests + 1 equally likely outcomes, K * accepts + 1 let the request through.
         return Draw.Share(trials, () => (long)random.Below(requests + 1) < requests - ((long)multiplier * accepts));
     }
 

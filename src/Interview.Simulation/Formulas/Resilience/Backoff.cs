@@ -2,17 +2,17 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Resilience;
 
-/// <summary>Exponential backoff with a cap and jitter. Delays are in the unit of the base.</summary>
+/// <summary>Exponential backoff with a cap and jitter. All delays use the base delay's unit.</summary>
 /// <remarks>
 /// M. Brooker, "Exponential Backoff and Jitter", AWS Architecture Blog, 2015. The exponential delay of retry i,
 /// counted from 0, is min(cap, base x 2^i).
 /// </remarks>
 public sealed record Backoff
 {
-    /// <summary>Describes a backoff.</summary>
-    /// <param name="start">The base: the exponential delay before the first retry; more than 0.</param>
+    /// <summary>Creates a backoff policy.</summary>
+    /// <param name="start">The base delay, used for the first retry; greater than 0.</param>
     /// <param name="cap">The longest delay; at least the base.</param>
-    /// <param name="jitter">How a delay is spread.</param>
+    /// <param name="jitter">The strategy for randomizing delays.</param>
     /// <exception cref="ArgumentOutOfRangeException">A delay is outside its range.</exception>
     public Backoff(double start, double cap, Jitter jitter)
     {
@@ -27,11 +27,11 @@ public sealed record Backoff
     /// <summary>The longest delay.</summary>
     public double Cap { get; }
 
-    /// <summary>How a delay is spread.</summary>
+    /// <summary>The strategy for randomizing delays.</summary>
     public Jitter Jitter { get; }
 
-    /// <summary>The exponential delay before a retry, without jitter.</summary>
-    /// <param name="retry">Which retry, counted from 0.</param>
+    /// <summary>Returns the capped exponential delay before a retry, without jitter.</summary>
+    /// <param name="retry">The zero-based retry number.</param>
     /// <exception cref="ArgumentOutOfRangeException">The number is negative.</exception>
     public double Ceiling(int retry)
     {
@@ -39,10 +39,11 @@ public sealed record Backoff
         return Math.Min(Cap, Start * Math.Pow(2, retry));
     }
 
-    /// <summary>Draws the delay before a retry.</summary>
-    /// <param name="retry">Which retry, counted from 0.</param>
-    /// <param name="before">The delay before; the base for the first retry. Only decorrelated jitter uses it.</param>
-    /// <param name="random">Where the draw comes from.</param>
+    /// <summary>Returns the delay before a retry, with jitter applied.</summary>
+    /// <param name="retry">The zero-based retry number.</param>
+    /// <param name="before">
+    /// The previous delay, or the base for the first retry. Only decorrelated jitter uses it.
+    /// </param>
     public double Delay(int retry, double before, Xoshiro256 random)
     {
         var ceiling = Ceiling(retry);
@@ -55,10 +56,10 @@ public sealed record Backoff
         };
     }
 
-    /// <summary>The mean delay before a retry; for decorrelated jitter while the cap cannot be reached.</summary>
-    /// <param name="retry">Which retry, counted from 0.</param>
+    /// <summary>Returns the mean delay before a retry. For decorrelated jitter, the cap must be unreachable.</summary>
+    /// <param name="retry">The zero-based retry number.</param>
     /// <exception cref="ArgumentOutOfRangeException">
-    /// The number is negative, or the jitter decorrelated and 3^(retry + 1) x base over the cap.
+    /// The retry number is negative, or the jitter is decorrelated and 3^(retry + 1) x base exceeds the cap.
     /// </exception>
     public Explained<double> MeanDelay(int retry)
     {
@@ -76,10 +77,9 @@ public sealed record Backoff
             : Decorrelated(retry);
     }
 
-    /// <summary>The mean delay before a retry, found by drawing all delays up to it.</summary>
-    /// <param name="retry">Which retry, counted from 0.</param>
-    /// <param name="trials">How many clients; at least 2.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Estimates the mean delay before a retry by simulation.</summary>
+    /// <param name="retry">The zero-based retry number.</param>
+    /// <param name="trials">The number of trials; at least 2.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public MeanEstimate SampleDelay(int retry, int trials, Xoshiro256 random)
     {

@@ -1,14 +1,14 @@
 namespace Interview.Simulation.Formulas.Resilience;
 
-/// <summary>Whether calls are let through.</summary>
+/// <summary>The state of a circuit breaker.</summary>
 public enum BreakerPhase
 {
-    /// <summary>Every call is let through, and its outcome counted.</summary>
+    /// <summary>All calls are allowed, and their outcomes are recorded.</summary>
     Closed,
 
-    /// <summary>Every call is refused at once.</summary>
+    /// <summary>All calls are rejected immediately.</summary>
     Open,
 
-    /// <summary>One call at a time is let through as a probe; the others are refused.</summary>
+    /// <summary>One trial call is allowed at a time, and the others are rejected.</summary>
     HalfOpen,
 }

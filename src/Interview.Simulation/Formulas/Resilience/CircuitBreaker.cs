@@ -1,14 +1,14 @@
 namespace Interview.Simulation.Formulas.Resilience;
 
-/// <summary>A circuit breaker as a pure state machine: every method gives the breaker after it.</summary>
+/// <summary>An immutable circuit breaker. Each transition returns the updated breaker.</summary>
 /// <remarks>
-/// M. Nygard, "Release It!", 2007, chapter 5; the phases and their rules are those of Polly v8. A failed probe opens
-/// the breaker again from the time at which it failed. Times are whole numbers of any unit and never go back.
+/// M. Nygard, "Release It!", 2007, chapter 5. The states and transitions follow Polly v8. A failed probe reopens the
+/// breaker as of the time of the failure. Times are integers in any unit and must not decrease.
 /// </remarks>
 public sealed record CircuitBreaker
 {
-    /// <summary>A closed breaker.</summary>
-    /// <param name="health">Judges from the outcomes of calls whether to open.</param>
+    /// <summary>Creates a closed breaker.</summary>
+    /// <param name="health">The policy that tracks call outcomes and decides when to open.</param>
     /// <param name="openFor">How long it stays open before a probe; from 1.</param>
     /// <param name="probes">How many probes in a row must succeed before it closes; from 1 to 1000.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
@@ -19,28 +19,28 @@ public sealed record CircuitBreaker
         Probes = Required.Within(probes, 1, 1000);
     }
 
-    /// <summary>What it knows about the calls that it counts.</summary>
+    /// <summary>The policy that tracks call outcomes and decides when to open.</summary>
     public IBreakerHealth Health { get; private init; }
 
-    /// <summary>How long it stays open before a probe.</summary>
+    /// <summary>How long the breaker stays open before allowing a trial call.</summary>
     public long OpenFor { get; }
 
-    /// <summary>How many probes in a row must succeed.</summary>
+    /// <summary>The number of consecutive successful trial calls needed to close the breaker.</summary>
     public int Probes { get; }
 
-    /// <summary>Whether it lets calls through.</summary>
+    /// <summary>The current state: closed, open, or half-open.</summary>
     public BreakerPhase Phase { get; private init; }
 
-    /// <summary>While it is open: the first time at which a probe is let through.</summary>
+    /// <summary>The earliest time at which an open breaker allows a trial call.</summary>
     public long OpenUntil { get; private init; }
 
-    /// <summary>While it is half-open: how many probes have succeeded.</summary>
+    /// <summary>The number of successful trial calls while half-open.</summary>
     public int ProbesPassed { get; private init; }
 
-    /// <summary>While it is half-open: whether a probe is under way.</summary>
+    /// <summary>Whether a half-open breaker has a trial call in flight.</summary>
     public bool IsProbing { get; private init; }
 
-    /// <summary>Whether a call made now would be let through.</summary>
+    /// <summary>Determines whether the breaker would allow a call at a given time.</summary>
     /// <param name="at">The time of the call.</param>
     public bool Permits(long at) => Phase switch
     {
@@ -49,7 +49,7 @@ public sealed record CircuitBreaker
         _ => !IsProbing,
     };
 
-    /// <summary>The breaker once a permitted call has begun.</summary>
+    /// <summary>Returns the breaker after a permitted call starts.</summary>
     /// <param name="at">The time of the call.</param>
     /// <exception cref="InvalidOperationException">The call is not permitted.</exception>
     public CircuitBreaker Begin(long at)
@@ -62,9 +62,8 @@ public sealed record CircuitBreaker
         return Phase == BreakerPhase.Closed ? this : this with { Phase = BreakerPhase.HalfOpen, IsProbing = true };
     }
 
-    /// <summary>The breaker once a call has ended.</summary>
-    /// <param name="at">The time at which it ended.</param>
-    /// <param name="succeeded">Whether it succeeded.</param>
+    /// <summary>Returns the breaker after recording a call's outcome.</summary>
+    /// <param name="at">The time that the call ended.</param>
     public CircuitBreaker End(long at, bool succeeded) => (Phase, succeeded) switch
     {
         (BreakerPhase.Closed, true) => this with { Health = Health.Success(at) },
@@ -74,7 +73,7 @@ public sealed record CircuitBreaker
         (BreakerPhase.HalfOpen, true) => new CircuitBreaker(Health.Cleared(), OpenFor, Probes),
         (BreakerPhase.HalfOpen, false) => Opened(Health, at),
 
-        // A call from before the opening ends: it neither closes the breaker nor keeps it open for longer.
+        // A call that started before the breaker opened neither closes it nor extends the break.
         _ => this,
     };
 
@@ -94,20 +93,20 @@ public sealed record CircuitBreaker
     };
 }
 
-/// <summary>Judges from the outcomes of calls whether a breaker should open; immutable.</summary>
+/// <summary>An immutable policy that uses call outcomes to decide when a circuit breaker should open.</summary>
 public interface IBreakerHealth
 {
-    /// <summary>Whether the last failure is one too many.</summary>
+    /// <summary>Whether the latest failure should trip the breaker.</summary>
     bool ShouldOpen { get; }
 
-    /// <summary>The health after a call that succeeded.</summary>
-    /// <param name="at">When it ended.</param>
+    /// <summary>Returns the policy after recording a successful call.</summary>
+    /// <param name="at">The time that the call ended.</param>
     IBreakerHealth Success(long at);
 
-    /// <summary>The health after a call that failed.</summary>
-    /// <param name="at">When it ended.</param>
+    /// <summary>Returns the policy after recording a failed call.</summary>
+    /// <param name="at">The time that the call ended.</param>
     IBreakerHealth Failure(long at);
 
-    /// <summary>The health without any memory, for a breaker that closes.</summary>
+    /// <summary>Returns the policy with its history cleared, for when the breaker closes.</summary>
     IBreakerHealth Cleared();
 }

@@ -1,13 +1,13 @@
 namespace Interview.Simulation.Formulas.Resilience;
 
-/// <summary>Opens a breaker after so many failures in a row.</summary>
-/// <param name="Threshold">How many; from 1 to 1,000,000.</param>
+/// <summary>Opens a circuit breaker after a number of consecutive failures.</summary>
+/// <param name="Threshold">The number of consecutive failures; from 1 to 1,000,000.</param>
 public sealed record ConsecutiveFailures(int Threshold) : IBreakerHealth
 {
-    /// <summary>How many failures in a row open the breaker.</summary>
+    /// <summary>The number of consecutive failures that opens the breaker.</summary>
     public int Threshold { get; } = Required.Within(Threshold, 1, 1_000_000);
 
-    /// <summary>The failures since the last success.</summary>
+    /// <summary>The number of failures since the last success.</summary>
     public int InARow { get; private init; }
 
     /// <inheritdoc/>

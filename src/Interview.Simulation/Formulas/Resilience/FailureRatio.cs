@@ -2,10 +2,12 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Formulas.Resilience;
 
-/// <summary>Opens a breaker when too large a share of recent calls failed, if there were enough of them.</summary>
+/// <summary>
+/// Opens a circuit breaker when the recent failure rate reaches a threshold, given a minimum number of calls.
+/// </summary>
 /// <remarks>
-/// The rules of Polly v8: outcomes are counted in ten slices of the sampling window, a slice begins with its first
-/// outcome and is forgotten as a whole once it began a window ago. It is judged on each failure.
+/// Follows Polly v8: the sampling window has ten buckets. A bucket starts with its first outcome and expires one window
+/// later. The rate is evaluated on each failure.
 /// </remarks>
 public sealed record FailureRatio : IBreakerHealth
 {
@@ -15,10 +17,10 @@ public sealed record FailureRatio : IBreakerHealth
     private Slice? _current;
     private bool _lastFailed;
 
-    /// <summary>A health that knows no call.</summary>
+    /// <summary>Creates a policy with no recorded calls.</summary>
     /// <param name="ratio">The share of failures that opens the breaker; more than 0, up to 1.</param>
-    /// <param name="window">The sampling window, in the unit of all times; from 10.</param>
-    /// <param name="minimumThroughput">How many calls the window must hold before it is judged; from 2.</param>
+    /// <param name="window">The sampling window, in the breaker's time unit; at least 10.</param>
+    /// <param name="minimumThroughput">The minimum calls in the window before the breaker can open; at least 2.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public FailureRatio(double ratio, long window, int minimumThroughput)
     {
@@ -27,19 +29,19 @@ public sealed record FailureRatio : IBreakerHealth
         MinimumThroughput = Required.Within(minimumThroughput, 2, int.MaxValue);
     }
 
-    /// <summary>The share of failures that opens the breaker.</summary>
+    /// <summary>The failure rate that opens the breaker.</summary>
     public double Ratio { get; }
 
     /// <summary>The sampling window.</summary>
     public long Window { get; }
 
-    /// <summary>How many calls the window must hold.</summary>
+    /// <summary>The minimum number of calls in the window before the breaker can open.</summary>
     public int MinimumThroughput { get; }
 
-    /// <summary>The successes that the window holds.</summary>
+    /// <summary>The number of successful calls in the window.</summary>
     public int Successes { get; private init; }
 
-    /// <summary>The failures that the window holds.</summary>
+    /// <summary>The number of failed calls in the window.</summary>
     public int Failures { get; private init; }
 
     /// <inheritdoc/>

@@ -1,17 +1,17 @@
 namespace Interview.Simulation.Formulas.Resilience;
 
-/// <summary>How a delay before a retry is spread so that clients do not come back together.</summary>
+/// <summary>Strategies for randomizing retry delays so that clients don't retry in sync.</summary>
 public enum Jitter
 {
     /// <summary>Every client waits the full exponential delay.</summary>
     None,
 
-    /// <summary>Anything from 0 to the exponential delay.</summary>
+    /// <summary>A random delay from 0 to the exponential delay.</summary>
     Full,
 
-    /// <summary>Half of the exponential delay, and anything up to the other half.</summary>
+    /// <summary>A random delay from half of the exponential delay to all of it.</summary>
     Equal,
 
-    /// <summary>Anything from the base to three times the delay before.</summary>
+    /// <summary>A random delay from the base to three times the previous delay.</summary>
     Decorrelated,
 }

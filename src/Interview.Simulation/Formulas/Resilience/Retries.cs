@@ -3,15 +3,17 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Resilience;
 
-/// <summary>What retries cost, when every attempt fails with the same chance, independently.</summary>
+/// <summary>
+/// Formulas for the cost and success rate of retries, when attempts fail independently with equal probability.
+/// </summary>
 public static class Retries
 {
-    /// <summary>The most attempts and layers accepted.</summary>
+    /// <summary>The maximum supported number of attempts or layers.</summary>
     public const int Most = 1000;
 
-    /// <summary>The mean number of attempts a request.</summary>
+    /// <summary>Returns the mean number of attempts per request.</summary>
     /// <param name="failure">The chance that an attempt fails; from 0 to 1.</param>
-    /// <param name="attempts">The most attempts a request, the first included; from 1 to 1000.</param>
+    /// <param name="attempts">The maximum attempts per request, including the first; from 1 to 1000.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<double> MeanAttempts(double failure, int attempts)
     {
@@ -31,9 +33,9 @@ public static class Retries
         return new(mean, [new("Attempt i + 1 is made when the first i failed: 1 + f + f^2 + ...", formula)]);
     }
 
-    /// <summary>The chance, from 0 to 1, that one of the attempts succeeds.</summary>
+    /// <summary>Returns the probability that a request succeeds within the attempt limit.</summary>
     /// <param name="failure">The chance that an attempt fails; from 0 to 1.</param>
-    /// <param name="attempts">The most attempts a request; from 1 to 1000.</param>
+    /// <param name="attempts">The maximum attempts per request, including the first; from 1 to 1000.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<double> Success(double failure, int attempts)
     {
@@ -47,11 +49,10 @@ public static class Retries
         ]);
     }
 
-    /// <summary>The share of requests of which an attempt succeeds, found by making the attempts.</summary>
+    /// <summary>Estimates by simulation the fraction of requests that succeed within the attempt limit.</summary>
     /// <param name="failure">The chance that an attempt fails; from 0 to 1.</param>
-    /// <param name="attempts">The most attempts a request; from 1 to 1000.</param>
-    /// <param name="trials">How many requests; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <param name="attempts">The maximum attempts per request, including the first; from 1 to 1000.</param>
+    /// <param name="trials">The number of trials; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Estimate SampleSuccess(double failure, int attempts, int trials, Xoshiro256 random)
     {
@@ -60,7 +61,9 @@ public static class Retries
         return Draw.Share(trials, () => random.Hits(attempts, 1 - failure) > 0);
     }
 
-    /// <summary>The calls that one request becomes when every layer retries and everything fails.</summary>
+    /// <summary>
+    /// Returns the number of calls that one request causes when every layer retries and every call fails.
+    /// </summary>
     /// <param name="attempts">Attempts in each layer; from 1 to 1000.</param>
     /// <param name="layers">How many layers retry; from 0 to 1000.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
@@ -73,11 +76,10 @@ public static class Retries
             [new("Each layer multiplies the calls of the layer above.", $"r^L = {attempts}^{layers} = {calls}")]);
     }
 
-    /// <summary>The mean number of attempts, found by making them.</summary>
+    /// <summary>Estimates the mean number of attempts per request by simulation.</summary>
     /// <param name="failure">The chance that an attempt fails; from 0 to 1.</param>
-    /// <param name="attempts">The most attempts a request; from 1 to 1000.</param>
-    /// <param name="trials">How many requests; at least 2.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <param name="attempts">The maximum attempts per request, including the first; from 1 to 1000.</param>
+    /// <param name="trials">The number of trials; at least 2.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static MeanEstimate SampleAttempts(double failure, int attempts, int trials, Xoshiro256 random)
     {

@@ -12,8 +12,8 @@ public sealed record RetryBudget(decimal Ratio)
         ? Ratio
         : throw new ArgumentOutOfRangeException(nameof(Ratio), Ratio, "Must be at least 0.");
 
-    /// <summary>By how much the load grows when everything fails.</summary>
-    /// <param name="attempts">The most attempts a request; from 1 to 1000.</param>
+    /// <summary>Returns the factor by which retries multiply the load when every call fails.</summary>
+    /// <param name="attempts">The maximum attempts per request, including the first; from 1 to 1000.</param>
     /// <exception cref="ArgumentOutOfRangeException">The number is outside its range.</exception>
     public Explained<decimal> LoadFactor(int attempts)
     {
@@ -26,9 +26,9 @@ public sealed record RetryBudget(decimal Ratio)
         ]);
     }
 
-    /// <summary>The calls made by a client whose every call fails, counted request by request.</summary>
+    /// <summary>Counts the total calls, including retries, that a client makes when every call fails.</summary>
     /// <param name="requests">How many requests; from 0.</param>
-    /// <param name="attempts">The most attempts a request; from 1 to 1000.</param>
+    /// <param name="attempts">The maximum attempts per request, including the first; from 1 to 1000.</param>
     public long CallsWhenAllFail(int requests, int attempts)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(requests);

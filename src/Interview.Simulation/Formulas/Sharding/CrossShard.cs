@@ -2,17 +2,17 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Sharding;
 
-/// <summary>What transactions over several shards cost.</summary>
-/// <remarks>What queries over several shards wait for is <see cref="Tails.FanOut"/>.</remarks>
+/// <summary>Formulas for the throughput cost of cross-shard transactions.</summary>
+/// <remarks>For the latency of scatter-gather queries, see <see cref="Tails.FanOut"/>.</remarks>
 public static class CrossShard
 {
-    /// <summary>The most shards that the closed forms accept.</summary>
+    /// <summary>The maximum supported number of shards.</summary>
     public const int MostShards = 1_000_000;
 
-    /// <summary>The capacity of N shards, in capacities of one: N / (1 + f).</summary>
-    /// <param name="shards">N; from 1 to 1,000,000.</param>
+    /// <summary>Returns the throughput of N shards as a multiple of one shard's: N / (1 + f).</summary>
+    /// <param name="shards">The number of shards (N); from 1 to 1,000,000.</param>
     /// <param name="twoShardShare">
-    /// f, the share of transactions that take a full slot on each of two shards; from 0 to 1. One shard has none.
+    /// The fraction of transactions that do full work on two shards (f); from 0 to 1. Ignored with one shard.
     /// </param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<double> Capacity(int shards, double twoShardShare)
@@ -34,11 +34,12 @@ public static class CrossShard
         ]);
     }
 
-    /// <summary>The mean number of slots that a transaction takes, found by drawing transactions.</summary>
-    /// <param name="shards">N; from 1 to 1,000,000.</param>
-    /// <param name="twoShardShare">f; from 0 to 1.</param>
-    /// <param name="trials">How many transactions; at least 2.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Estimates by simulation the mean number of shards that a transaction uses.</summary>
+    /// <param name="shards">The number of shards (N); from 1 to 1,000,000.</param>
+    /// <param name="twoShardShare">
+    /// The fraction of transactions that do full work on two shards (f); from 0 to 1. Ignored with one shard.
+    /// </param>
+    /// <param name="trials">The number of trials; at least 2.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static MeanEstimate SampleSlots(int shards, double twoShardShare, int trials, Xoshiro256 random)
     {

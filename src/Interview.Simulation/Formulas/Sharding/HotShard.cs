@@ -2,13 +2,13 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Sharding;
 
-/// <summary>The load of the shard that has the most popular key.</summary>
+/// <summary>Models the load on the shard that holds the hottest key.</summary>
 /// <remarks>
-/// A fluid model: all keys but the most popular one spread evenly over the shards. Keys placed by hash differ from it
-/// by chance, the less the more keys there are.
+/// A fluid model: all other keys spread evenly across shards. Real hash placement deviates randomly, and less so with
+/// more keys.
 /// </remarks>
 /// <param name="TopShare">The share of requests for the most popular key; from 0 to 1.</param>
-/// <param name="Shards">S, the number of shards; from 1 to 10^9.</param>
+/// <param name="Shards">The number of shards (S); from 1 to 10^9.</param>
 public sealed record HotShard(double TopShare, int Shards)
 {
     private const int MostShards = 1_000_000_000;
@@ -17,16 +17,15 @@ public sealed record HotShard(double TopShare, int Shards)
     /// <summary>The share of requests for the most popular key; from 0 to 1.</summary>
     public double TopShare { get; } = Required.Within(TopShare, 0, 1, nameof(TopShare));
 
-    /// <summary>S, the number of shards; from 1 to 10^9.</summary>
+    /// <summary>The number of shards (S); from 1 to 10^9.</summary>
     public int Shards { get; } = Required.Within(Shards, 1, MostShards, nameof(Shards));
 
-    /// <summary>The share of all requests, from 0 to 1, that the busiest shard gets.</summary>
+    /// <summary>Returns the fraction of all requests that the busiest shard receives.</summary>
     /// <param name="parts">
-    /// Into how many sub-keys the most popular key is split, on different shards as far as there are; from 1 to 10^6.
+    /// The number of subkeys that the hot key is split into, spread across shards; from 1 to 10^6.
     /// </param>
     /// <param name="absorbed">
-    /// The share of the requests for it that are answered before they reach a shard, by a cache or by joining equal
-    /// requests; from 0 to 1.
+    /// The fraction of the hot key's requests absorbed by caching or coalescing; from 0 to 1.
     /// </param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public Explained<double> Load(int parts = 1, double absorbed = 0)
@@ -52,13 +51,16 @@ public sealed record HotShard(double TopShare, int Shards)
         ]);
     }
 
-    /// <summary>The same share, found by drawing requests and where they go.</summary>
-    /// <param name="law">How popular the keys are; its first key is the one that may be split.</param>
-    /// <param name="shards">S; from 1 to 10^9.</param>
-    /// <param name="parts">Into how many sub-keys the most popular key is split; from 1 to 10^6.</param>
-    /// <param name="absorbed">The share of the requests for it that reach no shard; from 0 to 1.</param>
-    /// <param name="trials">How many requests; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Estimates by simulation the fraction of requests that the busiest shard receives.</summary>
+    /// <param name="law">The key popularity distribution. Only its top key can be split.</param>
+    /// <param name="shards">The number of shards (S); from 1 to 10^9.</param>
+    /// <param name="parts">
+    /// The number of subkeys that the hot key is split into, spread across shards; from 1 to 10^6.
+    /// </param>
+    /// <param name="absorbed">
+    /// The fraction of the hot key's requests absorbed by caching or coalescing; from 0 to 1.
+    /// </param>
+    /// <param name="trials">The number of trials; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Estimate Sample(
         ZipfLaw law, int shards, int parts, double absorbed, int trials, Xoshiro256 random)
@@ -67,12 +69,12 @@ public sealed record HotShard(double TopShare, int Shards)
         Required.Within(parts, 1, MostParts);
         Required.Within(absorbed, 0, 1);
 
-        // Sub-key i lies on shard i modulo S, so shard 0 has as many as any.
+        // Subkey i is on shard i mod S, so no shard has more than shard 0.
         return Draw.Share(trials, () => law.Draw(random) > 1
             ? random.Below(shards) == 0
             : !random.Happens(absorbed) && random.Below(parts) % shards == 0);
     }
 
-    /// <summary>How many of the sub-keys at least one shard must take.</summary>
+    /// <summary>Returns the number of subkeys on the fullest shard.</summary>
     private int PartsOnOne(int parts) => (parts + Shards - 1) / Shards;
 }

@@ -2,39 +2,39 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Sharding;
 
-/// <summary>How unevenly keys are asked for: the i-th most popular one in proportion to 1 / i^s.</summary>
+/// <summary>A Zipf distribution of key popularity: the key of rank i gets traffic proportional to 1 / i^s.</summary>
 /// <remarks>L. Breslau et al., "Web Caching and Zipf-like Distributions", INFOCOM 1999.</remarks>
 public sealed class ZipfLaw
 {
-    /// <summary>The most keys that the law accepts.</summary>
+    /// <summary>The maximum supported number of keys.</summary>
     public const int MostKeys = 10_000_000;
 
-    /// <summary>Describes the law.</summary>
+    /// <summary>Creates a Zipf distribution.</summary>
     /// <param name="keys">How many keys; from 1 to 10,000,000.</param>
-    /// <param name="exponent">s; from 0, where all keys are asked for alike, to 10.</param>
+    /// <param name="exponent">The skew (s); from 0 (uniform) to 10.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public ZipfLaw(int keys, double exponent)
     {
         Keys = Required.Within(keys, 1, MostKeys);
         Exponent = Required.Within(exponent, 0, 10);
 
-        // The smallest terms first, so that none is lost beside a large sum.
+        // Add the smallest terms first to limit rounding error.
         for (var rank = keys; rank >= 1; rank--)
         {
             Sum += Weight(rank);
         }
     }
 
-    /// <summary>How many keys there are.</summary>
+    /// <summary>The number of keys.</summary>
     public int Keys { get; }
 
-    /// <summary>The exponent s.</summary>
+    /// <summary>The skew exponent s. At 0, all keys are equally popular.</summary>
     public double Exponent { get; }
 
     /// <summary>The generalised harmonic number: the sum of 1 / i^s over all keys.</summary>
     public double Sum { get; }
 
-    /// <summary>The share of requests, from 0 to 1, for the key of a rank.</summary>
+    /// <summary>Returns the fraction of requests for the key with a given popularity rank.</summary>
     /// <param name="rank">1 for the most popular key; at most the number of keys.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="rank"/> is outside its range.</exception>
     public Explained<double> Share(int rank)
@@ -52,11 +52,10 @@ public sealed class ZipfLaw
         ]);
     }
 
-    /// <summary>The same share without its derivation, for sums over many keys.</summary>
+    /// <summary>Returns a key's fraction of requests without a derivation, for sums over many keys.</summary>
     internal double ShareOf(int rank) => Weight(rank) / Sum;
 
-    /// <summary>The rank of one request, drawn by the law.</summary>
-    /// <param name="random">Where the draw comes from.</param>
+    /// <summary>Samples the popularity rank of a requested key.</summary>
     /// <remarks>
     /// W. Hörmann, G. Derflinger, "Rejection-Inversion to Generate Variates from Monotone Discrete Distributions", ACM
     /// TOMACS 6(3), 1996: a few draws however many keys there are, and no table of their shares.

@@ -2,17 +2,21 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Tails;
 
-/// <summary>A request that waits for many calls, each slow with the same chance, independently.</summary>
+/// <summary>
+/// Models the tail latency of a request that fans out to many calls, each independently slow with the same probability.
+/// </summary>
 /// <remarks>J. Dean, L. A. Barroso, "The Tail at Scale", CACM 56(2), 2013.</remarks>
 public sealed record FanOut
 {
-    /// <summary>The most calls accepted.</summary>
+    /// <summary>The maximum supported number of calls.</summary>
     public const int MostCalls = 1_000_000;
 
-    /// <summary>Describes a request.</summary>
+    /// <summary>Creates a fan-out model.</summary>
     /// <param name="slow">The chance that a call is slow; from 0 to 1.</param>
     /// <param name="calls">How many calls it makes; from 1 to 1,000,000.</param>
-    /// <param name="spare">How many answers may be missing; from 0 to below <paramref name="calls"/>.</param>
+    /// <param name="spare">
+    /// The responses that the request can do without; at least 0 and less than <paramref name="calls"/>.
+    /// </param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public FanOut(double slow, int calls, int spare = 0)
     {
@@ -24,13 +28,13 @@ public sealed record FanOut
     /// <summary>The chance that a call is slow.</summary>
     public double Slow { get; }
 
-    /// <summary>How many calls a request makes.</summary>
+    /// <summary>The number of calls per request.</summary>
     public int Calls { get; }
 
-    /// <summary>How many answers may be missing.</summary>
+    /// <summary>The number of responses that the request doesn't need to wait for.</summary>
     public int Spare { get; }
 
-    /// <summary>The chance, from 0 to 1, that the request is slow: more calls are slow than may be missing.</summary>
+    /// <summary>The probability that the request is slow, because more than <see cref="Spare"/> calls are.</summary>
     public Explained<double> SlowRequest
     {
         get
@@ -45,9 +49,7 @@ public sealed record FanOut
         }
     }
 
-    /// <summary>
-    /// The chance that a call is slow when a second copy of it is sent in time and either may answer.
-    /// </summary>
+    /// <summary>Returns the probability that a hedged call is slow, which requires both copies to be slow.</summary>
     /// <param name="slow">The chance that one copy is slow, independently of the other; from 0 to 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">The chance is outside its range.</exception>
     public static Explained<double> Hedged(double slow)
@@ -59,7 +61,9 @@ public sealed record FanOut
         ]);
     }
 
-    /// <summary>The quantile of one call that a quantile of the slowest of many calls needs.</summary>
+    /// <summary>
+    /// Returns the per-call latency quantile that determines a given quantile of the slowest of many calls.
+    /// </summary>
     /// <param name="share">The quantile of the slowest, such as 0.99; from 0 to 1.</param>
     /// <param name="calls">How many calls; from 1 to 1,000,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
@@ -75,9 +79,8 @@ public sealed record FanOut
         ]);
     }
 
-    /// <summary>The share of slow requests, found by making calls.</summary>
-    /// <param name="trials">How many requests; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
+    /// <summary>Estimates the fraction of slow requests by simulation.</summary>
+    /// <param name="trials">The number of trials; at least 1.</param>
     public Estimate Sample(int trials, Xoshiro256 random) => Draw.Share(trials, () =>
     {
         var slow = 0;
@@ -89,7 +92,7 @@ public sealed record FanOut
         return slow > Spare;
     });
 
-    /// <summary>The lower part of the binomial distribution, with logarithms so that nothing underflows.</summary>
+    /// <summary>Computes the binomial lower tail in log space to avoid underflow.</summary>
     private double AtMostSpareSlow()
     {
         if (Slow is 0 or 1)
