@@ -5,7 +5,7 @@ using Interview.Questions;
 
 namespace Interview.Cli;
 
-/// <summary>What every command on the bank takes: the content folder and the form of the output.</summary>
+/// <summary>The options shared by question bank commands: the content folders and the output format.</summary>
 internal sealed class BankOptions(Defaults defaults)
 {
     private static readonly JsonSerializerOptions JsonForm = new(JsonSerializerDefaults.Web)
@@ -31,10 +31,8 @@ internal sealed class BankOptions(Defaults defaults)
 
     private readonly Option<bool> _json = new("--json") { Description = "Write JSON." };
 
-    /// <summary>A command that reads a bank, or says in one line that the folder is missing.</summary>
-    /// <param name="name">Its name.</param>
-    /// <param name="description">What it does.</param>
-    /// <param name="run">Works on the bank and gives the exit code.</param>
+    /// <summary>Creates a command that loads the question bank, or reports that its folder is missing.</summary>
+    /// <param name="run">Runs the command on the bank and returns the exit code.</param>
     public Command Command(string name, string description, Func<QuestionBank, ParseResult, int> run)
     {
         var command = new Command(name, description) { _content, _extra, _json };
@@ -58,11 +56,11 @@ internal sealed class BankOptions(Defaults defaults)
         return command;
     }
 
-    /// <summary>The content folder, and the one that adds to it.</summary>
+    /// <summary>Returns the content folder, followed by the <c>--extra</c> folder if there is one.</summary>
     public string[] Folders(ParseResult arguments) =>
         [arguments.GetRequiredValue(_content), .. arguments.GetValue(_extra) is { } extra ? new[] { extra } : []];
 
-    /// <summary>Whether JSON is wanted.</summary>
+    /// <summary>Determines whether <c>--json</c> was specified.</summary>
     public bool WantsJson(ParseResult arguments) => arguments.GetValue(_json);
 
     /// <summary>Writes a value as JSON.</summary>

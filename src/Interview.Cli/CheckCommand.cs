@@ -4,7 +4,7 @@ using Interview.Questions.Checking;
 
 namespace Interview.Cli;
 
-/// <summary><c>check</c>: runs again what the answers claim, and says what came out.</summary>
+/// <summary><c>check</c>: verifies the claims in the questions' answers and reports the results.</summary>
 internal static class CheckCommand
 {
     public static Command Create(Defaults defaults)
@@ -56,7 +56,7 @@ internal static class CheckCommand
         var faults = bank.AllFaults;
         if (faults.Length > 0)
         {
-            // A question with a fault may claim something that nobody ran.
+            // An invalid question may contain claims that weren't checked.
             console.Error.WriteLine($"Errors in the bank: {faults.Length}. Run lint to see them.");
         }
 

@@ -5,12 +5,12 @@ using Interview.Cli.Judging;
 
 namespace Interview.Cli;
 
-/// <summary>The program as it is typed: every command with its arguments and flags.</summary>
+/// <summary>Defines the command line: all commands, arguments, and options.</summary>
 internal static class CommandLine
 {
     public static RootCommand Create() => Create("Manages the question bank.", new Defaults());
 
-    /// <summary>The same commands as part of another program.</summary>
+    /// <summary>Creates the root command with a host program's description and defaults.</summary>
     public static RootCommand Create(string description, Defaults defaults) => new(description)
     {
         LintCommand.Create(defaults),

@@ -4,7 +4,7 @@ using Interview.Questions;
 
 namespace Interview.Cli;
 
-/// <summary><c>coverage</c>: how much each module has, and what it lacks.</summary>
+/// <summary><c>coverage</c>: reports each module's amount of content and its gaps.</summary>
 internal static class CoverageCommand
 {
     public static Command Create(Defaults defaults)

@@ -3,7 +3,7 @@ using Interview.Data;
 
 namespace Interview.Cli;
 
-/// <summary><c>backup</c>, <c>restore</c> and <c>move</c>: keep the answers safe, and carry them elsewhere.</summary>
+/// <summary>The <c>backup</c>, <c>restore</c>, and <c>move</c> commands for the database.</summary>
 internal sealed class DatabaseCommands(Defaults defaults)
 {
     /// <summary><c>backup</c>: copies the database while the site runs.</summary>
@@ -13,7 +13,7 @@ internal sealed class DatabaseCommands(Defaults defaults)
         new Argument<string>("FILE") { Description = "The new file." },
         async (database, file) => $"Backup saved to {await DatabaseBackup.Write(database, file)}.");
 
-    /// <summary><c>restore</c>: puts a copy in the place of the database.</summary>
+    /// <summary><c>restore</c>: replaces the database with a backup.</summary>
     public Command Restore() => Create(
         "restore",
         "Replaces the database with a backup. Stop the site first.",
@@ -27,11 +27,9 @@ internal sealed class DatabaseCommands(Defaults defaults)
         new Argument<string>("TARGET") { Description = "The PostgreSQL connection string." },
         async (database, target) => $"All data copied. {await DatabaseMove.Run(database, target)}");
 
-    /// <summary>A command on the database with one more word.</summary>
-    /// <param name="name">Its name.</param>
-    /// <param name="description">What it does.</param>
-    /// <param name="word">What it needs to know.</param>
-    /// <param name="run">Does it, and gives the line to print.</param>
+    /// <summary>Creates a database command that takes one argument.</summary>
+    /// <param name="word">The command's argument.</param>
+    /// <param name="run">Runs the command and returns the line to print.</param>
     private Command Create(
         string name, string description, Argument<string> word, Func<DatabaseOptions, string, Task<string>> run)
     {

@@ -3,7 +3,7 @@ using Interview.Data;
 
 namespace Interview.Cli;
 
-/// <summary>What every command on the database of the answers takes: how to reach it, and its kind.</summary>
+/// <summary>The options shared by database commands: the connection string and the provider.</summary>
 internal sealed class DatabaseOption(Defaults defaults)
 {
     private readonly Option<string> _connection = new("--database")
@@ -19,7 +19,7 @@ internal sealed class DatabaseOption(Defaults defaults)
         DefaultValueFactory = defaults.Database is null ? _ => DatabaseProvider.Sqlite : null,
     };
 
-    /// <summary>Adds the options to a command, which also takes settings where there are any.</summary>
+    /// <summary>Adds the options to a command, and lets it accept site settings if the host has them.</summary>
     public void AddTo(Command command)
     {
         command.Add(_connection);
@@ -27,13 +27,13 @@ internal sealed class DatabaseOption(Defaults defaults)
         command.TreatUnmatchedTokensAsErrors = defaults.Database is null;
     }
 
-    /// <summary>The database that a command line names, or else that of the site.</summary>
-    /// <exception cref="DatabaseUnavailableException">The settings name none.</exception>
+    /// <summary>Returns the database specified on the command line, or else the site's database.</summary>
+    /// <exception cref="DatabaseUnavailableException">The settings don't specify a valid database.</exception>
     public DatabaseOptions Of(ParseResult arguments) => defaults.Database is { } find
         ? find([.. arguments.UnmatchedTokens, .. AsSettings(arguments)])
         : new DatabaseOptions(arguments.GetValue(_provider), arguments.GetRequiredValue(_connection));
 
-    /// <summary>The options as settings of the site. A database without its kind is a SQLite file.</summary>
+    /// <summary>Converts the options to site settings. A database without a provider is a SQLite file.</summary>
     private IEnumerable<string> AsSettings(ParseResult arguments)
     {
         var connection = arguments.GetValue(_connection);

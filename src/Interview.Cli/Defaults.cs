@@ -3,21 +3,21 @@ using Microsoft.Extensions.Configuration;
 
 namespace Interview.Cli;
 
-/// <summary>What commands use where the command line does not say it.</summary>
+/// <summary>The default values for options that the command line omits.</summary>
 internal sealed record Defaults
 {
     /// <summary>The content folder.</summary>
     public string Content { get; init; } = "content";
 
-    /// <summary>The content folder comes with the program, or null.</summary>
+    /// <summary>The content folder that ships with the program, if any.</summary>
     public string? Shipped { get; init; }
 
-    /// <summary>A line for the error stream, where people may expect another content folder.</summary>
+    /// <summary>A notice for standard error, for when users might expect a different content folder.</summary>
     public string? Note { get; init; }
 
     /// <summary>
-    /// Finds the database of the site in its settings, of which those given come last; null where the command line has
-    /// to name a database.
+    /// A function that reads the database options from the site's settings, overridden by its arguments. Null if the
+    /// command line must specify the database.
     /// </summary>
     public Func<IReadOnlyList<string>, DatabaseOptions>? Database { get; init; }
 

@@ -1,14 +1,14 @@
 namespace Interview.Cli;
 
-/// <summary>How an exchange ends.</summary>
+/// <summary>The exit codes of the import and export commands.</summary>
 internal static class ExitCode
 {
-    /// <summary>Everything was carried over.</summary>
+    /// <summary>Everything was converted.</summary>
     public const int Done = 0;
 
     /// <summary>Nothing was written.</summary>
     public const int Failed = 1;
 
-    /// <summary>It was written, and something was left out on the way.</summary>
+    /// <summary>The output was written, but some content was omitted.</summary>
     public const int DoneWithLosses = 2;
 }

@@ -4,7 +4,7 @@ using Interview.Questions;
 
 namespace Interview.Cli;
 
-/// <summary><c>export</c>: writes questions for other programs and says what their format cannot hold.</summary>
+/// <summary><c>export</c>: writes questions in another format and reports what it can't represent.</summary>
 internal static class ExportCommand
 {
     public static Command Create(Defaults defaults)

@@ -3,10 +3,10 @@ using Interview.Exchange;
 
 namespace Interview.Cli;
 
-/// <summary>The format of a file: named, or clear from the ending.</summary>
+/// <summary>The file format, given by <c>--format</c> or inferred from the file extension.</summary>
 internal static class FormatOption
 {
-    /// <summary>The option <c>--format</c>.</summary>
+    /// <summary>Creates the <c>--format</c> option.</summary>
     public static Option<string?> Create()
     {
         var option = new Option<string?>("--format")
@@ -18,10 +18,8 @@ internal static class FormatOption
         return option;
     }
 
-    /// <summary>The format of a file, or null and a line about it.</summary>
-    /// <param name="arguments">The command line.</param>
+    /// <summary>Returns a file's format, or prints an error and returns null if it's unknown.</summary>
     /// <param name="option">The option that names the format.</param>
-    /// <param name="file">The path of the file.</param>
     public static string? Of(ParseResult arguments, Option<string?> option, string file)
     {
         var format = arguments.GetValue(option) ?? ExchangeFormats.OfFile(file);

@@ -3,7 +3,7 @@ using Interview.Questions.Checking;
 
 namespace Interview.Cli;
 
-/// <summary>What test-wise guessers gain, in points over chance.</summary>
+/// <summary>Prints how many points above chance each test-wise guessing strategy scores.</summary>
 internal static class GuesserTable
 {
     /// <summary>Writes a row for each guesser, and a column for all questions and for each kind.</summary>

@@ -6,7 +6,7 @@ using Interview.Simulation.Histories;
 
 namespace Interview.Cli;
 
-/// <summary><c>history</c>: says whether a recorded history is linearizable, and if not, why.</summary>
+/// <summary><c>history</c>: reports whether a recorded history is linearizable, and if not, why.</summary>
 internal sealed class HistoryCommand
 {
     private const int Linearizable = 0;
@@ -14,7 +14,7 @@ internal sealed class HistoryCommand
     private const int Unreadable = 2;
     private const int Undecided = 3;
 
-    /// <summary>As much as a person reads; JSON has everything.</summary>
+    /// <summary>Keeps the text output readable. JSON output isn't truncated.</summary>
     private const int MostLines = 12;
     private const int MostColumns = 120;
 
@@ -90,7 +90,7 @@ internal sealed class HistoryCommand
         }
     }
 
-    /// <summary>The text of a file; in another encoding, names that differ could look the same.</summary>
+    /// <summary>Reads a file as strict UTF-8. Lenient decoding could make different names look the same.</summary>
     private static string TextOf(string path)
     {
         try

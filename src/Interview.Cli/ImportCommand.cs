@@ -4,7 +4,7 @@ using Interview.Exchange.Limits;
 
 namespace Interview.Cli;
 
-/// <summary><c>import</c>: makes question files of what another program wrote.</summary>
+/// <summary><c>import</c>: converts another program's export to question files.</summary>
 internal sealed class ImportCommand
 {
     private const int LintBytesPerQuestion = 10_000;

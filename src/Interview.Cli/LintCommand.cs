@@ -5,7 +5,7 @@ using Interview.Questions.Checking;
 
 namespace Interview.Cli;
 
-/// <summary><c>lint</c>: every fault of the bank with its file and line.</summary>
+/// <summary><c>lint</c>: lists every error in the question bank, with its file and line.</summary>
 internal static class LintCommand
 {
     public static Command Create(Defaults defaults)

@@ -5,7 +5,7 @@ using Interview.Questions.Reading;
 
 namespace Interview.Cli;
 
-/// <summary>The folder of a module, into which questions are written all together or not at all.</summary>
+/// <summary>A module's question folder. A write saves either all of its files or none.</summary>
 internal sealed class ModuleFolder(string path)
 {
     private readonly string _path = Path.GetFullPath(path);
@@ -15,17 +15,17 @@ internal sealed class ModuleFolder(string path)
 
     private string Content => Path.GetFullPath(Path.Combine(_path, "..", ".."));
 
-    /// <summary>Where a question of a module stands, relative to the content folder.</summary>
+    /// <summary>Returns a question file's path, relative to the content folder.</summary>
     public static string PathOf(string module, ImportedFile file) => $"questions/{module}/{file.Name}.md";
 
-    /// <summary>The texts of the questions that are there, by the names of their files.</summary>
+    /// <summary>Reads the text of the existing questions, keyed by file name.</summary>
     public Dictionary<string, string> Questions() =>
         (Directory.Exists(_path) ? ContentFolders.VisibleFiles(_path, "*.md", SearchOption.TopDirectoryOnly) : [])
             .ToDictionary(file => Path.GetFileNameWithoutExtension(file), File.ReadAllText, StringComparer.Ordinal);
 
-    /// <summary>Looks whether files can be written.</summary>
+    /// <summary>Verifies that the files can be written.</summary>
     /// <exception cref="IOException">
-    /// This is no folder of a module, or a file is there and may not be replaced.
+    /// The folder isn't a module folder, or a file exists and must not be replaced.
     /// </exception>
     public void Check(ImmutableArray<ImportedFile> files, bool mayReplace)
     {
@@ -43,10 +43,10 @@ internal sealed class ModuleFolder(string path)
     }
 
     /// <summary>Writes questions and their pictures, all of them or none.</summary>
-    /// <exception cref="IOException">The disk refuses.</exception>
+    /// <exception cref="IOException">A file couldn't be written.</exception>
     public void Write(Import import)
     {
-        // Beside the questions, so that a move is one step on the same disk.
+        // Stage the files on the same volume, so that each move is atomic.
         Directory.CreateDirectory(_path);
         var scratch = Directory.CreateDirectory(Path.Combine(Content, $".import-{Guid.NewGuid():N}"));
         try
@@ -69,7 +69,7 @@ internal sealed class ModuleFolder(string path)
         }
     }
 
-    /// <summary>What lint says about some files of the folder.</summary>
+    /// <summary>Returns the lint errors in the given files.</summary>
     public IEnumerable<Fault> Faults(ImmutableArray<ImportedFile> files)
     {
         var paths = files.Select(file => PathOf(Module, file)).ToHashSet(StringComparer.Ordinal);
@@ -80,7 +80,7 @@ internal sealed class ModuleFolder(string path)
 
     private string Target(string name) => Path.Combine(_path, name);
 
-    // What was moved before a failure is moved back.
+    // Rolls back the completed moves if one fails.
     private void Move(ImmutableArray<string> names, string scratch)
     {
         var undo = new Stack<Action>();

@@ -1,9 +1,9 @@
 namespace Interview.Cli;
 
-/// <summary>Says that a large file is read, and once a second how far.</summary>
+/// <summary>Reports progress once per second while a large file is read.</summary>
 internal sealed class ReadingProgress : IProgress<int>
 {
-    // Smaller files are read before anybody wonders.
+    // Smaller files load too quickly to need progress.
     private const int Large = 1024 * 1024;
 
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
@@ -17,7 +17,7 @@ internal sealed class ReadingProgress : IProgress<int>
         (_output, _clock, _last) = (output, clock, clock.GetTimestamp());
     }
 
-    /// <summary>The progress of a file, or null where it is too small for one.</summary>
+    /// <summary>Creates a progress reporter, or returns null if the file is too small to need one.</summary>
     public static ReadingProgress? Of(Stream file, TextWriter output, TimeProvider clock)
     {
         if (file.Length <= Large)

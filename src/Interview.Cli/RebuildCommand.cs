@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Cli;
 
-/// <summary><c>rebuild</c>: computes anew what the database keeps beside the answers that it follows from.</summary>
+/// <summary><c>rebuild</c>: recomputes the data that's derived from the stored answers.</summary>
 internal sealed class RebuildCommand(Defaults defaults)
 {
     private readonly DatabaseOption _database = new(defaults);

@@ -3,16 +3,15 @@ using Interview.Exchange.Limits;
 
 namespace Interview.Cli;
 
-/// <summary>Reads a text file as an editor has saved it.</summary>
+/// <summary>Reads text files in the encodings that editors use.</summary>
 internal static class SavedFile
 {
     /// <summary>Far more than any code or exercise, even in UTF-32, and some 14,000 questions.</summary>
     private const int MostBytes = 1024 * 1024;
 
-    /// <summary>The text, with line feeds.</summary>
-    /// <param name="path">The file.</param>
-    /// <param name="notes">Hears if the encoding was guessed.</param>
-    /// <param name="limit">What to say about a file that is too large.</param>
+    /// <summary>Reads a file's text and normalizes its line endings to LF.</summary>
+    /// <param name="notes">Receives a notice if the encoding was guessed.</param>
+    /// <param name="limit">The message for a file that's too large.</param>
     /// <exception cref="FormatException">It can't be read; the message names the file and the cause.</exception>
     public static string Read(string path, TextWriter notes, string limit = "The limit for code is 20 KB.")
     {
@@ -36,7 +35,7 @@ internal static class SavedFile
         }
     }
 
-    /// <summary>Without asking for the length, which a pipe doesn't have.</summary>
+    /// <summary>Reads a file's bytes without querying its length, because a pipe has none.</summary>
     private static byte[] Bytes(string path, string limit)
     {
         using var stream = File.OpenRead(path);

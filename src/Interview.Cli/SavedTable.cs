@@ -8,9 +8,7 @@ internal static class SavedTable
 {
     private static readonly char[] Separators = ['\t', ',', ';', '|'];
 
-    /// <summary>
-    /// The rows below the header; what stands above it, empty rows, comments, and the end of a code fence don't count.
-    /// </summary>
+    /// <summary>Reads the rows below the header. Skips empty rows, comments, and a closing code fence.</summary>
     /// <exception cref="FormatException">It can't be read; the message names the line and the cause.</exception>
     public static List<TableRow> Read(string path, TextWriter notes, params string[] columns)
     {

@@ -4,7 +4,7 @@ using Interview.Web.Site.Hosting;
 
 namespace Interview.Tool;
 
-/// <summary>What the tool carries, what lies around it, and where it keeps what has to outlive it.</summary>
+/// <summary>Locates the tool's bundled content, any local question bank, and the user's data.</summary>
 internal static class Home
 {
     private static readonly string[] PlacesHere = ["content", "."];
@@ -13,15 +13,15 @@ internal static class Home
     public static string Bank { get; } = Path.Combine(AppContext.BaseDirectory, "content");
 
     /// <summary>
-    /// How to reach the answers. They lie in the user's data folder, because an update replaces the tool's own.
+    /// The connection string. The database is in the user's data folder, because an update replaces the tool's folder.
     /// </summary>
     public static string Database { get; } = DataFolder.BuildConnectionString(DataFolder.Location, "interview.db");
 
-    /// <summary>The question bank of the current folder, or null where it has none.</summary>
+    /// <summary>Returns the path of the question bank in the current folder, or null if there is none.</summary>
     public static string? BankHere() =>
         PlacesHere.FirstOrDefault(folder => Directory.Exists(Path.Combine(folder, "questions")));
 
-    /// <summary>What the commands on a question bank use where the command line does not say it.</summary>
+    /// <summary>Returns the default option values for the question bank commands.</summary>
     public static Defaults CommandDefaults()
     {
         var here = BankHere();

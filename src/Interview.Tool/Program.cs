@@ -10,7 +10,7 @@ foreach (var command in SiteCommand.OnUsers())
     program.Subcommands.Add(command);
 }
 
-// A value of a setting may begin with @, and the site itself ends in good order when it is told to.
+// A setting's value may start with @, and the site handles graceful shutdown itself.
 return await program
     .Parse(args, new ParserConfiguration { ResponseFileTokenReplacer = null })
     .InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = null });

@@ -33,7 +33,7 @@ internal static class SiteCommand
         return command;
     }
 
-    /// <summary>The commands on accounts, such as <c>users</c> and <c>reset-password</c>.</summary>
+    /// <summary>Creates the account commands, such as <c>users</c> and <c>reset-password</c>.</summary>
     public static IEnumerable<Command> OnUsers() => UserCommand.All.Select(work =>
     {
         var word = work.NeedsAddress ? Address : Word;
@@ -43,7 +43,10 @@ internal static class SiteCommand
         return command;
     });
 
-    /// <summary>What follows the name. If the optional word is left out, it gets the first setting's key.</summary>
+    /// <summary>
+    /// Returns the arguments after the command name. If the optional argument is omitted, the parser binds the first
+    /// setting's key to it.
+    /// </summary>
     private static string[] Words(ParseResult arguments, Argument<string>? word) =>
         word is not null && arguments.GetValue(word) is { } first
             ? [first, .. arguments.UnmatchedTokens]

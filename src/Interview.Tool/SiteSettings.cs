@@ -7,14 +7,14 @@ using Microsoft.Extensions.Configuration.Memory;
 
 namespace Interview.Tool;
 
-/// <summary>What the installed site does unless a setting says otherwise.</summary>
+/// <summary>The default settings of the site when it's installed as a tool.</summary>
 internal static class SiteSettings
 {
     private const string Address = "http://localhost:5080";
 
     private static readonly string[] AddressKeys = ["urls", "http_ports", "https_ports"];
 
-    /// <summary>The first word that is neither a setting nor the value of one; null if there is none.</summary>
+    /// <summary>Returns the first argument that's neither a setting's key nor its value, or null.</summary>
     public static string? Stray(IReadOnlyList<string> words)
     {
         var isValue = false;
@@ -38,7 +38,7 @@ internal static class SiteSettings
     /// <exception cref="DatabaseUnavailableException">A setting can't be used; the message says which.</exception>
     public static DatabaseOptions Database(IReadOnlyList<string> words)
     {
-        // Every setting of a database has a section. A flag with a typo would leave the command with another database.
+        // Every database setting has a section. Ignoring a mistyped flag would select the wrong database.
         var stray = Stray(words) ?? words.FirstOrDefault(word =>
             word.StartsWith("--", StringComparison.Ordinal) && !word.Contains(':', StringComparison.Ordinal));
         try
@@ -57,7 +57,7 @@ internal static class SiteSettings
     /// <summary>Adds the defaults of the tool to the settings of the site.</summary>
     public static void Complete(ConfigurationManager settings)
     {
-        // After the file that comes with the site and before everything that people set.
+        // These override the bundled settings file, but not the user's settings.
         var file = settings.Sources.Index().First(source => source.Item is JsonConfigurationSource).Index;
         settings.Sources.Insert(file + 1, new MemoryConfigurationSource
         {
@@ -75,7 +75,7 @@ internal static class SiteSettings
         }
     }
 
-    /// <summary>Says which questions are shown, where one could expect others.</summary>
+    /// <summary>Prints which question bank is served, if the user might expect a different one.</summary>
     public static void Print(ConfigurationManager settings, TextWriter output)
     {
         if (settings.GetContentFolder() == Home.Bank && Home.BankHere() is { } here)

@@ -80,7 +80,7 @@ internal static class AskCommand
         }
     }
 
-    /// <summary>A line for each miss, and the counts in the last.</summary>
+    /// <summary>Writes one JSON line for each miss, and a final line with the counts.</summary>
     private static void WriteJson(TextWriter output, string path, List<Result> results)
     {
         foreach (var (asked, outcome, answers, offers) in results.Where(result => result.Outcome != Outcome.Right))

@@ -5,7 +5,7 @@ using Interview.Questions;
 
 namespace Interview.Cli.Hearing;
 
-/// <summary><c>hear</c>: how well the interviewer hears rubric points in labeled passages.</summary>
+/// <summary><c>hear</c>: measures how well the interviewer detects rubric points in labeled passages.</summary>
 internal static class HearCommand
 {
     public static Command Create(Defaults defaults)

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Interview.Cli.Hearing;
 
-/// <summary>Prints each row that was heard wrongly, and then the counts.</summary>
+/// <summary>Prints each misclassified passage, followed by the totals.</summary>
 internal sealed class HearingReport(string path, List<HearingResult> results)
 {
     private int Made => results.Count(result => result.Passage.MakesPoint);
@@ -53,5 +53,5 @@ internal sealed class HearingReport(string path, List<HearingResult> results)
         total == 0 ? "n/a" : $"{(int)Math.Round(100.0 * count / total)}%";
 }
 
-/// <summary>Whether a row's point was heard.</summary>
+/// <summary>A labeled passage, and whether its rubric point was detected.</summary>
 internal sealed record HearingResult(LabeledPassage Passage, bool IsHeard);

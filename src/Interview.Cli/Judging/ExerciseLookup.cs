@@ -7,13 +7,13 @@ namespace Interview.Cli.Judging;
 
 /// <summary>Finds an exercise by its name, its id, or the path of its file.</summary>
 /// <param name="banks">The content folders to look in, in order.</param>
-/// <param name="notes">Hears if an encoding was guessed.</param>
+/// <param name="notes">Receives a notice if the encoding was guessed.</param>
 internal sealed class ExerciseLookup(IReadOnlyList<string> banks, TextWriter notes)
 {
     public static Option<string?> CreateContentOption() =>
         new("--content") { Description = "The content folder with the exercise.", HelpName = "DIR" };
 
-    /// <summary>Looks in the given content folder, or else in the default and the shipped one.</summary>
+    /// <summary>Creates a lookup for the given content folder, or else the default and shipped folders.</summary>
     public static ExerciseLookup Create(string? content, Defaults defaults, TextWriter notes)
     {
         string[] banks = content is not null ? [content]
@@ -22,8 +22,8 @@ internal sealed class ExerciseLookup(IReadOnlyList<string> banks, TextWriter not
         return new ExerciseLookup(banks, notes);
     }
 
-    /// <summary>The first exercise that fits.</summary>
-    /// <exception cref="FormatException">There is none; the message says why.</exception>
+    /// <summary>Returns the first exercise that matches a name, ID, or file path.</summary>
+    /// <exception cref="FormatException">No exercise was found; the message says why.</exception>
     public CodeQuestion Find(string exercise)
     {
         if (exercise.EndsWith(".py", StringComparison.OrdinalIgnoreCase))

@@ -4,7 +4,7 @@ using Interview.Questions.Kinds.Code;
 
 namespace Interview.Cli.Judging;
 
-/// <summary><c>judge</c>: tries Python under every order, and prints the verdict and the run.</summary>
+/// <summary><c>judge</c>: runs Python code under every interleaving and prints the verdict and trace.</summary>
 internal sealed class JudgeCommand(Defaults defaults)
 {
     private readonly Argument<string?> _exercise = new("EXERCISE")
@@ -19,7 +19,7 @@ internal sealed class JudgeCommand(Defaults defaults)
         Arity = ArgumentArity.ZeroOrOne,
     };
 
-    // For these, the parser would end with 1, which says that the code doesn't hold.
+    // The parser would reject extra arguments with exit code 1, which here means that the code is incorrect.
     private readonly Argument<string[]> _surplus = new("SURPLUS") { Hidden = true };
 
     private readonly Option<string?> _content = ExerciseLookup.CreateContentOption();

@@ -6,8 +6,7 @@ using Interview.Questions.Kinds.Code;
 
 namespace Interview.Cli.Judging;
 
-/// <summary>Writes a judgment for people, or for programs.</summary>
-/// <param name="output">Where to.</param>
+/// <summary>Writes a judgment as text or JSON.</summary>
 /// <param name="path">The file that was judged.</param>
 internal sealed class JudgmentText(TextWriter output, string path)
 {
@@ -15,12 +14,12 @@ internal sealed class JudgmentText(TextWriter output, string path)
     private static readonly JsonSerializerOptions Json =
         new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    /// <summary>One line of JSON.</summary>
+    /// <summary>Writes the judgment as one line of JSON.</summary>
     public void WriteJson(Judgment judgment) => output.WriteLine(
         $"{{\"verdict\": \"{judgment.Verdict.Word()}\", \"states\": {judgment.States}, "
         + $"\"steps\": {judgment.Run.Length}, \"message\": {JsonSerializer.Serialize(judgment.Message, Json)}}}");
 
-    /// <summary>The verdict, its reason, and the run.</summary>
+    /// <summary>Writes the verdict, its reason, and the trace.</summary>
     public void Write(Judgment judgment, CodeMistake? mistake)
     {
         output.WriteLine($"{path}: {judgment.Verdict.Word()}");

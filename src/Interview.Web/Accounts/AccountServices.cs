@@ -20,7 +20,7 @@ using Microsoft.AspNetCore.Identity;
 
 namespace Interview.Web.Accounts;
 
-/// <summary>Puts accounts together.</summary>
+/// <summary>Registers the account services and endpoints.</summary>
 internal static class AccountServices
 {
     private static readonly TimeSpan StepLifetime = TimeSpan.FromMinutes(10);

@@ -8,10 +8,10 @@ internal static class CreatorLabels
     /// <summary>The creator, formatted to start a sentence.</summary>
     public static string FormatSubject(Maker maker) => maker.Email ?? "A deleted user";
 
-    /// <summary>For example, <c>by name@example.org</c>.</summary>
+    /// <summary>Formats a creator's byline, such as <c>by name@example.org</c>.</summary>
     public static string FormatByline(Maker maker) => $"by {maker.Email ?? "someone whose account is gone"}";
 
-    /// <summary>For example, <c>1 API key and 2 links to results</c>.</summary>
+    /// <summary>Summarizes a member's leftover items, such as <c>1 API key and 2 links to results</c>.</summary>
     public static string DescribeLeftovers(IEnumerable<Leftover> leftovers) =>
         leftovers.CountBy(leftover => leftover.Kind).Select(kind => FormatCount(kind.Key, kind.Value)).ToArray() switch
         {
@@ -20,7 +20,7 @@ internal static class CreatorLabels
             var item => string.Concat(item),
         };
 
-    /// <summary>For example, <c>2 API keys</c>.</summary>
+    /// <summary>Formats a count of leftover items, such as <c>2 API keys</c>.</summary>
     public static string FormatCount(LeftoverKind kind, int count)
     {
         var s = count == 1 ? "" : "s";

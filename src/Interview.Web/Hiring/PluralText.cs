@@ -5,13 +5,13 @@ namespace Interview.Web.Hiring;
 /// <summary>Formats a number with the matching singular or plural wording.</summary>
 internal static class PluralText
 {
-    /// <summary>For example, <c>1 answer waits</c> or <c>4 answers wait</c>.</summary>
+    /// <summary>Formats a count with its wording, such as <c>1 answer waits</c> or <c>4 answers wait</c>.</summary>
     public static string Format(int count, string item, string several) =>
         $"{Numbers.FormatCount(count)} {(count == 1 ? item : several)}";
 
     public static string FormatMinutes(int minutes) => Format(minutes, "minute", "minutes");
 
-    /// <summary>For example, <c>1 point</c> or <c>0.5 points</c>.</summary>
+    /// <summary>Formats a number of points, such as <c>1 point</c> or <c>0.5 points</c>.</summary>
     public static string FormatPoints(double points, string format = "0.#") =>
         Numbers.Format(points, format) is var text && text == "1" ? "1 point" : $"{text} points";
 }

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring;
 
-/// <summary>A page of a team. For people who don't belong to it, there is no such team.</summary>
+/// <summary>The base class for team pages. To nonmembers, the team appears not to exist.</summary>
 public abstract class TeamPage : DeferredComponent
 {
     /// <summary>The team's id.</summary>
@@ -17,19 +17,19 @@ public abstract class TeamPage : DeferredComponent
     [CascadingParameter]
     public HttpContext Context { get; set; } = null!;
 
-    /// <summary>The team; null where the reader doesn't belong to it.</summary>
+    /// <summary>The team, or null if the current user isn't a member.</summary>
     protected Organization? Team { get; private set; }
 
-    /// <summary>Who reads.</summary>
+    /// <summary>The current user's ID.</summary>
     protected Guid User => Context.User.GetVisitorId() ?? default;
 
-    /// <summary>The address of the team's first page; those of its other pages begin with it.</summary>
+    /// <summary>The team's base URL.</summary>
     protected string Start => $"/teams/{Id}";
 
-    /// <summary>What the reader may do.</summary>
+    /// <summary>The current user's role in the team.</summary>
     protected TeamRole Role => Team?.Role ?? TeamRole.Viewer;
 
-    /// <summary>Keeps the teams.</summary>
+    /// <summary>The service that loads and updates teams.</summary>
     [Inject]
     protected Organizations Teams { get; set; } = null!;
 

@@ -9,7 +9,7 @@ using Interview.Web.Shared.Content;
 
 namespace Interview.Web.Hiring;
 
-/// <summary>Registers what the pages of teams need.</summary>
+/// <summary>Registers the services for team pages.</summary>
 internal static class TeamServices
 {
     public static IServiceCollection AddTeams(this IServiceCollection services) =>

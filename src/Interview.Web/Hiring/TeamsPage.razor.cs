@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring;
 
-/// <summary>What teams get, or the reader's teams. A member of only one goes straight to it.</summary>
+/// <summary>Lists the user's teams, or introduces the feature. Redirects a member of only one team to it.</summary>
 public sealed partial class TeamsPage
 {
     private IReadOnlyList<Membership> _teams = [];

@@ -2,10 +2,11 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Shared;
 
-/// <summary>The base of all components: it is first rendered once its data is there.</summary>
+/// <summary>The base class for all components. It defers the first render until data has loaded.</summary>
 /// <remarks>
-/// Blazor also renders a component while it waits for its data. SQLite answers before that and PostgreSQL after it, so
-/// a page would work with one and fail with the other. A live part keeps its prerendered look meanwhile.
+/// By default, Blazor also renders while a component awaits its data. SQLite completes synchronously and PostgreSQL
+/// doesn't, so a page could work with one and fail with the other. An interactive component keeps its prerendered
+/// markup while it waits.
 /// </remarks>
 public abstract class DeferredComponent : ComponentBase
 {

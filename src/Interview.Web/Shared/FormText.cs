@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Interview.Web.Shared;
 
-/// <summary>Reads the text of a bound field, which is null where the form didn't have it.</summary>
+/// <summary>Parses bound form fields, which are null if the form omitted them.</summary>
 /// <remarks>
 /// Fields are bound as text. Bound as numbers or enums, what can't be parsed would be a status 400 at an endpoint, and
 /// a silent default on a page.

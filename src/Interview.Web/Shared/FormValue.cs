@@ -5,7 +5,7 @@ namespace Interview.Web.Shared;
 /// <param name="Text">The value as it was sent.</param>
 internal readonly record struct FormValue(string Text)
 {
-    /// <summary>Takes any text; binding finds it by its name.</summary>
+    /// <summary>Wraps any text. Parameter binding finds this method by convention.</summary>
     public static bool TryParse(string? text, out FormValue value)
     {
         value = new FormValue(text ?? "");

@@ -3,10 +3,10 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Web.Simulations;
 
-/// <summary>Between what a setting may lie, in words: a number means nothing without its unit.</summary>
+/// <summary>Formats a scenario parameter's allowed range, with its unit.</summary>
 internal static class ParameterRange
 {
-    /// <summary>For example, <c>1 to 60 seconds</c>. Empty for a non-numeric setting.</summary>
+    /// <summary>Returns a range such as <c>1 to 60 seconds</c>, or empty for a non-numeric parameter.</summary>
     public static string Describe(Parameter parameter, Settings settings) => parameter switch
     {
         WholeNumber number => FormatRange(number.Min, settings.Largest(number), number.Unit),

@@ -9,7 +9,7 @@ namespace Interview.Web.Simulations;
 
 internal static class ScenarioServices
 {
-    /// <summary>What the pages of the scenarios share.</summary>
+    /// <summary>Registers the services that scenario pages share.</summary>
     public static IServiceCollection AddScenarios(this IServiceCollection services) =>
         services.AddSingleton(provider => new ComputationScheduler(
                 ComputationScheduler.GetSlowSlots(Environment.ProcessorCount),

@@ -1,8 +1,8 @@
 namespace Interview.Web.Accounts.Access;
 
 /// <summary>
-/// Marks a request that brought the signed cookie of an account, unless the database said that its sign-in has ended.
-/// It's a feature because that outlasts a second run of the request without its cookies, when the database is away.
+/// Marks a request that has a signed account cookie, unless the database reported that its sign-in has ended. A feature
+/// is used because it survives when the request is re-executed without cookies during a database outage.
 /// </summary>
 internal sealed class AccountCookieFeature
 {

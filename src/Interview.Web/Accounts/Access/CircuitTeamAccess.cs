@@ -14,7 +14,10 @@ internal sealed class CircuitTeamAccess
 
     public void Remove(RequireTeamRight requirement) => _requirements = _requirements.Remove(requirement);
 
-    /// <summary>Isn't cached, so that a removal on any node takes effect immediately.</summary>
+    /// <summary>
+    /// Determines whether the user has every required right. The result isn't cached, so a removal on any node takes
+    /// effect immediately.
+    /// </summary>
     public async ValueTask<bool> IsGranted(Guid? userId, Organizations teams)
     {
         if (_requirements.IsEmpty)

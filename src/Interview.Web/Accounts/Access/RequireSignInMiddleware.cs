@@ -36,7 +36,7 @@ internal sealed class RequireSignInMiddleware(RequestDelegate next, SignInRule r
             return context.ChallengeAsync();
         }
 
-        // A script would follow a redirect, and take the sign-in page for what it has asked for.
+        // A script would follow a redirect and mistake the sign-in page for the response.
         context.Response.StatusCode = StatusCodes.Status401Unauthorized;
         return Task.CompletedTask;
     }

@@ -3,7 +3,6 @@ using Interview.Web.Shared.Configuration;
 namespace Interview.Web.Accounts.Access;
 
 /// <summary>Whether the site is only for people with an account: <c>Site:RequireSignIn</c>.</summary>
-/// <param name="IsOn">Whether it is.</param>
 internal sealed record SignInRule(bool IsOn)
 {
     /// <summary>Reads the setting.</summary>

@@ -25,16 +25,16 @@ internal sealed class SignUpRule
         _domains = [.. words.Where(IsDomain)];
     }
 
-    /// <summary>Whether anyone may.</summary>
+    /// <summary>Whether anyone can sign up.</summary>
     public bool IsOpen => _words is [Open];
 
-    /// <summary>Whether no one may.</summary>
+    /// <summary>Whether sign-up is disabled.</summary>
     public bool IsClosed => _words is [Closed];
 
-    /// <summary>Whether it takes the company's sign-in: a provider with OpenID Connect.</summary>
+    /// <summary>Whether sign-up requires the company's OpenID Connect provider.</summary>
     public bool NeedsCompany => _words.Contains(Company, StringComparer.Ordinal);
 
-    /// <summary>Whether people can sign up with a password. A domain counts only if an email proves it.</summary>
+    /// <summary>Whether users can sign up with a password. Domain restrictions require email confirmation.</summary>
     public bool TakesPasswords => IsOpen || (!IsClosed && !NeedsCompany && _sendsEmails);
 
     /// <summary>The providers by which people can sign up. Only OpenID Connect verifies an address.</summary>
@@ -46,7 +46,6 @@ internal sealed class SignUpRule
         _domains.IsEmpty ? null : $"Use an email address that ends in {string.Join(" or ", _domains)}.";
 
     /// <summary>Reads the setting.</summary>
-    /// <param name="configuration">The settings.</param>
     /// <param name="sendsEmails">Whether the site can confirm an address.</param>
     /// <exception cref="SettingException">It's invalid, or doesn't fit the other settings.</exception>
     public static SignUpRule Of(IConfiguration configuration, bool sendsEmails)
@@ -59,14 +58,14 @@ internal sealed class SignUpRule
         return rule.Validate() is { } fault ? throw new SettingException($"{Key} is \"{text}\"; {fault}") : rule;
     }
 
-    /// <summary>Whether an account may get this address. A subdomain is another domain.</summary>
+    /// <summary>Determines whether an email address has an allowed domain. Subdomains don't match.</summary>
     public bool Allows(string? email) => _domains.IsEmpty
         || (email?.LastIndexOf('@') is > 0 and var at
             && _domains.Contains(email[at..].ToLowerInvariant(), StringComparer.Ordinal));
 
-    /// <summary>Whether someone may sign up by a provider.</summary>
-    /// <param name="provider">Its name in the settings.</param>
-    /// <param name="email">The address that it has verified, or null.</param>
+    /// <summary>Determines whether a user can sign up through an identity provider.</summary>
+    /// <param name="provider">The provider's name in the settings.</param>
+    /// <param name="email">The email address that the provider verified, or null.</param>
     public bool Allows(string provider, string? email) =>
         Providers.Contains(provider, StringComparer.Ordinal) && Allows(email);
 

@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Identity;
 namespace Interview.Web.Accounts.Authenticators;
 
 /// <summary>
-/// Adds a second factor to a password: codes from an app. Each change signs out the other browsers and leaves this one.
+/// Manages two-factor authentication with an authenticator app. Each change signs out all other browsers.
 /// </summary>
 internal sealed class Authenticator(
     UserManager<Account> accounts,
@@ -45,7 +45,7 @@ internal sealed class Authenticator(
     }
 
     /// <summary>Enables two-factor authentication with this key if the code is valid.</summary>
-    /// <returns>The codes for the day when the app is lost; null where the code is wrong.</returns>
+    /// <returns>The recovery codes, or null if the code is invalid.</returns>
     public async Task<IReadOnlyList<string>?> Enable(Account account, AuthenticatorKey key, string code)
     {
         if (!codes.IsValid(key.Secret, TwoFactorCode.Normalize(code)))

@@ -5,9 +5,9 @@ using QRCoder;
 namespace Interview.Web.Accounts.Authenticators;
 
 /// <summary>The secret that an authenticator app and this site share.</summary>
-/// <param name="Secret">In base 32, to be typed.</param>
-/// <param name="Name">Whose it is, as the app shows it.</param>
-/// <param name="Offer">The secret as a form carries it until a code has proved that the app has it.</param>
+/// <param name="Secret">The Base32 secret, for manual entry.</param>
+/// <param name="Name">The account name that the app displays.</param>
+/// <param name="Offer">The protected secret, which the form carries until a valid code confirms the setup.</param>
 public sealed record AuthenticatorKey(string Secret, string Name, string Offer)
 {
     /// <summary>The secret in groups of four, which people can copy by hand.</summary>

@@ -18,8 +18,8 @@ internal sealed class TotpTokenProvider(TimeProvider time) : AuthenticatorTokenP
         await manager.GetAuthenticatorKeyAsync(user) is { Length: > 0 } secret && IsValid(secret, token);
 
     /// <summary>Whether the code matches the secret in the current or previous time step.</summary>
-    /// <param name="secret">In base 32.</param>
-    /// <param name="code">Its digits alone.</param>
+    /// <param name="secret">The Base32 secret.</param>
+    /// <param name="code">The code, as digits only.</param>
     public bool IsValid(string secret, string code) => new Totp(Base32Encoding.ToBytes(secret))
         .VerifyTotp(time.GetUtcNow().UtcDateTime, code, out _, Window);
 }

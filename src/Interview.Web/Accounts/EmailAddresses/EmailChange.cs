@@ -43,7 +43,7 @@ internal sealed class EmailChange(
         await mails.SendConfirmationLink(account.Id, email, page);
     }
 
-    /// <summary>Changes the address; false where the link is too old or another account has the address.</summary>
+    /// <summary>Changes the email address. Returns false if the link has expired or the address is taken.</summary>
     public async Task<bool> Confirm(string? id, string? email, string? token)
     {
         if (await accounts.FindByIdAsync(id ?? "") is not { } account || Validate(account, email) is not null)
@@ -62,7 +62,7 @@ internal sealed class EmailChange(
             await mails.SendEmailChanged(account.Id, before);
         }
 
-        // The change ended every sign-in; whoever made it here stays.
+        // The change ended all of the account's sign-ins. Keep the current browser signed in.
         check.Invalidate(account.Id);
         if (context.HttpContext!.User.GetVisitorId() == account.Id)
         {

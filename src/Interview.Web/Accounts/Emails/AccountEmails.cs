@@ -9,7 +9,7 @@ namespace Interview.Web.Accounts.Emails;
 internal sealed class AccountEmails(
     EmailOutbox outbox, SiteUrl site, IOptions<DataProtectionTokenProviderOptions> links, IHttpContextAccessor context)
 {
-    /// <summary>Lets the owner of an email address create an account.</summary>
+    /// <summary>Emails a link for creating an account.</summary>
     public Task SendRegistrationLink(string address, string page, TimeSpan lifetime) => outbox.Send(
         BuildEmail(
             address,
@@ -31,7 +31,7 @@ internal sealed class AccountEmails(
         account,
         EmailQueue.LifetimeMost);
 
-    /// <summary>Lets an owner choose a new password.</summary>
+    /// <summary>Emails a link for choosing a new password.</summary>
     public Task SendPasswordReset(Guid account, string address, string page) => outbox.Send(
         BuildEmail(
             address,
@@ -42,7 +42,7 @@ internal sealed class AccountEmails(
         account,
         links.Value.TokenLifespan);
 
-    /// <summary>Lets an owner prove that a new address is theirs.</summary>
+    /// <summary>Emails a link for confirming a new email address.</summary>
     public Task SendConfirmationLink(Guid account, string address, string page) => outbox.Send(
         BuildEmail(
             address,

@@ -3,7 +3,7 @@ using Interview.Data.Emails;
 
 namespace Interview.Web.Accounts.Emails;
 
-/// <summary>How every email of the site looks: its plain text as a card with a button. It loads nothing.</summary>
+/// <summary>Renders an email's plain text as an HTML card with a button and no external resources.</summary>
 /// <remarks>Email programs drop stylesheets, and Outlook lays out only tables.</remarks>
 internal static class EmailLayout
 {

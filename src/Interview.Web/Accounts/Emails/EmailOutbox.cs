@@ -15,16 +15,16 @@ internal sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IE
     private int _lost;
     private long _lostAt;
 
-    /// <summary>Whether mails can be sent at all.</summary>
+    /// <summary>Whether an email transport is configured.</summary>
     public bool IsOpen => delivery is not null;
 
-    /// <summary>How many mails were refused or given up in this process.</summary>
+    /// <summary>The number of emails that were rejected or abandoned in this process.</summary>
     public int Lost => Volatile.Read(ref _lost);
 
-    /// <summary>How long ago the latest of them was; null without one.</summary>
+    /// <summary>The time since an email was last rejected or abandoned, or null if none was.</summary>
     public TimeSpan? LostAgo => Lost > 0 ? Stopwatch.GetElapsedTime(Volatile.Read(ref _lostAt)) : null;
 
-    /// <summary>What a developer is told about mails, or null.</summary>
+    /// <summary>A notice that tells developers where emails go, or null if there's nothing to report.</summary>
     public string? Note => delivery?.Note;
 
     /// <inheritdoc cref="EmailQueue.Add"/>
@@ -48,8 +48,8 @@ internal sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IE
     /// <summary>Completes when the database may have new emails.</summary>
     public Task WaitForSignal(CancellationToken cancel) => _news.Reader.ReadAsync(cancel).AsTask();
 
-    /// <summary>Sends what is due, one by one; false where the server needs a rest before it takes more.</summary>
-    /// <param name="cancel">Stops it between two mails: one that is cut off might arrive twice.</param>
+    /// <summary>Sends the due emails one at a time. Returns false if sending should pause.</summary>
+    /// <param name="cancel">Takes effect only between emails, because an interrupted email might arrive twice.</param>
     public async Task<bool> SendDue(CancellationToken cancel)
     {
         while (!cancel.IsCancellationRequested && await queue.Take(CancellationToken.None) is { } due)

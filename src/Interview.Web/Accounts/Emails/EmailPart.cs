@@ -3,9 +3,8 @@ using Interview.Data.Emails;
 namespace Interview.Web.Accounts.Emails;
 
 /// <summary>A paragraph of an email, its button, or another link.</summary>
-/// <param name="Text">What it says.</param>
-/// <param name="Address">Where it leads; null for a paragraph.</param>
-/// <param name="IsButton">Whether it's what the email asks for.</param>
+/// <param name="Address">The link's URL, or null for a paragraph.</param>
+/// <param name="IsButton">Whether the link is the email's call to action.</param>
 internal sealed record EmailPart(string Text, string? Address = null, bool IsButton = false)
 {
     /// <summary>

@@ -5,16 +5,16 @@ using MimeKit;
 namespace Interview.Web.Accounts.Emails;
 
 /// <summary>The SMTP server settings.</summary>
-/// <param name="Host">Its name.</param>
-/// <param name="Port">465 for TLS from the first byte; on others the connection turns to TLS at once.</param>
-/// <param name="IsEncrypted">False only for a server in a network of one's own.</param>
-/// <param name="User">Who signs in there, or null.</param>
-/// <param name="Password">Their password.</param>
-/// <param name="From">Whom the mails are from.</param>
+/// <param name="Host">The server's host name.</param>
+/// <param name="Port">465 uses implicit TLS; other ports use STARTTLS.</param>
+/// <param name="IsEncrypted">Whether to use TLS. Disable it only on a private network.</param>
+/// <param name="User">The SMTP user name, or null.</param>
+/// <param name="Password">The SMTP password.</param>
+/// <param name="From">The sender's address.</param>
 internal sealed record EmailSettings(
     string Host, int Port, bool IsEncrypted, string? User, string? Password, MailboxAddress From)
 {
-    /// <summary>Reads <c>Mail</c>; null where no server is named.</summary>
+    /// <summary>Reads the <c>Mail</c> section. Returns null if no server is configured.</summary>
     /// <exception cref="SettingException">A value cannot be used.</exception>
     public static EmailSettings? Of(IConfiguration configuration)
     {

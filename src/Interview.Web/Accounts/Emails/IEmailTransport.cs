@@ -5,10 +5,10 @@ namespace Interview.Web.Accounts.Emails;
 /// <summary>Delivers emails.</summary>
 internal interface IEmailTransport
 {
-    /// <summary>Whom mails are from.</summary>
+    /// <summary>The sender's address.</summary>
     MailboxAddress From { get; }
 
-    /// <summary>What a developer is told about it; null where mails reach people.</summary>
+    /// <summary>A notice that tells developers where emails go, or null if there's nothing to report.</summary>
     string? Note { get; }
 
     Task Send(MimeMessage mail, CancellationToken cancel);

@@ -40,7 +40,7 @@ internal sealed class SmtpEmailTransport(EmailSettings settings) : IEmailTranspo
 
         await client.SendAsync(mail, cancel);
 
-        // The server has the mail, however the goodbye ends.
+        // The server has accepted the email, so a failed disconnect doesn't matter.
         await client.DisconnectAsync(quit: true, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 

@@ -4,7 +4,7 @@ using MailKit.Net.Smtp;
 
 namespace Interview.Web.Accounts.Emails;
 
-/// <summary>Tells a problem with one email from a problem with our own account, which affects every email.</summary>
+/// <summary>Distinguishes errors that affect one email from sender account errors, which affect all.</summary>
 /// <remarks>Servers answer 5xx to both, so the command, the enhanced status code, and the text decide.</remarks>
 internal static partial class SmtpErrors
 {

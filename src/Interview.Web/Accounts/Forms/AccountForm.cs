@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Identity;
 
 namespace Interview.Web.Accounts.Forms;
 
-/// <summary>A page with a form about an account. It is static: the form is a post, and its answer a page.</summary>
+/// <summary>The base class for statically rendered account pages that post a form.</summary>
 public abstract class AccountForm : DeferredComponent
 {
     private (string? From, string? Email) _counted;
@@ -15,17 +15,17 @@ public abstract class AccountForm : DeferredComponent
     [CascadingParameter]
     public HttpContext Context { get; set; } = null!;
 
-    /// <summary>Where to go on afterwards, as the address says it.</summary>
+    /// <summary>The unvalidated return URL from the query string.</summary>
     [SupplyParameterFromQuery]
     public string? ReturnUrl { get; set; }
 
-    /// <summary>What is wrong with what was sent, and what to do; null where nothing is.</summary>
+    /// <summary>The error message for the submitted form, if any.</summary>
     protected string? Problem { get; set; }
 
-    /// <summary>Where to go on afterwards: a page of this site, whatever the address says.</summary>
+    /// <summary>The validated return URL, which is always local.</summary>
     protected string Next => LocalUrl.GetOrDefault(ReturnUrl, "/account");
 
-    /// <summary>The part of an address that takes the way on along to another form.</summary>
+    /// <summary>The query string that passes the return URL to another form.</summary>
     protected string WithNext => ReturnUrl is null ? "" : $"?returnUrl={Uri.EscapeDataString(Next)}";
 
     [Inject]
@@ -69,8 +69,10 @@ public abstract class AccountForm : DeferredComponent
     }
 
     /// <summary>Counts an attempt, and shows an error if it exceeds the limit.</summary>
-    /// <param name="email">Whose account it is about, or null where that is not known.</param>
-    /// <param name="browser">The number of a browser in which that account was signed in: it counts for itself.</param>
+    /// <param name="email">The account's email address, or null if it's unknown.</param>
+    /// <param name="browser">
+    /// The ID of a browser that has signed in to the account before. It has its own limit.
+    /// </param>
     protected bool TryCountAttempt(string? email = null, string? browser = null)
     {
         if (email?.Length > EmailAddress.MaxLength)
@@ -95,7 +97,7 @@ public abstract class AccountForm : DeferredComponent
     protected void RefundAttempt() => Limits.Refund(GetType().Name, _counted.From, _counted.Email);
 
     /// <summary>Shows Identity's errors for a change, if any.</summary>
-    /// <returns>Whether it was done.</returns>
+    /// <returns>True if the change succeeded.</returns>
     protected bool CheckResult(IdentityResult result)
     {
         Problem = result.Succeeded ? null : string.Join(" ", result.Errors.Select(error => error.Description));

@@ -2,7 +2,7 @@ using MimeKit;
 
 namespace Interview.Web.Accounts.Forms;
 
-/// <summary>Reads e-mail addresses that people type.</summary>
+/// <summary>Parses email addresses from user input.</summary>
 internal static class EmailAddress
 {
     public const string InvalidMessage = "Enter an email address, such as name@example.org.";

@@ -3,18 +3,17 @@ using Interview.Data.Accounts;
 namespace Interview.Web.Accounts.Logging;
 
 /// <summary>
-/// What an operator needs after an attack: who signed in, who failed to, and what changed. Accounts are named by their
-/// ids, and nothing that somebody typed is part of an event.
+/// Security log events for sign-ins, failed attempts, and account changes. They identify accounts by ID and never
+/// include user input.
 /// </summary>
 internal static partial class AccountEvents
 {
     [LoggerMessage(LogLevel.Information, "Account {Account} signed in: sign-in {SignIn}.")]
     public static partial void SignedIn(this ILogger log, Guid account, Guid signIn);
 
-    /// <summary>Somebody tried to sign in, and could not.</summary>
-    /// <param name="log">The log.</param>
-    /// <param name="account">Whose account it was about, or null where there is none.</param>
-    /// <param name="factor">What was wrong.</param>
+    /// <summary>Logs a failed sign-in.</summary>
+    /// <param name="account">The account's ID, or null if there's no such account.</param>
+    /// <param name="factor">The authentication factor that was invalid.</param>
     [LoggerMessage(LogLevel.Warning, "A sign-in failed: wrong {Factor} for account {Account}.")]
     public static partial void SignInFailed(this ILogger log, Guid? account, string factor);
 

@@ -44,7 +44,7 @@ internal sealed class LoggingUserManager(
     }
 
     /// <inheritdoc/>
-    /// <remarks>Each sign-in with a passkey saves it, too: it counts its uses.</remarks>
+    /// <remarks>This also runs on each passkey sign-in, to update the signature counter.</remarks>
     public override async Task<IdentityResult> AddOrUpdatePasskeyAsync(Account user, UserPasskeyInfo passkey)
     {
         var isKnown = await GetPasskeyAsync(user, passkey.CredentialId) is not null;

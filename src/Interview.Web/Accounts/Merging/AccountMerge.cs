@@ -26,11 +26,11 @@ internal sealed class AccountMerge(
 
     private HttpContext Context => context.HttpContext!;
 
-    /// <summary>Remembers who is signed in now.</summary>
+    /// <summary>Starts a merge by storing the current sign-in in a cookie.</summary>
     public Task Begin() =>
         Context.SignInAsync(Scheme, new ClaimsPrincipal(new ClaimsIdentity(Context.User.Claims, Scheme)));
 
-    /// <summary>Forgets it.</summary>
+    /// <summary>Deletes the merge cookie.</summary>
     public Task End() => Context.SignOutAsync(Scheme);
 
     /// <summary>Whether a sign-in that leads to this page is the second one of a merge.</summary>

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Identity;
 
 namespace Interview.Web.Accounts.Passkeys;
 
-/// <summary>A passkey keeps naming the account that it was made for, even after a merge has ended that one.</summary>
+/// <summary>Resolves a passkey's owner. A passkey still names its original account after a merge.</summary>
 internal static class PasskeyOwner
 {
     private const string Handle = "userHandle";

@@ -3,12 +3,12 @@ using Microsoft.AspNetCore.Identity;
 
 namespace Interview.Web.Accounts.Passkeys;
 
-/// <summary>What a passkey has to prove.</summary>
+/// <summary>Configures the passkey verification requirements.</summary>
 internal static class PasskeyRules
 {
     public static void Apply(IdentityPasskeyOptions passkeys, SiteUrl site)
     {
-        // It stands for both factors: the device, and its owner who opens it.
+        // A passkey counts as two factors: the device, and the user who unlocks it.
         passkeys.UserVerificationRequirement = "required";
         passkeys.ResidentKeyRequirement = "required";
         passkeys.ServerDomain = site.Address?.Host;

@@ -27,7 +27,7 @@ internal sealed class PasswordReset(UserManager<Account> accounts, AccountEmails
     }
 
     /// <summary>The URL at which an account's owner sets a new password, or null if there's no such account.</summary>
-    /// <remarks>Whoever has it has the account: only those who run the app may see it.</remarks>
+    /// <remarks>The URL grants access to the account, so only operators may see it.</remarks>
     public async Task<string?> CreateResetUrl(string email) =>
         await accounts.FindByEmailAsync(email) is { } account ? await CreateResetUrl(account) : null;
 

@@ -3,7 +3,7 @@ using Interview.Web.Accounts.Forms;
 
 namespace Interview.Web.Accounts.Providers;
 
-/// <summary>Reads what a provider says about somebody.</summary>
+/// <summary>Reads user claims from an identity provider.</summary>
 internal static class ProviderClaims
 {
     /// <summary>The OpenID Connect claim for a verified email address.</summary>
@@ -33,7 +33,7 @@ internal static class ProviderClaims
             : null;
     }
 
-    /// <summary>Whether the provider names an address without a word on whether it is verified.</summary>
+    /// <summary>Determines whether the provider sent an email address without a verification claim.</summary>
     public static bool LacksVerifiedClaim(this ClaimsPrincipal person) =>
         person.HasEmail() && person.ListVerificationFlags().Count == 0;
 
@@ -72,7 +72,8 @@ internal static class ProviderClaims
     ];
 
     /// <summary>
-    /// Google verifies an address of another mail server only once: former employees keep accounts with their old one.
+    /// Determines whether the user still owns the address. Google verifies an external address only once, so former
+    /// employees keep accounts with their old address.
     /// </summary>
     private static bool IsCurrent(ClaimsPrincipal person, string email) =>
         !person.HasClaim(claim => claim.Issuer == Google)

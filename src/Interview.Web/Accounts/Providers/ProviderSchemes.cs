@@ -11,7 +11,8 @@ using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 namespace Interview.Web.Accounts.Providers;
 
 /// <summary>
-/// Lets people sign in by way of other sites. We ask those who somebody is, and with OpenID Connect for their address.
+/// Configures sign-in with external identity providers. The app requests the user's ID and, with OpenID Connect, their
+/// email address.
 /// </summary>
 internal static class ProviderSchemes
 {
@@ -71,7 +72,7 @@ internal static class ProviderSchemes
         openId.Scope.Add(OpenIdConnectScope.OpenId);
         openId.Scope.Add(OpenIdConnectScope.Email);
 
-        // Some providers tell the address only there.
+        // Some providers return the email address only from the UserInfo endpoint.
         openId.GetClaimsFromUserInfoEndpoint = true;
         openId.ClaimActions.MapUniqueJsonKey(ProviderClaims.EmailVerifiedClaim, ProviderClaims.EmailVerifiedClaim);
         openId.Events.OnTicketReceived = context =>
@@ -87,7 +88,7 @@ internal static class ProviderSchemes
         PendingSignInCookies.Configure(openId.NonceCookie);
     }
 
-    /// <summary>Where a provider doesn't say whether an address is verified, the operator can.</summary>
+    /// <summary>Applies the operator's setting if the provider doesn't say whether an address is verified.</summary>
     private static void CheckEmail(ClaimsPrincipal person, ProviderSettings provider, ILogger log)
     {
         if (provider.VerifiesEmails && person.LacksVerifiedClaim())

@@ -4,8 +4,10 @@ using static Interview.Web.Accounts.Providers.ClientAuthenticationHandler;
 
 namespace Interview.Web.Accounts.Providers;
 
-/// <summary>A site at which people can sign in for ours: <c>Providers:NAME</c>.</summary>
-/// <remarks>One with an <see cref="Authority"/> speaks OpenID Connect; another has three addresses of OAuth.</remarks>
+/// <summary>The settings of an external identity provider: <c>Providers:NAME</c>.</summary>
+/// <remarks>
+/// A provider with an <see cref="Authority"/> uses OpenID Connect. Any other needs three OAuth endpoints.
+/// </remarks>
 internal sealed record ProviderSettings
 {
     private static readonly ImmutableArray<string> UrlKeys =
@@ -13,7 +15,7 @@ internal sealed record ProviderSettings
 
     public string Name { get; init; } = "";
 
-    /// <summary>As people know it; the name where none is set.</summary>
+    /// <summary>The display name. If it isn't set, the provider's name is used.</summary>
     public string? Title { get; init; }
 
     public string? ClientId { get; init; }
@@ -23,29 +25,29 @@ internal sealed record ProviderSettings
     /// <summary>How to send the secret; null to follow the provider's discovery document.</summary>
     public string? TokenEndpointAuthMethod { get; init; }
 
-    /// <summary>The address of an OpenID Connect provider.</summary>
+    /// <summary>The URL of the OpenID Connect provider.</summary>
     public Uri? Authority { get; init; }
 
-    /// <summary>Where people sign in.</summary>
+    /// <summary>The URL of the provider's sign-in page.</summary>
     public string? AuthorizationEndpoint { get; init; }
 
-    /// <summary>Where the app gets a token.</summary>
+    /// <summary>The URL that issues access tokens.</summary>
     public string? TokenEndpoint { get; init; }
 
-    /// <summary>Where the app learns who it is.</summary>
+    /// <summary>The URL that returns the user's profile.</summary>
     public string? UserEndpoint { get; init; }
 
-    /// <summary>What identifies people in that answer, and never changes.</summary>
+    /// <summary>The profile field that holds the user's immutable ID.</summary>
     public string UserKey { get; init; } = "id";
 
-    /// <summary>Whether its addresses count as verified where it doesn't say so itself.</summary>
+    /// <summary>Whether to treat email addresses as verified if the provider sends no verification claim.</summary>
     public bool VerifiesEmails { get; private init; }
 
-    /// <summary>Where the provider sends people back to: to be registered there.</summary>
+    /// <summary>The redirect path, which must be registered with the provider.</summary>
     public string Callback => $"/account/callback/{Name.ToLowerInvariant()}";
 
     /// <summary>Reads the providers that have a <c>ClientId</c>.</summary>
-    /// <exception cref="SettingException">One has neither kind of address, or one that is none.</exception>
+    /// <exception cref="SettingException">A provider's URLs are missing or invalid.</exception>
     public static ImmutableArray<ProviderSettings> ReadAll(IConfiguration configuration) =>
     [
         .. configuration.GetSection("Providers").GetChildren()

@@ -11,8 +11,8 @@ using Microsoft.AspNetCore.Identity;
 namespace Interview.Web.Accounts.Providers;
 
 /// <summary>
-/// What follows when another site has said who somebody is. Only that site's own number for them counts: an e-mail
-/// address that it tells opens no account.
+/// Completes a sign-in after an identity provider authenticates a user. Accounts are matched by the provider's user ID,
+/// never by email address.
 /// </summary>
 internal sealed class ProviderSignIn(
     UserManager<Account> accounts,
@@ -29,14 +29,13 @@ internal sealed class ProviderSignIn(
     public Task<ExternalLoginInfo?> FindLoginInfo() => signIn.GetExternalLoginInfoAsync();
 
     /// <summary>Decides what to do with the provider's response.</summary>
-    /// <param name="info">The answer.</param>
-    /// <param name="next">The page to go on to afterwards.</param>
+    /// <param name="next">The local return URL.</param>
     public async Task<ProviderStep> GetNextStep(ExternalLoginInfo info, string next)
     {
         var user = context.HttpContext!.User;
         if (await accounts.FindByLoginAsync(info.LoginProvider, info.ProviderKey) is { } owner)
         {
-            // To go on as another account would surprise someone who wanted to connect it.
+            // Switching accounts would surprise a user who meant to link the provider.
             return user.GetSignInId() is null || owner.Id == user.GetVisitorId() || await merge.IsSecondSignIn(next)
                 ? ProviderStep.SignIn
                 : ProviderStep.BelongsToAnother;
@@ -51,7 +50,7 @@ internal sealed class ProviderSignIn(
         return step;
     }
 
-    /// <summary>Signs in to the account that is connected, up to a second factor.</summary>
+    /// <summary>Signs in to the linked account. A second factor may still be required.</summary>
     public async Task<SignInResult> SignIn(ExternalLoginInfo info)
     {
         var result = await signIn.ExternalLoginSignInAsync(info.LoginProvider, info.ProviderKey, isPersistent: true);
@@ -60,7 +59,7 @@ internal sealed class ProviderSignIn(
             failures.Record(info.LoginProvider, reason == "blocked" ? "The user is blocked." : DescribeRefusal(info));
         }
 
-        // Before a second factor, the answer is still needed: it tells which teams the account joins.
+        // Keep the provider's response until after the second factor: it determines which teams the account joins.
         if (!result.RequiresTwoFactor)
         {
             await ClearExternalCookie();
@@ -70,8 +69,8 @@ internal sealed class ProviderSignIn(
     }
 
     /// <summary>
-    /// Makes the visitor's account, to be opened by way of the other site. A verified address that no account has is
-    /// its address: colleagues in a team know each other by it.
+    /// Creates an account for the visitor and links it to the provider. A verified email address that isn't taken is
+    /// saved too, because it identifies the user to teammates.
     /// </summary>
     public async Task<IdentityResult> Create(ExternalLoginInfo info)
     {
@@ -88,7 +87,7 @@ internal sealed class ProviderSignIn(
         return result.Succeeded ? await Connect(account, info) : result;
     }
 
-    /// <summary>Connects the account that is signed in.</summary>
+    /// <summary>Links the external login to the signed-in account.</summary>
     public async Task<IdentityResult> Connect(ExternalLoginInfo info)
     {
         var account = (await accounts.GetUserAsync(context.HttpContext!.User))!;

@@ -1,29 +1,29 @@
 namespace Interview.Web.Accounts.Providers;
 
-/// <summary>What comes next, once a provider has said who someone is.</summary>
+/// <summary>The next step after an identity provider authenticates a user.</summary>
 internal enum ProviderStep
 {
-    /// <summary>Its answer is too old.</summary>
+    /// <summary>The provider's response has expired.</summary>
     Expired,
 
-    /// <summary>They sign in to the account that it's connected to.</summary>
+    /// <summary>The user signs in to the linked account.</summary>
     SignIn,
 
-    /// <summary>It's connected to an account, but they're signed in to another one.</summary>
+    /// <summary>The login is linked to an account other than the signed-in account.</summary>
     BelongsToAnother,
 
-    /// <summary>They're signed in, and can connect it.</summary>
+    /// <summary>The user is signed in and can link the login.</summary>
     Connect,
 
-    /// <summary>An account has the address that it has verified. They have to sign in to that one first.</summary>
+    /// <summary>An account already has the verified email address. The user must sign in to it first.</summary>
     Taken,
 
-    /// <summary>The same, but no one has confirmed that account's address, so it may be someone else's.</summary>
+    /// <summary>An account has the email address but hasn't confirmed it, so it may be someone else's.</summary>
     Claimed,
 
-    /// <summary>They can create an account.</summary>
+    /// <summary>The user can create an account.</summary>
     Create,
 
-    /// <summary>They have no account, and the site doesn't let them create one.</summary>
+    /// <summary>The user has no account and isn't allowed to create one.</summary>
     Refused,
 }

@@ -11,8 +11,8 @@ using Microsoft.AspNetCore.Identity;
 namespace Interview.Web.Accounts.Registering;
 
 /// <summary>
-/// Makes accounts. Where mails can be sent, the password is chosen behind a link in a mail: so an account belongs to
-/// the owner of its address, and nobody learns from the page who has one.
+/// Creates accounts. If email is configured, users choose a password through an emailed link, which proves that they
+/// own the address and doesn't reveal who has an account.
 /// </summary>
 internal sealed class Registration(
     UserManager<Account> accounts,
@@ -23,7 +23,7 @@ internal sealed class Registration(
     IDataProtectionProvider protection,
     IHttpContextAccessor context)
 {
-    /// <summary>The answer to someone whom <c>Site:SignUp</c> keeps out.</summary>
+    /// <summary>The result for a user whom <c>Site:SignUp</c> doesn't allow to register.</summary>
     public static readonly IdentityResult Refused = IdentityResult.Failed(new IdentityError
     {
         Description = "You can't create an account this way. Ask the people who run this site.",
@@ -35,8 +35,7 @@ internal sealed class Registration(
         protection.CreateProtector("registration").ToTimeLimitedDataProtector();
 
     /// <summary>Emails an address, whether or not it has an account.</summary>
-    /// <param name="email">The address.</param>
-    /// <param name="next">The page of this site to go on to afterwards.</param>
+    /// <param name="next">The local return URL.</param>
     public async Task SendEmail(string email, string next)
     {
         var returnUrl = Uri.EscapeDataString(next);
@@ -67,7 +66,9 @@ internal sealed class Registration(
     /// <summary>Whether an address has an account already.</summary>
     public async Task<bool> IsTaken(string email) => await accounts.FindByEmailAsync(email) is not null;
 
-    /// <summary>Makes the visitor's account, with what the visitor did, and signs in up to a second factor.</summary>
+    /// <summary>
+    /// Creates an account that keeps the visitor's data, and signs in. A second factor may still be required.
+    /// </summary>
     public async Task<IdentityResult> Create(string email, string password, bool isConfirmed)
     {
         if (!signUp.TakesPasswords || !signUp.Allows(email))

@@ -18,7 +18,7 @@ internal sealed class ReauthenticationMiddleware(RequestDelegate next, CompanySi
 {
     private static readonly object Key = new();
 
-    /// <summary>Records that a request has such a sign-in.</summary>
+    /// <summary>Flags a request whose sign-in method is no longer accepted.</summary>
     public static void FlagRequest(HttpContext context, ClaimsPrincipal user) => context.Items[Key] = user;
 
     public async Task InvokeAsync(HttpContext context, SignIns signIns)

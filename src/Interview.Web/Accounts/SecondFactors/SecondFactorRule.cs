@@ -7,8 +7,8 @@ using Microsoft.AspNetCore.Identity;
 namespace Interview.Web.Accounts.SecondFactors;
 
 /// <summary>
-/// Whether a password alone opens an account: <c>Site:RequireSecondFactor</c>. An app adds the second factor, and a
-/// passkey is both. Who signs in by way of another site has proved there what that site asks for.
+/// The <c>Site:RequireSecondFactor</c> rule. An authenticator app is a second factor, and a passkey counts as both.
+/// External providers are trusted to enforce their own policy.
 /// </summary>
 /// <param name="IsOn">Whether a second factor is required.</param>
 internal sealed record SecondFactorRule(bool IsOn)
@@ -17,7 +17,7 @@ internal sealed record SecondFactorRule(bool IsOn)
     public static SecondFactorRule Of(IConfiguration configuration) =>
         new(configuration.IsEnabled("Site:RequireSecondFactor"));
 
-    /// <summary>Whether a cookie may go on: a visitor's may, and that of an account after both factors.</summary>
+    /// <summary>Determines whether a cookie satisfies the rule. A visitor's cookie always does.</summary>
     public bool Accepts(ClaimsPrincipal user) => !IsOn || user.GetSignInId() is null || user.HasBothFactors();
 
     /// <summary>Whether an account has only one second factor left, and password sign-in requires it.</summary>

@@ -19,7 +19,7 @@ internal sealed class SecondFactorSetup(UserManager<Account> accounts, IHttpCont
 
     private HttpContext Context => context.HttpContext!;
 
-    /// <summary>Begins after a password.</summary>
+    /// <summary>Starts second-factor setup after a valid password.</summary>
     public Task Begin(Account account) => Context.SignInAsync(Scheme, new ClaimsPrincipal(new ClaimsIdentity(
         [new Claim(ClaimTypes.NameIdentifier, account.Id.ToString()), new Claim(Stamp, account.SecurityStamp!)],
         Scheme)));
@@ -40,6 +40,6 @@ internal sealed class SecondFactorSetup(UserManager<Account> accounts, IHttpCont
     public async Task<Account?> FindAccountWithoutPasskey() =>
         await FindAccount() is { } account && !await HasPasskey(account) ? account : null;
 
-    /// <summary>Whether an account can be opened with a passkey.</summary>
+    /// <summary>Determines whether an account has a passkey.</summary>
     public async Task<bool> HasPasskey(Account account) => (await accounts.GetPasskeysAsync(account)).Count > 0;
 }

@@ -18,8 +18,8 @@ using Microsoft.Extensions.Options;
 namespace Interview.Web.Accounts.SigningIn;
 
 /// <summary>
-/// Signs people in. Every way to do so ends in one place here: what the browser's visitor did moves into the account,
-/// the sign-in is noted, and the visitor's cookie becomes that of the account.
+/// Signs users in. Every sign-in method merges the visitor's data into the account, records the sign-in, and replaces
+/// the visitor's cookie with the account's.
 /// </summary>
 internal sealed class AccountSignIn : SignInManager<Account>
 {
@@ -63,7 +63,7 @@ internal sealed class AccountSignIn : SignInManager<Account>
         AuthenticationScheme = CookieAuthenticationDefaults.AuthenticationScheme;
     }
 
-    /// <summary>The page of the second factor, where the first was right; null where that signed in.</summary>
+    /// <summary>The URL of the second-factor page after a valid first factor, or null if none is needed.</summary>
     public string? NextStep { get; private set; }
 
     /// <summary>Why the sign-in wasn't allowed, as <see cref="SignInErrors"/> names it; otherwise null.</summary>
@@ -144,7 +144,7 @@ internal sealed class AccountSignIn : SignInManager<Account>
     }
 
     /// <inheritdoc/>
-    /// <remarks>The next person at this browser must not find half of a merge.</remarks>
+    /// <remarks>Also cancels a pending merge, so that the browser's next user can't complete it.</remarks>
     public override async Task SignOutAsync()
     {
         await base.SignOutAsync();
@@ -152,7 +152,7 @@ internal sealed class AccountSignIn : SignInManager<Account>
     }
 
     /// <inheritdoc/>
-    /// <remarks>Every first factor comes by here, and passkeys, which are both.</remarks>
+    /// <remarks>Called for every first factor, and for passkeys, which count as both factors.</remarks>
     protected override async Task<SignInResult> SignInOrTwoFactorAsync(
         Account user, bool isPersistent, string? loginProvider = null, bool bypassTwoFactor = false)
     {
@@ -214,8 +214,8 @@ internal sealed class AccountSignIn : SignInManager<Account>
     }
 
     /// <summary>
-    /// Whether a sign-in proves both factors, or goes on from one that did. Another site counts for both: what it asks
-    /// for is up to those who chose it.
+    /// Determines whether a sign-in used two factors, or refreshes one that did. An external provider counts as both,
+    /// because the operator chose to trust its policy.
     /// </summary>
     private bool HasBothFactors(Account account, Claim[] proved) => proved.Length == 0
         ? Context.User.GetVisitorId() == account.Id && Context.User.HasBothFactors()

@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 
 namespace Interview.Web.Accounts.SigningIn;
 
-/// <summary>Names a browser as its owner would.</summary>
+/// <summary>Converts a user agent string to a display name.</summary>
 internal static class BrowserName
 {
-    // Browsers claim to be older ones too, so the more special name comes first.
+    // User agents also name older browsers, so the most specific name comes first.
     private static readonly ImmutableArray<(string Sign, string Name)> Browsers =
     [
         ("Edg", "Edge"), ("OPR/", "Opera"), ("SamsungBrowser/", "Samsung Internet"), ("Firefox/", "Firefox"),

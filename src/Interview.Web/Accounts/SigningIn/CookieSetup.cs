@@ -9,7 +9,7 @@ namespace Interview.Web.Accounts.SigningIn;
 /// <summary>Configures the authentication cookie that identifies visitors and accounts.</summary>
 internal static class CookieSetup
 {
-    /// <summary>Browsers keep no cookie longer.</summary>
+    /// <summary>The longest cookie lifetime that browsers allow.</summary>
     private static readonly TimeSpan Lifetime = TimeSpan.FromDays(400);
 
     public static IServiceCollection AddVisitors(this IServiceCollection services)
@@ -43,14 +43,17 @@ internal static class CookieSetup
         return Task.CompletedTask;
     }
 
-    /// <summary>As a rule a cookie is renewed after half its life: whoever came back sooner could lose it.</summary>
+    /// <summary>
+    /// Renews the cookie daily. By default, it's renewed only after half its lifetime, so earlier visits wouldn't
+    /// extend it.
+    /// </summary>
     private static Task RenewDaily(CookieSlidingExpirationContext context)
     {
         context.ShouldRenew = context.ElapsedTime > TimeSpan.FromDays(1);
         return Task.CompletedTask;
     }
 
-    /// <summary>Has offline.js delete what it saved to read offline, and where one was reading.</summary>
+    /// <summary>Tells offline.js to delete the cached pages and reading positions.</summary>
     /// <remarks>Clear-Site-Data would also delete recordings and unsent text, which are nowhere else.</remarks>
     private static Task ClearOfflinePages(CookieSigningOutContext context)
     {
@@ -59,7 +62,7 @@ internal static class CookieSetup
         return Task.CompletedTask;
     }
 
-    /// <summary>Asks who is there, also where the answer is too old for what was asked for.</summary>
+    /// <summary>Redirects to the sign-in page, including when the sign-in isn't recent enough.</summary>
     private static Task RedirectToSignIn(RedirectContext<CookieAuthenticationOptions> context)
     {
         context.Response.Redirect($"/account/sign-in?returnUrl={VisitorCookie.GetReturnUrl(context.HttpContext)}");

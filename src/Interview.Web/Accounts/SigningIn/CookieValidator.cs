@@ -58,8 +58,8 @@ internal sealed class CookieValidator(SignIns signIns, SecondFactorRule rule) : 
     }
 
     /// <summary>
-    /// Takes a request with a cookie that no longer holds as one without. Where its sign-in was ended from elsewhere,
-    /// this browser is signed out. A visitor's cookie stays: the same browser may be signing in right now.
+    /// Treats a request with an invalid cookie as anonymous, and signs the browser out if its sign-in was ended
+    /// remotely. A visitor's cookie is kept, because the browser may be signing in concurrently.
     /// </summary>
     public static async Task Validate(CookieValidatePrincipalContext context)
     {

@@ -5,8 +5,8 @@ using Microsoft.AspNetCore.DataProtection;
 namespace Interview.Web.Accounts.SigningIn;
 
 /// <summary>
-/// Knows browsers in which an account was signed in before. Their wrong passwords are counted apart, so that nobody
-/// elsewhere can lock the owner out.
+/// Recognizes browsers that have signed in to an account before. Their failed attempts are counted separately, so an
+/// attacker can't lock the owner out.
 /// </summary>
 internal sealed class KnownBrowser(IDataProtectionProvider protection)
 {
@@ -14,7 +14,7 @@ internal sealed class KnownBrowser(IDataProtectionProvider protection)
 
     private readonly IDataProtector _protector = protection.CreateProtector("Interview.KnownBrowser");
 
-    /// <summary>Gives the browser a number for this account.</summary>
+    /// <summary>Sets a cookie that identifies this browser for the account.</summary>
     public void Remember(HttpContext context, string email)
     {
         var options = Cookie.Build(context);

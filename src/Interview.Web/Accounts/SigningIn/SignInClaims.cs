@@ -36,7 +36,7 @@ internal static class SignInClaims
     /// <summary>Whether the session began at the company's provider.</summary>
     public static bool HasCompanyClaim(this ClaimsPrincipal user) => user.HasClaim(Method, Company);
 
-    /// <summary>Whether somebody proved who they are within the last quarter of an hour.</summary>
+    /// <summary>Determines whether the user authenticated within the last 15 minutes.</summary>
     public static bool IsSignedInRecently(this ClaimsPrincipal user, TimeProvider time) =>
         long.TryParse(
             user.FindFirstValue(ClaimTypes.AuthenticationInstant), CultureInfo.InvariantCulture, out var seconds)

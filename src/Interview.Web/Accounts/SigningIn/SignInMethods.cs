@@ -6,7 +6,7 @@ namespace Interview.Web.Accounts.SigningIn;
 /// <summary>Keeps people from locking themselves out.</summary>
 internal static class SignInMethods
 {
-    /// <summary>Whether an account can still be opened once a passkey or a provider is taken away.</summary>
+    /// <summary>Determines whether the user could still sign in after removing one passkey or provider.</summary>
     public static async Task<bool> HasOtherSignInMethod(this UserManager<Account> accounts, Account account)
     {
         var passkeys = await accounts.GetPasskeysAsync(account);

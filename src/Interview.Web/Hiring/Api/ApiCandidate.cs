@@ -52,7 +52,7 @@ internal sealed record ApiCandidate(
         candidate.IsColleague);
 }
 
-/// <summary>How far a candidate is.</summary>
+/// <summary>A candidate's progress in an assessment.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<CandidateState>))]
 internal enum CandidateState
 {
@@ -73,23 +73,23 @@ internal enum CandidateState
     Finished,
 }
 
-/// <summary>What has become of the email with a candidate's link.</summary>
+/// <summary>The delivery status of a candidate's invitation email.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<EmailStatus>))]
 internal enum EmailStatus
 {
-    /// <summary>None was wanted.</summary>
+    /// <summary>No email was requested.</summary>
     [JsonStringEnumMemberName("none")]
     None,
 
-    /// <summary>The mail server has not taken it yet.</summary>
+    /// <summary>The mail server hasn't accepted the email yet.</summary>
     [JsonStringEnumMemberName("waiting")]
     Waiting,
 
-    /// <summary>The mail server took it.</summary>
+    /// <summary>The mail server accepted the email.</summary>
     [JsonStringEnumMemberName("sent")]
     Sent,
 
-    /// <summary>They get none.</summary>
+    /// <summary>The email won't be delivered.</summary>
     [JsonStringEnumMemberName("failed")]
     Failed,
 }

@@ -4,7 +4,7 @@ using Microsoft.OpenApi;
 
 namespace Interview.Web.Hiring.Api;
 
-/// <summary>The OpenAPI document, from which programs and the reference page learn the API.</summary>
+/// <summary>Configures the OpenAPI document, which clients and the reference page use.</summary>
 internal static class ApiDocument
 {
     public const string Name = "v1";
@@ -71,7 +71,7 @@ internal static class ApiDocument
             schema.Properties?.Remove("setId");
         }
 
-        // Some take a field with a default for one that has to be sent.
+        // Some generators treat a field with a default value as required.
         schema.Default = null;
         return Task.CompletedTask;
     }

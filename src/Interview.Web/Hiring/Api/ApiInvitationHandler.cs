@@ -31,7 +31,7 @@ internal sealed class ApiInvitationHandler(
             WantsEmails = body.SendEmails,
             InvitesAgain = body.InviteAgain,
 
-            // Only who has the key of the team can ask for an earlier answer, which has links in it.
+            // A stored response contains links, so replaying it requires the same API key.
             Name = string.IsNullOrEmpty(requestKey) ? null : $"{request.Headers.Authorization} {requestKey}",
         };
         if (found is null
@@ -84,7 +84,7 @@ internal sealed class ApiInvitationHandler(
     }
 }
 
-/// <summary>Whom to invite.</summary>
+/// <summary>The request body for inviting candidates.</summary>
 internal sealed record CandidatesToInvite(
     IReadOnlyList<CandidateToInvite>? Candidates,
     [property: Description("Whether to email them their links. Otherwise, send the links yourself.")]
@@ -92,7 +92,7 @@ internal sealed record CandidatesToInvite(
     [property: Description("Whether those who are already invited get another attempt. Otherwise, the status is 409.")]
     bool InviteAgain = false);
 
-/// <summary>Somebody to invite.</summary>
+/// <summary>A candidate in an invitation request.</summary>
 internal sealed record CandidateToInvite(
     string? Name,
     string? Email,
@@ -104,13 +104,13 @@ internal sealed record CandidateToInvite(
     [property: Description("When they have to start by. The default comes from the assessment's settings.")]
     DateTimeOffset? Deadline = null);
 
-/// <summary>Who is invited now.</summary>
+/// <summary>The response body that lists the invited candidates.</summary>
 internal sealed record InvitedCandidates(
     [property: Description("In the order in which you sent them.")] IReadOnlyList<InvitedCandidate> Candidates,
     [property: Description("Why some or all emails can't be sent; null if they are on their way.")]
     string? EmailProblem);
 
-/// <summary>Somebody who is invited now.</summary>
+/// <summary>A candidate in an invitation response.</summary>
 internal sealed record InvitedCandidate(
     Guid Id,
     string Name,

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Options;
 
 namespace Interview.Web.Hiring.Api;
 
-/// <summary>Recognizes a program by the key of a team: <c>Authorization: Bearer interview_…</c>.</summary>
+/// <summary>Authenticates a client by its team's API key: <c>Authorization: Bearer interview_…</c>.</summary>
 internal sealed class ApiKeyAuthentication(
     IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory log, UrlEncoder encoder, ApiKeys keys)
     : AuthenticationHandler<AuthenticationSchemeOptions>(options, log, encoder)

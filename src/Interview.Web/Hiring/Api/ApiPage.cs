@@ -5,12 +5,12 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Hiring.Api;
 
-/// <summary>A part of a list.</summary>
+/// <summary>One page of a list response.</summary>
 internal sealed record ApiPage<T>(
     IReadOnlyList<T> Items,
     [property: Description("Send it as after to get the next page; null on the last one.")] string? Next);
 
-/// <summary>Which part of a list a program asks for.</summary>
+/// <summary>The paging parameters of a list request.</summary>
 internal sealed class PageQuery
 {
     [FromQuery(Name = "after"), Description("The value of next from the previous page.")]
@@ -20,21 +20,19 @@ internal sealed class PageQuery
     public int? Limit { get; init; }
 }
 
-/// <summary>Answers with a page of a list. The oldest come first, so that no page misses what is new.</summary>
+/// <summary>Cursor-based paging. Items are ordered oldest first, so paging never skips new items.</summary>
 internal static class Paging
 {
     private const int DefaultPageSize = 50;
     private const int MaxPageSize = 100;
 
     /// <summary>Loads the page that the client requested.</summary>
-    /// <param name="query">Which part.</param>
-    /// <param name="read">Reads so many items after one with a key; null where there is no such list.</param>
-    /// <param name="key">Orders the items; each has another one, which stays.</param>
-    /// <param name="show">What a program learns of an item.</param>
-    /// <param name="owner">What has the list.</param>
-    /// <typeparam name="TKey">The kind of key; its default value comes before all items.</typeparam>
-    /// <typeparam name="TItem">What is listed.</typeparam>
-    /// <typeparam name="TShown">What is shown of it.</typeparam>
+    /// <param name="read">Reads a number of items after a key, or returns null if the list doesn't exist.</param>
+    /// <param name="key">Selects an item's unique, stable sort key.</param>
+    /// <param name="show">Converts an item to its API representation.</param>
+    /// <param name="owner">The name of the parent resource, for the not-found message.</param>
+    /// <typeparam name="TKey">The sort key's type. Its default value sorts before all items.</typeparam>
+    /// <typeparam name="TShown">The type of an item in the response.</typeparam>
     public static async Task<Results<Ok<ApiPage<TShown>>, ProblemHttpResult>> LoadPage<TKey, TItem, TShown>(
         this PageQuery query,
         Func<TKey, int, Task<IReadOnlyList<TItem>?>> read,
@@ -50,7 +48,7 @@ internal static class Paging
             return ApiProblems.Create(StatusCodes.Status400BadRequest, "Send the last page's next as after.");
         }
 
-        // One more than the page has tells whether another page follows.
+        // Read one extra item to find out whether another page follows.
         var size = Math.Clamp(query.Limit ?? DefaultPageSize, 1, MaxPageSize);
         if (await read(after, size + 1) is not { } items)
         {

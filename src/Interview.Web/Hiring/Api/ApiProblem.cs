@@ -2,7 +2,7 @@ using System.ComponentModel;
 
 namespace Interview.Web.Hiring.Api;
 
-/// <summary>An error, as the OpenAPI document describes what <see cref="ApiProblems"/> sends.</summary>
+/// <summary>The OpenAPI schema of the errors that <see cref="ApiProblems"/> returns.</summary>
 internal sealed record ApiProblem(
     string Title,
     int Status,
@@ -12,7 +12,7 @@ internal sealed record ApiProblem(
     [property: Description("With status 409: the email addresses that have an invitation.")]
     IReadOnlyList<string>? AlreadyInvited = null);
 
-/// <summary>What is wrong with a candidate in a request.</summary>
+/// <summary>A validation error for one candidate in a request.</summary>
 internal sealed record CandidateError(
     [property: Description("The candidate's zero-based index in the request.")] int Index,
     [property: Description("The field, such as email.")] string Field,

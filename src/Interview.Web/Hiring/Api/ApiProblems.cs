@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Interview.Web.Hiring.Api;
 
-/// <summary>What a program is told where a request fails, as problem details (RFC 9457).</summary>
+/// <summary>The API's error responses, as problem details (RFC 9457).</summary>
 internal static class ApiProblems
 {
     public static ProblemHttpResult Unauthorized => Create(
@@ -39,7 +39,7 @@ internal static class ApiProblems
             _ => null,
         };
 
-    /// <summary>Gives failures that no endpoint answers, such as an unknown address, the same form.</summary>
+    /// <summary>Returns problem details for errors that no endpoint handles, such as an unknown URL.</summary>
     public static IApplicationBuilder UseApiProblems(this IApplicationBuilder app) => app.UseWhen(
         context => context.Request.Path.StartsWithSegments(ApiEndpoints.BasePath, StringComparison.OrdinalIgnoreCase),
         api => api.UseExceptionHandler().UseStatusCodePages());

@@ -51,14 +51,14 @@ internal static class ApiReference
     };
 }
 
-/// <summary>A request that the API answers, as its reference shows it.</summary>
+/// <summary>An API operation, as shown on the reference page.</summary>
 /// <param name="Method">The HTTP method.</param>
-/// <param name="Path">The address, with the names of its parameters.</param>
+/// <param name="Path">The URL template.</param>
 /// <param name="Summary">What it does.</param>
-/// <param name="Description">What it needs, or null.</param>
-/// <param name="Parameters">What stands in the address and in headers.</param>
+/// <param name="Description">The operation's requirements, or null.</param>
+/// <param name="Parameters">The path, query, and header parameters.</param>
 /// <param name="Body">The fields to send.</param>
-/// <param name="Answer">The fields that come back.</param>
+/// <param name="Answer">The response fields.</param>
 public sealed record ApiOperation(
     string Method,
     string Path,
@@ -69,7 +69,7 @@ public sealed record ApiOperation(
     ImmutableArray<ApiField> Answer);
 
 /// <summary>A parameter, or a field of a JSON object.</summary>
-/// <param name="Name">Its name; that of a field within another one has the whole path.</param>
-/// <param name="Type">What it holds.</param>
-/// <param name="Description">More about it; may be empty.</param>
+/// <param name="Name">The name, or the full path for a nested field.</param>
+/// <param name="Type">The data type.</param>
+/// <param name="Description">The description, which may be empty.</param>
 public sealed record ApiField(string Name, string Type, string? Description);

@@ -5,7 +5,7 @@ using Interview.Web.Hiring.Reports;
 
 namespace Interview.Web.Hiring.Api;
 
-/// <summary>How a candidate did.</summary>
+/// <summary>A candidate's assessment result.</summary>
 internal sealed record ApiResult(
     Guid CandidateId,
     [property: Description("Your own ID for the candidate, or null.")] string? ExternalId,
@@ -51,7 +51,7 @@ internal sealed record ApiResult(
     }
 }
 
-/// <summary>How a candidate did in a topic.</summary>
+/// <summary>A candidate's result in one topic.</summary>
 internal sealed record ApiTopic(
     [property: Description("Such as replication/quorum.")] string Id,
     string Title,

@@ -6,7 +6,7 @@ namespace Interview.Web.Hiring.Api;
 /// <summary>Display labels for API key scopes.</summary>
 internal static class ApiScopeLabels
 {
-    /// <summary>What there is to choose from.</summary>
+    /// <summary>The scopes that users can select.</summary>
     public static readonly ImmutableArray<ApiScopes> Scopes =
         [ApiScopes.ReadSets, ApiScopes.ManageCandidates, ApiScopes.ReadResults];
 

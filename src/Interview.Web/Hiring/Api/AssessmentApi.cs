@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Interview.Web.Hiring.Api;
 
-/// <summary>The assessments of a team. Every key can see them: without their ids, it could do nothing.</summary>
+/// <summary>The assessment endpoints. Any key can read them, because other calls need their IDs.</summary>
 internal static class AssessmentApi
 {
     public static void MapAssessments(this IEndpointRouteBuilder api)

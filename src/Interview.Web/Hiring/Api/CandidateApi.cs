@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Hiring.Api;
 
-/// <summary>The candidates of an assessment: who is invited, and how far they are.</summary>
+/// <summary>The endpoints that list, invite, update, and withdraw an assessment's candidates.</summary>
 internal static class CandidateApi
 {
     public static void MapCandidates(this IEndpointRouteBuilder api)
@@ -101,7 +101,7 @@ internal static class CandidateApi
     }
 }
 
-/// <summary>What to change about a candidate.</summary>
+/// <summary>The request body for updating a candidate.</summary>
 internal sealed record CandidateChange(
     [property: Description("How much longer they have than others. It can change until they start.")]
     int? ExtraMinutes = null,

@@ -12,8 +12,7 @@ internal static class CandidateValidator
         "Send a future deadline between the assessment's opensAt and closesAt.";
 
     /// <summary>Lists all validation errors for a candidate.</summary>
-    /// <param name="person">The candidate.</param>
-    /// <param name="index">Their place in the request.</param>
+    /// <param name="index">The candidate's index in the request.</param>
     public static IEnumerable<CandidateError> Validate(CandidateToInvite? person, int index)
     {
         if (person?.Name is not { Length: <= AssessmentEndpoints.MaxNameLength } name || !EmailedNames.IsPlain(name))

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Interview.Web.Hiring.Api;
 
-/// <summary>Reads an id as text, also from systems that send theirs as a number.</summary>
+/// <summary>Reads an ID as a string, even if the client sends a number.</summary>
 internal sealed class IdConverter : JsonConverter<string>
 {
     /// <inheritdoc/>

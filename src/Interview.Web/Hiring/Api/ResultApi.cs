@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Interview.Web.Hiring.Api;
 
-/// <summary>How the candidates of an assessment did.</summary>
+/// <summary>The endpoints that return an assessment's results.</summary>
 internal static class ResultApi
 {
     public static void MapResults(this IEndpointRouteBuilder api)

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Interview.Web.Hiring.Api;
 
-/// <summary>The question sets of a team.</summary>
+/// <summary>The endpoint that lists a team's question sets.</summary>
 internal static class SetApi
 {
     public static void MapSets(this IEndpointRouteBuilder api) => api.MapGet("/sets", List)

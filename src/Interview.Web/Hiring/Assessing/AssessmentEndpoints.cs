@@ -36,7 +36,7 @@ internal static class AssessmentEndpoints
     private static RedirectHttpResult Redirect(string key, InvitationOutcome outcome) => TypedResults.LocalRedirect(
         outcome == InvitationOutcome.Succeeded ? GetUrl(key) : $"{GetUrl(key)}?problem={outcome}");
 
-    /// <summary>Leads from the public link to one that is only this person's.</summary>
+    /// <summary>Enrolls a candidate through the public link, and redirects to their personal link.</summary>
     private static async Task<IResult> Enroll(
         string key,
         [FromForm] string? name,
@@ -55,7 +55,7 @@ internal static class AssessmentEndpoints
         return Redirect(own.Value ?? key, own.Outcome);
     }
 
-    /// <summary>Starts the clock. Where that can't be, the page says why.</summary>
+    /// <summary>Starts the attempt's timer. On failure, the page shows the reason.</summary>
     private static async Task<IResult> Start(
         string key, [FromForm] string? extra, AssessmentSeats seats, VisitorAccounts visitors, HttpContext context)
     {

@@ -5,7 +5,7 @@ namespace Interview.Web.Hiring.Assessing;
 /// <summary>The team's rules and contact details, worded identically on the landing page and in emails.</summary>
 internal static class AssessmentHelpText
 {
-    /// <summary>What candidates may use.</summary>
+    /// <summary>Describes the resources that candidates may use.</summary>
     public static string DescribeAllowedHelp(AllowedHelp help) => help switch
     {
         AllowedHelp.None => "Only what you know: no notes, no search, no AI, and no help from others.",

@@ -30,7 +30,7 @@ internal static class AssessmentText
     public static IEnumerable<int> ListExtraTimeOptions(AssessmentOffer offer) =>
         offer.Terms.ExtraChoices().Where(extra => offer.Terms.Minutes + extra > offer.Minutes);
 
-    /// <summary>How to get more time.</summary>
+    /// <summary>Explains how the candidate can get extra time.</summary>
     public static string DescribeExtraTime(AssessmentOffer offer) =>
         (offer.Minutes > offer.Terms.Minutes, ListExtraTimeOptions(offer).Any()) switch
         {
@@ -55,7 +55,7 @@ internal static class AssessmentText
 
     /// <summary>How to see more than the completion page shows, or null if there is nothing more.</summary>
     /// <param name="terms">What the candidate agreed to.</param>
-    /// <param name="result">What is shown; null in a browser that took no part.</param>
+    /// <param name="result">The result, or null if this browser wasn't used for the attempt.</param>
     public static string? GetSeeMoreHint(AssessmentTerms terms, AssessmentResult? result) =>
         (terms.Shows, result) switch
         {
@@ -75,7 +75,7 @@ internal static class AssessmentText
             _ => null,
         };
 
-    /// <summary>Says what the database holds, which may be less than the candidate entered.</summary>
+    /// <summary>Describes how many answers were saved, which may be fewer than the candidate entered.</summary>
     public static string DescribeSavedAnswers(AssessmentResult result, string team) =>
         $"{team} has your answers to {result.Answered} of {FormatCount(result.QuestionCount, "question")}."
         + (result.HasLateText ? " Some text reached us after the end. The team can read it, marked as late." : "");

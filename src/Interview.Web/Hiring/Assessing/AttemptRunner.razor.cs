@@ -10,7 +10,7 @@ public sealed partial class AttemptRunner : IDisposable
     [Parameter, EditorRequired] public required Guid LearnerId { get; set; }
     [Parameter, EditorRequired] public required Guid SessionId { get; set; }
 
-    /// <summary>The page that says how it goes on once this attempt has ended or moved.</summary>
+    /// <summary>The URL to open when this attempt ends or moves to another browser.</summary>
     [Parameter, EditorRequired] public required string Address { get; set; }
     [Inject] private AssessmentSeats Seats { get; set; } = null!;
     [Inject] private NavigationManager Navigation { get; set; } = null!;

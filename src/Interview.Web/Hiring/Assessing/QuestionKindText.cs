@@ -19,7 +19,7 @@ internal static class QuestionKindText
     /// <summary>Whether candidates write code.</summary>
     public static bool HasCode(IReadOnlyList<string> kinds) => kinds.Contains("code", StringComparer.Ordinal);
 
-    /// <summary>Up to two sentences; empty if no kind is known.</summary>
+    /// <summary>Describes the question kinds in up to two sentences. Empty if no kind is recognized.</summary>
     public static string Describe(IReadOnlyList<string> kinds)
     {
         var labels = Groups.Where(group => group.Kinds.Intersect(kinds, StringComparer.Ordinal).Any())

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Hiring.Integrations;
 
-/// <summary>The idempotent endpoint for the button next to a key.</summary>
+/// <summary>The idempotent endpoint that revokes an API key.</summary>
 internal static class ApiKeyEndpoints
 {
     public static void MapKeys(this IEndpointRouteBuilder team)

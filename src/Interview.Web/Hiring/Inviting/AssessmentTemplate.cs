@@ -9,11 +9,11 @@ namespace Interview.Web.Hiring.Inviting;
 /// <summary>A question set that every team can start with.</summary>
 /// <param name="Slug">The name of its file.</param>
 /// <param name="Summary">What it's about, in a line.</param>
-/// <param name="Draft">Its title, and what it asks.</param>
+/// <param name="Draft">The set's title and definition.</param>
 /// <param name="Questions">Every question that some candidate may get.</param>
 public sealed record AssessmentTemplate(string Slug, string Summary, SetDraft Draft, ImmutableArray<Question> Questions)
 {
-    /// <summary>How long it is, such as <c>12 questions, 45 min</c>.</summary>
+    /// <summary>The length as display text, such as <c>12 questions, 45 min</c>.</summary>
     public string Size =>
         $"{SetSummaryText.FormatCount(Draft.Definition.Questions, "question")}, {Draft.Definition.Minutes} min";
 

@@ -33,10 +33,10 @@ internal sealed partial class AssessmentTemplates
         All = [.. sets.OrderBy(set => set.Draft.Definition.Minutes).ThenBy(set => set.Slug, StringComparer.Ordinal)];
     }
 
-    /// <summary>Those whose questions the bank has, the shortest first.</summary>
+    /// <summary>The templates whose questions are in the bank, shortest first.</summary>
     public ImmutableArray<AssessmentTemplate> All { get; }
 
-    /// <summary>A set by the name of its file, or null.</summary>
+    /// <summary>Returns the template with the given file name, or null if there is none.</summary>
     public AssessmentTemplate? Find(string? slug) => All.FirstOrDefault(set => set.Slug == slug);
 
     private static (AssessmentTemplate? Set, string? Problem) Parse(string slug, string[] lines, QuestionBank bank)

@@ -62,7 +62,6 @@ internal static partial class CandidateEmails
     }
 
     /// <summary>Builds the only reminder that a candidate gets.</summary>
-    /// <param name="to">The candidate.</param>
     /// <param name="link">Their link; null where it isn't known.</param>
     public static Email BuildReminder(Addressee to, string? link) => CreateEmail(
         to,
@@ -80,8 +79,7 @@ internal static partial class CandidateEmails
     /// <summary>
     /// Builds the decision email. The subject omits the outcome because others may see a notification.
     /// </summary>
-    /// <param name="to">The candidate.</param>
-    /// <param name="message">The team's words.</param>
+    /// <param name="message">The team's message.</param>
     /// <param name="link">The candidate's link; null where it isn't known.</param>
     public static Email BuildDecision(Addressee to, string message, string? link) => CreateEmail(
         to,

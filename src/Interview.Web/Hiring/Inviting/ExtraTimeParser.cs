@@ -10,7 +10,6 @@ internal static partial class ExtraTimeParser
     /// <summary>
     /// Converts a cell such as <c>15 min</c> or <c>25%</c> to minutes. Returns null if it's ambiguous.
     /// </summary>
-    /// <param name="cell">The cell.</param>
     /// <param name="limitMinutes">The time limit.</param>
     public static int? ParseMinutes(string cell, int limitMinutes)
     {

@@ -29,7 +29,7 @@ internal sealed class InvitationSender(
     public async Task<IReadOnlyList<string>> ListKinds(Guid user, Guid team, Assessment assessment) =>
         (await sets.Version(user, team, assessment.Set, assessment.Version))?.ListKinds() ?? [];
 
-    /// <summary>What a candidate who's invited now is told, apart from the number of questions.</summary>
+    /// <summary>Creates the offer that a newly invited candidate would see, without the question count.</summary>
     public AssessmentOffer CreateOffer(Organization team, AssessmentTerms terms, IReadOnlyList<string> kinds) =>
         new(Candidate: null, team.Name, terms, terms.Minutes, Questions: 0, AttemptState.Ready)
         {
@@ -44,12 +44,11 @@ internal sealed class InvitationSender(
         return new(person.Name, person.Email, link, CandidateEmails.BuildInvitation(offer, person, link).Text);
     }
 
-    /// <summary>Invites people; null where there is no such assessment, or they can't be invited.</summary>
-    /// <param name="user">Who invites.</param>
+    /// <summary>Invites candidates. Returns null if the assessment doesn't exist or they can't be invited.</summary>
+    /// <param name="user">The inviting member's ID.</param>
     /// <param name="team">Their team.</param>
-    /// <param name="assessment">The assessment.</param>
-    /// <param name="inviting">Whom to invite, and how.</param>
-    /// <param name="request">Tells the site's address, where no setting does.</param>
+    /// <param name="inviting">The candidates and the invitation options.</param>
+    /// <param name="request">Supplies the site's URL if none is configured.</param>
     public async Task<InvitationAnswer?> Invite(
         Guid user, Organization team, Assessment assessment, InvitationRequest inviting, HttpRequest request)
     {

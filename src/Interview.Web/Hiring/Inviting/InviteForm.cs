@@ -9,7 +9,7 @@ using Interview.Web.Shared;
 
 namespace Interview.Web.Hiring.Inviting;
 
-/// <summary>The form that invites people, as it was filled in: after an error, all of it is shown again.</summary>
+/// <summary>The invitation form's raw values, which are shown again after an error.</summary>
 public sealed class InviteForm
 {
     /// <summary>The step that only shows the people who were recognized.</summary>
@@ -35,7 +35,7 @@ public sealed class InviteForm
     /// <summary>"on" to email them.</summary>
     public string? Send { get; set; }
 
-    /// <summary>What to do about those who are invited already; null before it is asked.</summary>
+    /// <summary>How to handle people who are already invited, or null if the user hasn't been asked.</summary>
     public string? Known { get; set; }
 
     /// <summary>"on" for a trial group.</summary>
@@ -78,7 +78,7 @@ public sealed class InviteForm
 
     public int ExtraMinutes => ParseMinutes(Extra) ?? 0;
 
-    /// <summary>What there is to say about the file that was read; may be empty.</summary>
+    /// <summary>A warning or error about the uploaded file. May be empty.</summary>
     internal string FileNote { get; private set; } = "";
 
     public bool AreColleagues => Colleagues == "on";
@@ -98,7 +98,7 @@ public sealed class InviteForm
 
     public static bool IsTooLong(InviteeList list) => list.People.Length > Candidates.MaxInvitations;
 
-    /// <summary>Ties a choice to the texts that it was made for.</summary>
+    /// <summary>Hashes the input that a choice applies to, so that edits invalidate the choice.</summary>
     public static string Hash(IEnumerable<string> texts) =>
         Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', texts))), 0, 8);
 
@@ -142,7 +142,7 @@ public sealed class InviteForm
 
     public bool SkipsBadRows(InviteeList list) => Skip == list.BadRowsHash;
 
-    /// <summary>What's wrong with the list, or null.</summary>
+    /// <summary>Returns the list's validation error, or null if it's valid.</summary>
     public string? FindListError(InviteeList list) => list switch
     {
         _ when IsTooLong(list) => TooLongMessage,
@@ -151,7 +151,7 @@ public sealed class InviteForm
         _ => $"Fix or skip the {list.Bad.Length} rows that are marked below your list.",
     };
 
-    /// <summary>What to change before these people can be invited, or null.</summary>
+    /// <summary>Returns the error that prevents sending the invitations, or null if there is none.</summary>
     public string? FindProblem(InviteeList list) => FindListError(list) switch
     {
         _ when ParseMinutes(Extra) is null => InvalidMinutesMessage,

@@ -7,7 +7,7 @@ namespace Interview.Web.Hiring.Inviting;
 
 /// <summary>An uploaded file of invitees, converted to the equivalent pasted text.</summary>
 /// <param name="Sheets">The sheets that have email addresses; empty if the file can't be read.</param>
-/// <param name="Note">Why not, or what to check; may be empty.</param>
+/// <param name="Note">The error or warning message. May be empty.</param>
 internal sealed record InviteeFile(IReadOnlyList<(string Name, string Text)> Sheets, string Note)
 {
     private const int MaxBytes = 1 << 20;

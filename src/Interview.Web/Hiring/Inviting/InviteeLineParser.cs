@@ -80,13 +80,13 @@ internal static partial class InviteeLineParser
     [GeneratedRegex("""[\w+][^\s<>()\[\],;:|"@]*@[^\s<>()\[\],;:|"]*\w""", RegexOptions.NonBacktracking)]
     private static partial Regex EmailRegex();
 
-    // The line of an email, or the mark of a list.
+    // An email header name, or a list marker.
     [GeneratedRegex(
         @"^\s*((?i:to|cc|bcc|from):|[-*•]\s|[0-9]+[.)]\s)",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex LinePrefixRegex();
 
-    // What is left of a link, or of a label, before an address.
+    // A mailto: scheme or a label before an address.
     [GeneratedRegex(@"(?i:mailto|\be-?mail):", RegexOptions.NonBacktracking)]
     private static partial Regex EmailPrefixRegex();
 

@@ -6,7 +6,7 @@ using Interview.Exchange.Tables;
 namespace Interview.Web.Hiring.Inviting;
 
 /// <summary>Names and email addresses, typed in or pasted from a spreadsheet or an email.</summary>
-/// <param name="Rows">What was found, in order.</param>
+/// <param name="Rows">The parsed rows, in order.</param>
 public sealed record InviteeList(ImmutableArray<InviteeRow> Rows)
 {
     private const int MaxNameLength = 200;

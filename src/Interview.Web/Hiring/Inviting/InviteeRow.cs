@@ -7,11 +7,11 @@ namespace Interview.Web.Hiring.Inviting;
 /// <summary>A person in the list, or a line with no recognizable person.</summary>
 /// <param name="Line">The number of the line, from 1.</param>
 /// <param name="Text">The line.</param>
-/// <param name="State">What becomes of it.</param>
+/// <param name="State">How the row will be handled.</param>
 /// <param name="Note">Why it's skipped, or what to fix; else empty.</param>
 public sealed record InviteeRow(int Line, string Text, InviteeRowState State, string Note)
 {
-    /// <summary>Whom it names, or null.</summary>
+    /// <summary>The person in the row, or null if none was recognized.</summary>
     public NewCandidate? Person { get; init; }
 
     /// <summary>The addresses in its email cell. If there are several, the user chooses one.</summary>
@@ -44,7 +44,7 @@ public enum InviteeRowState
     /// <summary>The person is invited.</summary>
     Ready,
 
-    /// <summary>It's left out, and no one is lost.</summary>
+    /// <summary>The row is ignored, which doesn't omit any invitee.</summary>
     Skipped,
 
     /// <summary>No one is invited until it's fixed or skipped.</summary>

@@ -2,7 +2,6 @@ using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Hiring.Inviting;
 
-/// <summary>Lists parsed invitees.</summary>
 public sealed partial class InviteeRows
 {
     private const int MaxTextLength = 90;

@@ -73,7 +73,7 @@ internal sealed record InviteeTable(Table Table, int HeaderIndex, ImmutableArray
         return InviteeRow.ForPerson(row.Number, line, candidate) with { Addresses = unresolved.Addresses };
     }
 
-    /// <summary>Tells rows of a spreadsheet without a header from addresses that were typed or copied.</summary>
+    /// <summary>Determines whether the text is a headerless spreadsheet rather than a list of addresses.</summary>
     private static bool HasColumns(Table table)
     {
         var rows = table.Rows

@@ -6,7 +6,7 @@ namespace Interview.Web.Hiring.Inviting;
 
 /// <summary>The template or question set that's selected for a new assessment.</summary>
 /// <param name="Value">The template's slug, or the set's ID.</param>
-/// <param name="Draft">Its title, and what it asks.</param>
+/// <param name="Draft">The set's title and definition.</param>
 /// <param name="Questions">The questions that a candidate may get.</param>
 public sealed record QuestionSelection(string Value, SetDraft Draft, ImmutableArray<Question> Questions)
 {
@@ -22,6 +22,6 @@ public sealed record QuestionSelection(string Value, SetDraft Draft, ImmutableAr
     /// <summary>The kinds of question that a candidate may get.</summary>
     public IReadOnlyList<string> Kinds { get; init; } = [.. Questions.Select(question => question.Kind)];
 
-    /// <summary>What has to happen before anyone can be invited, or null.</summary>
+    /// <summary>The error that prevents inviting candidates, or null.</summary>
     public string? Error { get; init; }
 }

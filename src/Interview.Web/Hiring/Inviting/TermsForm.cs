@@ -8,7 +8,7 @@ using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Hiring.Inviting;
 
-/// <summary>The terms of an assessment, as a form has them: a property for each field.</summary>
+/// <summary>The raw form fields for an assessment's terms.</summary>
 /// <remarks>Pages bind it with an empty name, so that the names of its fields have no prefix.</remarks>
 public sealed class TermsForm
 {
@@ -50,7 +50,7 @@ public sealed class TermsForm
 
     public string? Reminds { get; init; }
 
-    /// <summary>"on" where <see cref="Letter"/> counts.</summary>
+    /// <summary>"on" if the custom text in <see cref="Letter"/> is used.</summary>
     public string? Edits { get; init; }
 
     public string? Letter { get; init; }
@@ -65,10 +65,9 @@ public sealed class TermsForm
             ? id
             : VisitorLocale.TimeZone?.Id;
 
-    /// <summary>The terms that suit most teams.</summary>
+    /// <summary>Creates the default terms for a new assessment.</summary>
     /// <param name="title">The title of the question set.</param>
     /// <param name="minutes">The time that its sections take.</param>
-    /// <param name="now">The time.</param>
     public static AssessmentTerms CreateDefault(string title, int minutes, DateTimeOffset now) => new()
     {
         Title = title,

@@ -68,7 +68,7 @@ internal static class AuditEntryText
         entry.Reason is { Length: > 0 } reason ? $"Reason: {reason}" : null,
     }.OfType<string>();
 
-    /// <summary>Who did it.</summary>
+    /// <summary>Describes who performed an audit entry's action.</summary>
     public static string DescribeActor(AuditEntry entry) => entry switch
     {
         { By: { } name } => name,

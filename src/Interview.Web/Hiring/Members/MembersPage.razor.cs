@@ -12,7 +12,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Members;
 
-/// <summary>Who belongs to a team, and who may join.</summary>
+/// <summary>The page that manages a team's members, invitations, and join rules.</summary>
 public sealed partial class MembersPage
 {
     private IReadOnlyList<MemberInvitation> _invitations = [];

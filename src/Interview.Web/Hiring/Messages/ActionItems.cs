@@ -66,14 +66,14 @@ internal sealed class ActionItems(
 }
 
 /// <summary>Something that a member needs to do or know.</summary>
-/// <param name="Kind">Which emails tell it; none for what only the team's first page does.</param>
+/// <param name="Kind">The notification category, or none if the item appears only on the team's home page.</param>
 /// <param name="Subject">The assessment, the question set, or the question.</param>
 /// <param name="Text">What to do.</param>
 /// <param name="Title">The title of the subject.</param>
-/// <param name="Address">Where to do it.</param>
+/// <param name="Address">The URL of the page for the action.</param>
 public sealed record ActionItem(News Kind, Guid Subject, string Text, string Title, string Address)
 {
-    /// <summary>What a button says that leads there.</summary>
+    /// <summary>The label of the button that opens the item.</summary>
     public string Button { get; init; } = Kind switch
     {
         News.MarksDue => "Start grading",

@@ -25,7 +25,7 @@ public sealed partial class DecisionsPage
     [SupplyParameterFromQuery(Name = "only")]
     private string? Only { get; set; }
 
-    /// <summary>How many were told a moment ago.</summary>
+    /// <summary>The number of candidates who were just notified.</summary>
     [SupplyParameterFromQuery(Name = "told")]
     private string? Told { get; set; }
 

@@ -14,7 +14,7 @@ internal static class SentDecisionText
         $"Told that {(sent.Decision == Decision.Advance ? "they advance" : "you declined")}, "
         + $"{TimeText.FormatDateTime(sent.At)}";
 
-    /// <summary>Whether the email was sent.</summary>
+    /// <summary>Describes the delivery status of a decision email.</summary>
     public static string? DescribeEmailState(SentDecision sent) =>
         sent.Email == EmailState.NoServer
             ? "Only on their page, without an email"

@@ -9,7 +9,7 @@ using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Hiring.Messages;
 
-/// <summary>The emails of teams that no request sends: news for members, and reminders for candidates.</summary>
+/// <summary>Sends teams' background emails: digests for members, and reminders for candidates.</summary>
 internal sealed class TeamEmails(
     NewsDigests digests,
     CandidateReminders reminders,
@@ -23,10 +23,12 @@ internal sealed class TeamEmails(
     /// <summary>The maximum number of items in one email. The team home page lists them all.</summary>
     private const int MaxItemsPerEmail = 20;
 
-    /// <summary>Whether there is a mail server, and an address for the links.</summary>
+    /// <summary>Whether a mail server and the site's URL are both configured.</summary>
     public bool CanSend => outbox.IsOpen && site.Address is not null;
 
-    /// <summary>Queues what is due. Where no email can be sent, news is dropped, so that it doesn't pile up.</summary>
+    /// <summary>
+    /// Queues the due emails. If email isn't available, discards notifications so that they don't accumulate.
+    /// </summary>
     public async Task SendDue(CancellationToken cancel)
     {
         await digests.SendDue(

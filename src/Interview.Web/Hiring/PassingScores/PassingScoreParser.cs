@@ -8,7 +8,7 @@ internal static class PassingScoreParser
     /// <summary>With three digits after it, a separator could also group thousands.</summary>
     private const int MaxDecimals = 2;
 
-    /// <summary>Empty text is valid, and gives null.</summary>
+    /// <summary>Parses a passing score as points. Empty text is valid and yields null.</summary>
     public static bool TryParse(string? text, double maxPoints, out double? points)
     {
         points = null;

@@ -8,13 +8,18 @@ namespace Interview.Web.Hiring.PassingScores;
 /// <summary>Display text for scores, passing scores, and groups.</summary>
 internal static class ScoreScaleText
 {
-    /// <summary>Whole points, unless the margin of error is small enough for half points to matter.</summary>
+    /// <summary>
+    /// Returns the format for scores: whole points, or one decimal if the margin of error is below 1.
+    /// </summary>
     public static string GetNumberFormat(this ScoreScale scale) => scale.Margin >= 1 ? "0" : "0.#";
 
     public static string FormatPoints(this ScoreScale scale, double points) =>
         Numbers.Format(points, scale.GetNumberFormat());
 
-    /// <summary>A typed passing score is exact, so it isn't rounded like a score. Null if there is none.</summary>
+    /// <summary>
+    /// Formats the passing score, or returns null if there is none. A manually entered value is exact, so it isn't
+    /// rounded like a score.
+    /// </summary>
     public static string? FormatPassingScore(this ScoreScale scale) => scale switch
     {
         { Line: { } points, IsTyped: true } => Numbers.Format(points, "0.##"),
@@ -62,14 +67,14 @@ internal static class ScoreScaleText
         _ => null,
     };
 
-    /// <summary>For example, <c>16 answers in 7 s</c>.</summary>
+    /// <summary>Describes how fast a candidate answered, such as <c>16 answers in 7 s</c>.</summary>
     public static string DescribePace(RankedCandidate candidate) =>
         $"{PluralText.Format(candidate.Answers, "answer", "answers")} in "
         + (candidate.Took.TotalMinutes < 2
             ? TimeText.FormatDuration(candidate.Took)
             : $"{(int)candidate.Took.TotalMinutes} min");
 
-    /// <summary>For example, <c>12, 13, and 14</c>. There are always at least three.</summary>
+    /// <summary>Lists the estimated passing scores, such as <c>12, 13, and 14</c>. There are at least three.</summary>
     public static string FormatPassingScores(ScoreScale scale) =>
         $"{string.Join(", ", scale.Lines.SkipLast(1).Select(scale.FormatPoints))}, "
         + $"and {scale.FormatPoints(scale.Lines[^1])}";

@@ -7,7 +7,7 @@ using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Hiring.Records;
 
-/// <summary>Tells the owners of a team that names and answers are deleted soon.</summary>
+/// <summary>Warns team owners by email that candidates' names and answers will soon be deleted.</summary>
 internal sealed partial class DeletionEmails(
     DeletionWarnings warnings, EmailOutbox outbox, SiteUrl site, TimeProvider time, ILogger<DeletionEmails> log)
     : PeriodicService(TimeSpan.FromHours(1), time)

@@ -6,7 +6,7 @@ using Interview.Web.Hiring.Reports;
 
 namespace Interview.Web.Hiring.Records;
 
-/// <summary>Records as tables for other programs.</summary>
+/// <summary>Converts a team's records to tables for export.</summary>
 internal static class RecordTables
 {
     public static ExportTable BuildAuditTable(IEnumerable<AuditEntry> entries, Organization team) => ExportTable.Of(
@@ -25,7 +25,10 @@ internal static class RecordTables
         ("reason", "Reason", entry => entry.Reason),
         ("affected", "People affected", entry => entry.Affected));
 
-    /// <summary>A cell is empty if the candidate didn't get the question or the answer isn't graded yet.</summary>
+    /// <summary>
+    /// Builds the table of points per candidate and question. A cell is empty if the question wasn't asked or isn't
+    /// graded yet.
+    /// </summary>
     public static ExportTable BuildPointsTable(PointTable table) => ExportTable.Of<PointRow>(
         "table",
         "Candidates by questions",

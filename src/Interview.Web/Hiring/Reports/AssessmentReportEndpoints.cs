@@ -36,7 +36,7 @@ internal static class AssessmentReportEndpoints
         return isDone.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/candidates/{candidate}/report");
     }
 
-    /// <summary>Takes the form of earlier releases; today, <see cref="DecisionCard"/> takes its own.</summary>
+    /// <summary>Handles the form from earlier releases. <see cref="DecisionCard"/> now handles its own posts.</summary>
     private static async Task<IResult> Decide(
         Guid organization,
         Guid assessment,

@@ -11,13 +11,13 @@ public abstract class AssessmentResultsPageBase : TeamPage
     [Parameter]
     public Guid AssessmentId { get; set; }
 
-    /// <summary>The assessment; null where the team has no such one.</summary>
+    /// <summary>The assessment, or null if the team has no such assessment.</summary>
     protected Assessment? Assessment { get; private set; }
 
-    /// <summary>The address of the assessment's first page; those of its other pages begin with it.</summary>
+    /// <summary>The assessment's base URL.</summary>
     protected string Address => $"{Start}/assessments/{AssessmentId}";
 
-    /// <summary>What the team learns from the answers.</summary>
+    /// <summary>The service that computes assessment results and statistics.</summary>
     [Inject]
     protected AssessmentReports Reports { get; set; } = null!;
 

@@ -10,7 +10,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Reports;
 
-/// <summary>How a candidate did, and what the team makes of it.</summary>
+/// <summary>The page that shows a candidate's results and the team's evaluations.</summary>
 public sealed partial class CandidatePage
 {
     private const int MinQuestionsPerRow = 2;
@@ -70,7 +70,7 @@ public sealed partial class CandidatePage
     /// <inheritdoc/>
     protected override async Task LoadResults()
     {
-        // The team's other assessments have candidates, too.
+        // Verify that the candidate belongs to this assessment, not just to the team.
         _time = (await Results.Find(User, Id, AssessmentId, CandidateId))?.Time;
         if (_time is not null)
         {

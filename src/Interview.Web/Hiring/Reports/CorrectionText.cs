@@ -6,7 +6,7 @@ namespace Interview.Web.Hiring.Reports;
 /// <summary>Describes what a correction would do.</summary>
 internal static class CorrectionText
 {
-    /// <summary>For example, <c>11 scores rise by 1 point.</c></summary>
+    /// <summary>Describes a correction's effect, such as <c>11 scores rise by 1 point.</c></summary>
     public static string DescribeScoreChanges(CorrectionPreview preview)
     {
         var steps = preview.Changes.Where(change => change.ChangesScore)

@@ -2,19 +2,17 @@ using System.Collections.Immutable;
 
 namespace Interview.Web.Hiring.Reports;
 
-/// <summary>A table for other programs.</summary>
-/// <param name="Name">Its name in an address and in JSON.</param>
-/// <param name="Title">Its name for people.</param>
-/// <param name="Columns">The columns.</param>
+/// <summary>A table that can be exported as CSV, Excel, or JSON.</summary>
+/// <param name="Name">The name used in URLs and JSON.</param>
+/// <param name="Title">The display name.</param>
 /// <param name="Rows">A cell for each column: a text, a number, or null.</param>
 internal sealed record ExportTable(
     string Name, string Title, ImmutableArray<ExportColumn> Columns, ImmutableArray<ImmutableArray<object?>> Rows)
 {
-    /// <summary>Makes a table of things of the same kind.</summary>
-    /// <param name="name">Its name in an address and in JSON.</param>
-    /// <param name="title">Its name for people.</param>
-    /// <param name="things">A row each.</param>
-    /// <param name="columns">The names of each column, and what stands in it.</param>
+    /// <summary>Creates a table with one row per item.</summary>
+    /// <param name="name">The name used in URLs and JSON.</param>
+    /// <param name="title">The display name.</param>
+    /// <param name="columns">Each column's JSON name, title, and value selector.</param>
     public static ExportTable Of<T>(
         string name,
         string title,
@@ -27,7 +25,7 @@ internal sealed record ExportTable(
             [.. things.Select(thing => columns.Select(column => column.Cell(thing)).ToImmutableArray())]);
 }
 
-/// <summary>A column.</summary>
+/// <summary>A column of an exported table.</summary>
 /// <param name="Name">Its name in JSON.</param>
-/// <param name="Title">Its name for people.</param>
+/// <param name="Title">The display name.</param>
 internal sealed record ExportColumn(string Name, string Title);

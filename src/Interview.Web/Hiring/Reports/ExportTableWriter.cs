@@ -12,7 +12,7 @@ internal static class ExportTableWriter
 {
     private static readonly CsvWriterOptions Csv = new()
     {
-        // Spreadsheets recognize UTF-8 by its mark.
+        // Spreadsheets detect UTF-8 by its byte order mark.
         WriteByteOrderMark = true,
         Injection = CsvInjection.Escape,
     };
@@ -23,7 +23,7 @@ internal static class ExportTableWriter
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, // for a file, not for a page
     };
 
-    /// <summary>Comma-separated values.</summary>
+    /// <summary>Serializes a table as CSV.</summary>
     public static byte[] ToCsv(ExportTable table)
     {
         using var stream = new MemoryStream();
@@ -43,7 +43,7 @@ internal static class ExportTableWriter
         return stream.ToArray();
     }
 
-    /// <summary>An Excel workbook with a sheet for each table.</summary>
+    /// <summary>Creates an Excel workbook with one sheet per table.</summary>
     public static byte[] ToWorkbook(ImmutableArray<ExportTable> tables)
     {
         const int Width = 18;
@@ -69,7 +69,7 @@ internal static class ExportTableWriter
         return stream.ToArray();
     }
 
-    /// <summary>An object with an array for each table.</summary>
+    /// <summary>Serializes the tables as a JSON object with one array per table.</summary>
     public static byte[] ToJson(ImmutableArray<ExportTable> tables) => JsonSerializer.SerializeToUtf8Bytes(
         tables.ToDictionary(
             table => table.Name,

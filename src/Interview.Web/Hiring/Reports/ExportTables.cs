@@ -31,7 +31,7 @@ internal sealed class ExportTables(
         ];
     }
 
-    /// <summary>A row for each stage.</summary>
+    /// <summary>Builds the interviews table, with one row per stage.</summary>
     private static ExportTable BuildInterviewsTable(ImmutableArray<InterviewResult> results) => ExportTable.Of(
         "interviews",
         "Interviews",

@@ -8,18 +8,18 @@ using Interview.Questions.Mocks;
 
 namespace Interview.Web.Hiring.Reports;
 
-/// <summary>How a candidate did in an interview that is over.</summary>
-/// <param name="Candidate">The candidate, as the reader may see them.</param>
-/// <param name="Title">What was to be designed or explained.</param>
+/// <summary>A candidate's result in a finished interview.</summary>
+/// <param name="Candidate">The candidate, with only the details that the viewer may see.</param>
+/// <param name="Title">The title of the interview's task.</param>
 /// <param name="At">When it began.</param>
-/// <param name="Stages">The name of each stage, with its marked points.</param>
+/// <param name="Stages">Each stage's name and graded points.</param>
 public sealed record InterviewResult(
     RankedCandidate Candidate, string Title, DateTimeOffset At, ImmutableArray<(string Name, Tally Marked)> Stages)
 {
     /// <summary>Lists the results in ranking order.</summary>
     /// <param name="bank">The bank with the mock interviews.</param>
     /// <param name="ranking">The candidates.</param>
-    /// <param name="interviews">Their interviews, as the reader may see them.</param>
+    /// <param name="interviews">The candidates' interviews that the viewer may see.</param>
     public static ImmutableArray<InterviewResult> List(
         QuestionBank bank, IEnumerable<RankedCandidate> ranking, IEnumerable<CandidateInterview> interviews)
     {

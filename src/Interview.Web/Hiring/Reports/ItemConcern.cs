@@ -3,7 +3,7 @@ using Interview.Web.Library.Questions;
 
 namespace Interview.Web.Hiring.Reports;
 
-/// <summary>Why a question of an assessment needs another look.</summary>
+/// <summary>Explains why an assessment question needs review.</summary>
 internal static class ItemConcern
 {
     /// <summary>The reason as a sentence, or null if nothing stands out or too few candidates have answered.</summary>

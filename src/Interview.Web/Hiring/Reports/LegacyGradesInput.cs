@@ -7,15 +7,15 @@ namespace Interview.Web.Hiring.Reports;
 /// <summary>All of a candidate's grades, as posted by the form from earlier releases.</summary>
 internal sealed class LegacyGradesInput
 {
-    /// <summary>Is <c>on</c> where the member has only read the answers.</summary>
+    /// <summary><c>on</c> if the member only read the answers without grading them.</summary>
     [FromForm]
     public string? Reads { get; init; }
 
-    /// <summary>The places of the answers that are marked.</summary>
+    /// <summary>The indexes of the graded answers.</summary>
     [FromForm(Name = "place")]
     public required FormValue[] Places { get; init; }
 
-    /// <summary>The points found in an answer are in a field named after its place, which can't be bound.</summary>
+    /// <summary>The raw form. Rubric fields are named after their answer's index, so they can't be bound.</summary>
     public required IFormCollection Form { get; init; }
 
     /// <summary>The grades. Empty if the member is only reading, and null if the input is invalid.</summary>

@@ -19,11 +19,11 @@ public sealed partial class OpenerCards
     [Parameter, EditorRequired]
     public required Guid CandidateId { get; set; }
 
-    /// <summary>The address of the candidate's report.</summary>
+    /// <summary>The URL of the candidate's report.</summary>
     [Parameter, EditorRequired]
     public required string Address { get; set; }
 
-    /// <summary>Whether the reader can hold interviews.</summary>
+    /// <summary>Whether the current user can conduct interviews.</summary>
     [Parameter]
     public bool CanChoose { get; set; }
 

@@ -13,12 +13,14 @@ using Interview.Questions.Kinds.Schedule;
 
 namespace Interview.Web.Hiring.Reports;
 
-/// <summary>What to ask about a candidate's answer: a small change, which those who found it can handle.</summary>
+/// <summary>
+/// An interview follow-up on a candidate's answer: a small variation that they can handle if the answer was their own.
+/// </summary>
 /// <param name="Item">The answer.</param>
 /// <param name="Kind">What kind of answer it is, such as <c>a drill</c>.</param>
 /// <param name="How">How to ask, such as <c>Ask, with new numbers</c>.</param>
 /// <param name="Words">What the interviewer says. It gives away no answer.</param>
-/// <param name="ListenFor">What a good reply has.</param>
+/// <param name="ListenFor">The elements of a good reply.</param>
 internal sealed partial record OpenerScript(
     PaperItem Item, string Kind, string How, string Words, ImmutableArray<RichText> ListenFor)
 {
@@ -26,15 +28,15 @@ internal sealed partial record OpenerScript(
     private const int MaxQuoteLength = 240;
     private const int MaxSentences = 100;
 
-    /// <summary>The answer as HTML; a run opens beside the page, which may be a room.</summary>
+    /// <summary>The answer as HTML. Links open in a new tab, because the page may be a live interview room.</summary>
     public string Answer => Response is { } response
         ? Item.Question.Describe(response).Html.Replace("<a ", "<a target=\"_blank\" ", StringComparison.Ordinal)
         : "It doesn't fit the corrected question.";
 
-    /// <summary>The answer, where it fits the question as it is now.</summary>
+    /// <summary>The response, or null if it isn't valid for the current version of the question.</summary>
     public string? Response => FindResponse(Item);
 
-    /// <summary>The same for the same answer, on the report and in the room.</summary>
+    /// <summary>Creates the follow-up for an answer. It's deterministic, so the report and the room agree.</summary>
     public static OpenerScript Of(PaperItem item, QuestionBank bank) => item.Question switch
     {
         OpenQuestion open => CreateForWrittenAnswer(item, open, bank),

@@ -13,7 +13,7 @@ namespace Interview.Web.Hiring.Reports;
 /// <param name="Count">How many pages there are.</param>
 internal sealed record PagedRanking(ImmutableArray<RankingRow> Rows, int Number, int Count)
 {
-    /// <summary>The page that an address asks for; one after the end gives the last.</summary>
+    /// <summary>Returns the requested page, or the last page if the number is too high.</summary>
     public static PagedRanking Of(ImmutableArray<RankingRow> rows, string? page)
     {
         var count = Pager.CountPages(rows.Length, Candidates.PageSize);

@@ -10,7 +10,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Reports;
 
-/// <summary>What the answers say about the questions of an assessment.</summary>
+/// <summary>The page that shows item statistics for an assessment's questions.</summary>
 public sealed partial class QuestionStatisticsPage
 {
     private AssessmentStatistics? _statistics;

@@ -4,13 +4,13 @@ using Microsoft.AspNetCore.WebUtilities;
 
 namespace Interview.Web.Hiring.Reports;
 
-/// <summary>Which candidates to list in which order, as it stands in the address.</summary>
-/// <param name="Path">The page.</param>
-/// <param name="View">Which ones.</param>
-/// <param name="Order">In which order.</param>
+/// <summary>The ranking's filter and sort order, as encoded in the URL.</summary>
+/// <param name="Path">The page's path.</param>
+/// <param name="View">The filter.</param>
+/// <param name="Order">The sort order.</param>
 public sealed record RankingQuery(string Path, RankingView View, RankingOrder Order)
 {
-    /// <summary>The address of the list.</summary>
+    /// <summary>The URL that applies this filter and sort order.</summary>
     public string Address => QueryHelpers.AddQueryString(Path, new Dictionary<string, string?>(StringComparer.Ordinal)
     {
         ["show"] = View == RankingView.All ? null : FormatEnum(View),
@@ -25,7 +25,7 @@ public sealed record RankingQuery(string Path, RankingView View, RankingOrder Or
     public static bool IsInView(RankingView view, RankingRow row) => view == RankingView.All || row.Next.View == view;
 
     /// <summary>Filters and sorts the rows.</summary>
-    /// <param name="rows">All of them, the best first.</param>
+    /// <param name="rows">All rows, highest score first.</param>
     public ImmutableArray<RankingRow> Apply(IEnumerable<RankingRow> rows)
     {
         var listed = rows.Where(row => IsInView(View, row));
@@ -48,33 +48,32 @@ public sealed record RankingQuery(string Path, RankingView View, RankingOrder Or
 /// <summary>Which candidates to list.</summary>
 public enum RankingView
 {
-    /// <summary>Everybody whose attempt is over.</summary>
+    /// <summary>All candidates who have finished.</summary>
     All,
 
-    /// <summary>Those whose answers need marks.</summary>
+    /// <summary>Candidates with answers that need grading.</summary>
     Review,
 
-    /// <summary>Those about whom the team can decide.</summary>
+    /// <summary>Candidates awaiting a decision.</summary>
     Decide,
 
-    /// <summary>Those about whom it has decided.</summary>
+    /// <summary>Candidates with a decision.</summary>
     Decided,
 }
 
-/// <summary>In which order to list candidates.</summary>
+/// <summary>The sort order of a ranking.</summary>
 public enum RankingOrder
 {
-    /// <summary>The best first.</summary>
+    /// <summary>Highest score first.</summary>
     Score,
 
     /// <summary>By name, or by number where there is none.</summary>
     Name,
 
-    /// <summary>By what is next.</summary>
+    /// <summary>By next step.</summary>
     Next,
 }
 
 /// <summary>A candidate in the list.</summary>
-/// <param name="Candidate">The candidate.</param>
-/// <param name="Next">What is next.</param>
+/// <param name="Next">The team's next step for the candidate.</param>
 public sealed record RankingRow(RankedCandidate Candidate, CandidateNextStep Next);

@@ -12,7 +12,7 @@ internal static class ReplacementQuestions
     /// then the same kind and level, a nonpublic answer, and the fewest candidates. Returns null if there is none.
     /// </summary>
     /// <param name="worn">The question to replace.</param>
-    /// <param name="others">What the team can ask, and its set doesn't have.</param>
+    /// <param name="others">The questions available to the team that aren't already in the set.</param>
     /// <param name="seen">How well known each question is.</param>
     public static Question? Find(
         Question worn, IEnumerable<Question> others, IReadOnlyDictionary<string, Exposure> seen) =>

@@ -4,7 +4,7 @@ using Interview.Questions;
 
 namespace Interview.Web.Hiring.Reports;
 
-/// <summary>Topics and candidates as reports name them.</summary>
+/// <summary>Display names for topics and candidates in reports.</summary>
 internal static class ReportNames
 {
     /// <summary>The short title of a module, by its slug.</summary>

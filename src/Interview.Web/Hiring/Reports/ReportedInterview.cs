@@ -4,10 +4,10 @@ using Interview.Mocks.Reports;
 namespace Interview.Web.Hiring.Reports;
 
 /// <summary>An interview in a candidate's report.</summary>
-/// <param name="Held">Who held it, and what they wrote about it.</param>
-/// <param name="Report">How it went; null where the bank has the interview no more.</param>
+/// <param name="Held">The interview, with its interviewer and their notes.</param>
+/// <param name="Report">The report, or null if the mock interview is no longer in the bank.</param>
 public sealed record ReportedInterview(CandidateInterview Held, InterviewReport? Report)
 {
-    /// <summary>What was to be designed or explained.</summary>
+    /// <summary>The title of the interview's task.</summary>
     public string Title => Report?.Mock.Title ?? Held.Session.Mock;
 }

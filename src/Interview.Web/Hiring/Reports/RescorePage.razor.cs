@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Reports;
 
-/// <summary>Shows whose score a correction changes, or undoing one, and asks before it does.</summary>
+/// <summary>Previews the score changes from applying or undoing a correction, and asks for confirmation.</summary>
 public sealed partial class RescorePage
 {
     private CorrectionPreview? _preview;
@@ -14,19 +14,19 @@ public sealed partial class RescorePage
     [SupplyParameterFromQuery]
     public string? Text { get; set; }
 
-    /// <summary>The hash of the text that is to mark their answers.</summary>
+    /// <summary>The hash of the question version to grade the answers against.</summary>
     [SupplyParameterFromQuery]
     public string? By { get; set; }
 
-    /// <summary>What the team said about each reworded part.</summary>
+    /// <summary>The team's mapping from old parts to reworded parts.</summary>
     [SupplyParameterFromQuery]
     public string[]? Same { get; set; }
 
-    /// <summary>The places of the options that are to count as correct.</summary>
+    /// <summary>The indexes of the options to accept as correct.</summary>
     [SupplyParameterFromQuery]
     public string[]? Key { get; set; }
 
-    /// <summary>Is <c>out</c> where the question is to count no more.</summary>
+    /// <summary><c>out</c> to exclude the question from scoring.</summary>
     [SupplyParameterFromQuery]
     public string? Leave { get; set; }
 

@@ -5,8 +5,8 @@ namespace Interview.Web.Hiring.Reports;
 
 /// <summary>An issue that a team should resolve before making decisions based on scores.</summary>
 /// <param name="Title">What to do.</param>
-/// <param name="Reason">Why.</param>
-/// <param name="Page">Where, after the address of the assessment.</param>
+/// <param name="Reason">Why the issue matters.</param>
+/// <param name="Page">The path of the page that resolves it, relative to the assessment's URL.</param>
 public sealed record ScoringIssue(string Title, string Reason, string Page)
 {
     /// <summary>Above this count, questions are combined into one issue.</summary>

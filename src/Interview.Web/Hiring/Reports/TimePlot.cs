@@ -6,7 +6,7 @@ using MudBlazor;
 
 namespace Interview.Web.Hiring.Reports;
 
-/// <summary>Where the time of an attempt went.</summary>
+/// <summary>Plots the time that a candidate spent on each question.</summary>
 internal static class TimePlot
 {
     /// <summary>Up to this duration, the axis uses seconds, because no one says "0.2 minutes".</summary>

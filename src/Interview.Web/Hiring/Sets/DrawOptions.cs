@@ -6,7 +6,7 @@ using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Hiring.Sets;
 
-/// <summary>What a random draw can be narrowed down to.</summary>
+/// <summary>The filter options for a random draw of questions.</summary>
 internal static class DrawOptions
 {
     public static ImmutableArray<SelectOption> Levels { get; } =

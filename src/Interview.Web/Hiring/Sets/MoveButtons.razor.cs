@@ -2,34 +2,36 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Sets;
 
-/// <summary>The focus follows what was moved, or goes to the neighbor of what was removed.</summary>
+/// <summary>
+/// Buttons that move or remove a list item. Focus follows a moved item, or goes to a removed item's neighbor.
+/// </summary>
 public sealed partial class MoveButtons
 {
     private ElementReference _up;
     private ElementReference _down;
     private ElementReference _remove;
 
-    /// <summary>The name of the thing.</summary>
+    /// <summary>The item's display name.</summary>
     [Parameter, EditorRequired]
     public required string What { get; set; }
 
-    /// <summary>Its place in the list, from 0.</summary>
+    /// <summary>The item's zero-based index.</summary>
     [Parameter, EditorRequired]
     public required int Place { get; set; }
 
-    /// <summary>How many things the list has.</summary>
+    /// <summary>The number of items in the list.</summary>
     [Parameter, EditorRequired]
     public required int Count { get; set; }
 
-    /// <summary>The same for all rows of the list.</summary>
+    /// <summary>The focus state shared by all rows of the list.</summary>
     [Parameter, EditorRequired]
     public required RowFocusState Followed { get; set; }
 
-    /// <summary>What shall move, and how far down.</summary>
+    /// <summary>Raised with the index of the item to move and its offset, where positive is down.</summary>
     [Parameter]
     public EventCallback<(int Place, int Step)> Moved { get; set; }
 
-    /// <summary>It shall go.</summary>
+    /// <summary>Raised when the user removes the item.</summary>
     [Parameter]
     public EventCallback Removed { get; set; }
 
@@ -46,7 +48,7 @@ public sealed partial class MoveButtons
 
     private Task Move(int step)
     {
-        // A key that was pressed before the focus arrived still means what was moved.
+        // A key pressed before focus catches up still applies to the moved item.
         var from = Followed.Place ?? Place;
         if (from + step < 0 || from + step >= Count)
         {

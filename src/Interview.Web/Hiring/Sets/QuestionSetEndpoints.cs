@@ -15,7 +15,7 @@ internal static class QuestionSetEndpoints
         team.MapPost("/sets/reviews", SetReviewPolicy);
     }
 
-    /// <summary>Takes the form of earlier releases; today, <see cref="NewSetForm"/> takes its own.</summary>
+    /// <summary>Handles the form from earlier releases. <see cref="NewSetForm"/> now handles its own posts.</summary>
     private static async Task<IResult> Create(
         Guid organization, [FromForm] string? title, QuestionSets sets, HttpContext context)
     {

@@ -3,7 +3,7 @@ namespace Interview.Web.Hiring.Sets;
 /// <summary>Tracks where focus should go after a list is reordered. Shared by the list's rows.</summary>
 public sealed class RowFocusState
 {
-    /// <summary>The place of the row, from 0; null once the focus is there.</summary>
+    /// <summary>The zero-based index of the row to focus, or null once it has focus.</summary>
     internal int? Place { get; set; }
 
     /// <summary>Which button: 1 moves down, -1 moves up, and 0 removes.</summary>

@@ -5,17 +5,17 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Sets;
 
-/// <summary>Says what becomes of a section; the editor around it keeps it.</summary>
+/// <summary>Edits one section and reports changes to the parent editor, which saves them.</summary>
 public sealed partial class SectionEditor
 {
     private readonly RowFocusState _followed = new();
     private ElementReference _add;
 
-    /// <summary>The section as it is.</summary>
+    /// <summary>The section being edited.</summary>
     [Parameter, EditorRequired]
     public required SetSection Section { get; set; }
 
-    /// <summary>Its place in the set, from 0.</summary>
+    /// <summary>The section's zero-based index in the set.</summary>
     [Parameter, EditorRequired]
     public required int Place { get; set; }
 
@@ -23,7 +23,7 @@ public sealed partial class SectionEditor
     [Parameter, EditorRequired]
     public required int Sections { get; set; }
 
-    /// <summary>Names what it asks.</summary>
+    /// <summary>Supplies the labels for the section's parts.</summary>
     [Parameter, EditorRequired]
     public required SetPartLabels Words { get; set; }
 
@@ -31,27 +31,27 @@ public sealed partial class SectionEditor
     [Parameter, EditorRequired]
     public required ImmutableArray<Question> Own { get; set; }
 
-    /// <summary>The faults of the whole set.</summary>
+    /// <summary>The validation errors for the whole set.</summary>
     [Parameter, EditorRequired]
     public required ImmutableArray<SetFault> Faults { get; set; }
 
-    /// <summary>Whether the set has a question already, by its id.</summary>
+    /// <summary>Tests whether a question ID is already in the set.</summary>
     [Parameter, EditorRequired]
     public required Func<string, bool> IsTaken { get; set; }
 
-    /// <summary>The section as it shall be.</summary>
+    /// <summary>Raised with the updated section.</summary>
     [Parameter]
     public EventCallback<SetSection> Changed { get; set; }
 
-    /// <summary>Where the focus has to go among the sections.</summary>
+    /// <summary>The focus state shared by all sections.</summary>
     [Parameter, EditorRequired]
     public required RowFocusState Followed { get; set; }
 
-    /// <summary>Which section shall move, and how far down.</summary>
+    /// <summary>Raised with the index of the section to move and its offset, where positive is down.</summary>
     [Parameter]
     public EventCallback<(int Place, int Step)> Moved { get; set; }
 
-    /// <summary>It shall go.</summary>
+    /// <summary>Raised when the user removes the section.</summary>
     [Parameter]
     public EventCallback Removed { get; set; }
 

@@ -3,8 +3,8 @@ using Interview.Data.Teams.Sets;
 namespace Interview.Web.Hiring.Sets;
 
 /// <summary>One user's edits to a question set, saved in order and merged with other users' edits.</summary>
-/// <param name="shown">The set as the editor begins with it.</param>
-/// <param name="save">Saves a changed set, given the one that it began as.</param>
+/// <param name="shown">The initial draft.</param>
+/// <param name="save">Saves a changed draft, given the version that it was based on.</param>
 internal sealed class SetEditSession(SetDraft shown, Func<SetDraft, SetDraft, Task<SetSaving?>> save)
 {
     private SetDraft _basis = shown;
@@ -12,22 +12,22 @@ internal sealed class SetEditSession(SetDraft shown, Func<SetDraft, SetDraft, Ta
     /// <summary>The set as the editor shows it.</summary>
     public SetDraft Draft { get; private set; } = shown;
 
-    /// <summary>The set with a change that would have replaced someone else's, or null.</summary>
+    /// <summary>The draft that was rejected because it conflicts with another user's edit, or null.</summary>
     public SetDraft? Refused { get; private set; }
 
-    /// <summary>Whether a save has brought changes of someone else.</summary>
+    /// <summary>Whether a save has merged in another user's changes.</summary>
     public bool IsMerged { get; private set; }
 
     /// <summary>Why the draft isn't saved, or null.</summary>
     public string? Problem { get; private set; }
 
-    /// <summary>How many changes have been dealt with.</summary>
+    /// <summary>The number of changes that have been processed.</summary>
     public int Saves { get; private set; }
 
-    /// <summary>Ends when all changes so far have been dealt with.</summary>
+    /// <summary>A task that completes when all changes so far have been processed.</summary>
     public Task Saving { get; private set; } = Task.CompletedTask;
 
-    /// <summary>Shows a change immediately, and saves it in its turn.</summary>
+    /// <summary>Applies a change immediately, and saves it after any pending saves.</summary>
     public Task Change(SetDraft changed)
     {
         Draft = changed;
@@ -53,7 +53,7 @@ internal sealed class SetEditSession(SetDraft shown, Func<SetDraft, SetDraft, Ta
 
     private void ApplySaveResult(SetDraft sent, SetDraft now, SetDraft? refused)
     {
-        // A title is stored without the spaces around it, but the next word may be about to follow.
+        // Titles are stored trimmed. Keep the spaces here, because the user may still be typing.
         var theirs = now.Title == sent.Title.Trim() ? now with { Title = sent.Title } : now;
         IsMerged |= !SetMerge.AreEqual(theirs, sent);
         (Refused, _basis) = (refused, now);

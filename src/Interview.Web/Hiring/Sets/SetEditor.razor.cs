@@ -79,7 +79,7 @@ public sealed partial class SetEditor
 
     private SetDefinition Draft => _editing.Draft.Definition;
 
-    /// <summary>A new version of the same draws takes the questions that were added since.</summary>
+    /// <summary>Whether the set has random draws, which pick up new questions when it's republished.</summary>
     private bool HasDraws => Draft.Sections.Any(section => section.Parts.Any(part => part is DrawnPart));
 
     private bool NeedsApproval => RequiresApproval && !_isPublished;

@@ -8,7 +8,7 @@ using Interview.Questions;
 namespace Interview.Web.Hiring.Sets;
 
 /// <summary>Display text for the parts of a question set.</summary>
-/// <param name="bank">Knows the topics, and the questions that everyone can see.</param>
+/// <param name="bank">Supplies the topics and the built-in questions.</param>
 /// <param name="items">The team's own questions.</param>
 public sealed class SetPartLabels(QuestionBank bank, IEnumerable<TeamItem> items)
 {

@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Sets;
 
-/// <summary>The draft of a question set on its way to a second person's approval.</summary>
+/// <summary>The form for reviewing and approving a question set's draft.</summary>
 public sealed partial class SetReviewForm
 {
     private SetReview? _review;
@@ -22,7 +22,7 @@ public sealed partial class SetReviewForm
     [Parameter, EditorRequired]
     public required Guid Set { get; set; }
 
-    /// <summary>What the reader may do.</summary>
+    /// <summary>The current user's role in the team.</summary>
     [Parameter, EditorRequired]
     public required TeamRole Role { get; set; }
 

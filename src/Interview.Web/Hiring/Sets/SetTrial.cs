@@ -7,13 +7,13 @@ namespace Interview.Web.Hiring.Sets;
 /// <summary>Lets a member take a question set as a candidate would, before it is published.</summary>
 internal sealed class SetTrial(QuestionSets sets, QuizSessions sessions)
 {
-    /// <summary>Begins the name of these sessions, which stands in the place of a quiz's slug.</summary>
+    /// <summary>The prefix of a trial session's name, which is used instead of a quiz slug.</summary>
     public const string Slug = TrialRuns.Slug;
 
-    /// <summary>The address behind the name of a session: it leads back to the set.</summary>
+    /// <summary>The route for a trial session's name, which redirects to the set.</summary>
     public const string Route = $"/quiz/{Slug}-{{team:guid}}-{{set:guid}}";
 
-    /// <summary>Starts a session with the draft of a set; its address, or null where the draft has faults.</summary>
+    /// <summary>Starts a trial of a set's draft. Returns its URL, or null if the draft has errors.</summary>
     public async Task<string?> Start(Guid user, Guid team, Guid set)
     {
         if (await sets.Find(user, team, set) is not { } found

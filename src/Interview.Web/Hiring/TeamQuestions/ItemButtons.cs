@@ -4,12 +4,12 @@ using Interview.Data.Teams.Items;
 
 namespace Interview.Web.Hiring.TeamQuestions;
 
-/// <summary>Which steps a member finds buttons for.</summary>
+/// <summary>Determines which workflow actions a member can take on a question.</summary>
 internal static class ItemButtons
 {
     /// <summary>The available steps, most likely first. Authors can't approve their own text.</summary>
-    /// <param name="item">The question, with what happened to it.</param>
-    /// <param name="role">What the member is.</param>
+    /// <param name="item">The question and its history.</param>
+    /// <param name="role">The member's role.</param>
     /// <param name="email">The member's address.</param>
     public static ImmutableArray<ItemStep> ListSteps(TeamItem item, TeamRole role, string? email) =>
         !role.Allows(TeamRight.Review) ? [] : item.State switch

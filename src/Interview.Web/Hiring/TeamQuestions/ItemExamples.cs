@@ -5,7 +5,7 @@ using Interview.Web.Library.Questions;
 
 namespace Interview.Web.Hiring.TeamQuestions;
 
-/// <summary>Questions to write one's own over: the shortest of each kind that the bank has.</summary>
+/// <summary>Starter questions for the editor: the bank's shortest question of each kind.</summary>
 internal static class ItemExamples
 {
     /// <summary>The examples and what each demonstrates.</summary>

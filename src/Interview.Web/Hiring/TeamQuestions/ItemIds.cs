@@ -3,7 +3,7 @@ using Interview.Data.Teams.Items;
 
 namespace Interview.Web.Hiring.TeamQuestions;
 
-/// <summary>The ids of a team's questions in the addresses of its pages.</summary>
+/// <summary>Converts between team question IDs and URL slugs.</summary>
 internal static class ItemIds
 {
     private const string Prefix = OwnQuestions.Module + "/";

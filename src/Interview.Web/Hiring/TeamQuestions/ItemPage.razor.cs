@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.TeamQuestions;
 
-/// <summary>A question of a team on its way from a draft to a question set.</summary>
+/// <summary>The page for viewing, editing, reviewing, and publishing a team's question.</summary>
 public sealed partial class ItemPage
 {
     private TeamItem? _item;

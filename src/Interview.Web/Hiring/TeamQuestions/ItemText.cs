@@ -1,6 +1,6 @@
 namespace Interview.Web.Hiring.TeamQuestions;
 
-/// <summary>The text of a question as its authors see it: without its id, which nobody chooses.</summary>
+/// <summary>Converts between a question's stored text and the editor's text, which omits the generated ID.</summary>
 internal static class ItemText
 {
     /// <summary>The maximum text length, in characters.</summary>
@@ -36,7 +36,7 @@ internal static class ItemText
 
         """;
 
-    /// <summary>The text as the bank would have it.</summary>
+    /// <summary>Inserts the ID into a question's front matter.</summary>
     public static string WithId(string id, string text)
     {
         var lines = text.ReplaceLineEndings("\n").TrimStart();

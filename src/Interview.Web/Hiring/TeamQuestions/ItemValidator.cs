@@ -10,7 +10,7 @@ namespace Interview.Web.Hiring.TeamQuestions;
 /// <summary>Parses a question's text as the bank would and verifies its claims.</summary>
 internal sealed class ItemValidator(OwnQuestions own, QuestionBank bank)
 {
-    // Facts are the same for every seed; a run needs one all the same.
+    // A run requires a seed, although its facts don't depend on it.
     private const ulong Seed = 0;
 
     /// <summary>Validates the text as authors see it. Can take seconds if it has a drill or variants.</summary>
@@ -34,7 +34,7 @@ internal sealed class ItemValidator(OwnQuestions own, QuestionBank bank)
         }
     }
 
-    /// <summary>Authors don't see the ID line.</summary>
+    /// <summary>Formats an error, adjusting its line number for the ID line that authors don't see.</summary>
     public static string FormatError(Fault fault) =>
         $"Line {Math.Max(1, fault.Line - 1)}: {fault.Problem} {fault.Advice}";
 

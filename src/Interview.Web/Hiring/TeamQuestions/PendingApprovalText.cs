@@ -9,7 +9,9 @@ internal static class PendingApprovalText
 {
     private const int MaxNames = 3;
 
-    /// <summary>Returns null if it isn't awaiting approval or its history wasn't loaded.</summary>
+    /// <summary>
+    /// Describes a question's pending approval. Returns null if there is none, or if its history wasn't loaded.
+    /// </summary>
     public static string? Describe(TeamItem item, Organization team)
     {
         if (!team.ReviewsQuestions

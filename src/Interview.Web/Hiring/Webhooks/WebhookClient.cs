@@ -6,7 +6,7 @@ using StandardWebhooks;
 
 namespace Interview.Web.Hiring.Webhooks;
 
-/// <summary>Sends an event to the address of a team, signed as Standard Webhooks has it.</summary>
+/// <summary>Sends events to a team's webhook URL, signed according to Standard Webhooks.</summary>
 internal sealed class WebhookClient : IDisposable
 {
     private const int TimeoutSeconds = 15;
@@ -21,7 +21,7 @@ internal sealed class WebhookClient : IDisposable
         (_addresses, _time) = (addresses, time);
         _client = new HttpClient(new SocketsHttpHandler
         {
-            // Nobody but the server itself may choose where a connection goes.
+            // Redirects and proxies would bypass the check on the destination.
             AllowAutoRedirect = false,
             UseProxy = false,
             UseCookies = false,
@@ -34,15 +34,14 @@ internal sealed class WebhookClient : IDisposable
         };
     }
 
-    /// <summary>Sends an event, and says what came back.</summary>
+    /// <summary>Sends an event and returns the delivery outcome.</summary>
     public async Task<DeliveryOutcome> Send(DueDelivery delivery, CancellationToken cancel)
     {
         using var request = CreateRequest(new Uri(delivery.Address), delivery);
         return await Send(request, refusal: null, cancel);
     }
 
-    /// <summary>Sends any request to an address that a team or its systems have named.</summary>
-    /// <param name="request">The request.</param>
+    /// <summary>Sends a request to a URL that a team or its tracking system supplied.</summary>
     /// <param name="refusal">Finds an error in a body that came with status 2xx; null to read no body.</param>
     public async Task<DeliveryOutcome> Send(
         HttpRequestMessage request, Func<string, string?>? refusal, CancellationToken cancel)
@@ -100,7 +99,9 @@ internal sealed class WebhookClient : IDisposable
         };
     }
 
-    /// <summary>Connects to no other servers than those that were checked: a name can change at any time.</summary>
+    /// <summary>
+    /// Connects only to the IP addresses that were validated, because DNS records can change at any time.
+    /// </summary>
     private async ValueTask<Stream> Connect(SocketsHttpConnectionContext context, CancellationToken cancel)
     {
         var servers = await Dns.GetHostAddressesAsync(context.DnsEndPoint.Host, cancel);

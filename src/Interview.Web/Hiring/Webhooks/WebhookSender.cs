@@ -4,7 +4,7 @@ using Interview.Web.Hiring.Api.Trackers;
 
 namespace Interview.Web.Hiring.Webhooks;
 
-/// <summary>Sends events to teams as they come, and again where they did not arrive.</summary>
+/// <summary>Delivers queued webhook events and retries failed deliveries.</summary>
 internal sealed partial class WebhookSender(
     DeliveryQueue queue, WebhookClient client, TrackerClient trackers, TimeProvider time, ILogger<WebhookSender> log)
     : PeriodicService(TimeSpan.FromSeconds(2), time)

@@ -1,6 +1,6 @@
 namespace Interview.Web.Hiring.Webhooks;
 
-/// <summary>Registers what sends events to teams.</summary>
+/// <summary>Registers the webhook delivery services.</summary>
 internal static class WebhookServices
 {
     public static IServiceCollection AddWebhooks(this IServiceCollection services) =>

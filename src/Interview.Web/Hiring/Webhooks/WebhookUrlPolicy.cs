@@ -8,7 +8,7 @@ namespace Interview.Web.Hiring.Webhooks;
 /// Restricts webhooks to HTTPS on the public internet. Team members choose the URL, so it must not reach the site
 /// operator's network unless a setting allows it.
 /// </summary>
-/// <param name="allowsPrivate">Whether that network can be reached, also by plain HTTP.</param>
+/// <param name="allowsPrivate">Whether to allow private networks and plain HTTP.</param>
 internal sealed class WebhookUrlPolicy(bool allowsPrivate)
 {
     /// <summary>The ranges that aren't publicly routable, per IANA's special-purpose address registries.</summary>
@@ -24,7 +24,7 @@ internal sealed class WebhookUrlPolicy(bool allowsPrivate)
         }.Select(network => IPNetwork.Parse(network)),
     ];
 
-    /// <summary>How a network with IPv6 only reaches IPv4: that address is the last four bytes (RFC 6052).</summary>
+    /// <summary>The NAT64 prefix. The last four bytes of such an address are an IPv4 address (RFC 6052).</summary>
     private static readonly IPNetwork Nat64 = IPNetwork.Parse("64:ff9b::/96");
 
     /// <summary>Reads <c>Webhooks:AllowPrivateNetworks</c>.</summary>
@@ -39,7 +39,7 @@ internal sealed class WebhookUrlPolicy(bool allowsPrivate)
             ? address
             : null;
 
-    /// <summary>Whether a server can be reached.</summary>
+    /// <summary>Determines whether webhooks may be sent to an IP address.</summary>
     public bool Allows(IPAddress server)
     {
         var address = server.IsIPv4MappedToIPv6 || Nat64.Contains(server) ? server.MapToIPv4() : server;

@@ -4,8 +4,8 @@ using Interview.Mocks.Verdicts;
 
 namespace Interview.Web.Interviews.Ai;
 
-/// <summary>Has the operator's model look for evidence in a round that is over.</summary>
-/// <remarks>Reviews have limits of their own, so the longest round leaves a request for its review.</remarks>
+/// <summary>Asks the configured model to find rubric evidence in a finished round.</summary>
+/// <remarks>Reviews have a separate rate limit, so even a long round can be reviewed.</remarks>
 internal sealed partial class AiReviewer(AiClient endpoint, AiRateLimiter limits, ILogger<AiReviewer> log)
 {
     /// <summary>Reviews per hour for one visitor.</summary>
@@ -14,7 +14,7 @@ internal sealed partial class AiReviewer(AiClient endpoint, AiRateLimiter limits
     /// <summary>Whether the operator has set up a model.</summary>
     public bool IsOn => endpoint.IsOn;
 
-    /// <summary>What the model finds and the candidate's words bear out; null where that's nothing.</summary>
+    /// <summary>Returns the model's findings that the transcript supports, or null if there are none.</summary>
     public async Task<ModelReview?> Review(Round round, HttpContext visitor, CancellationToken cancel)
     {
         var answer = limits.Allow(visitor, AiRequestKind.Review)

@@ -4,7 +4,7 @@ using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Interviews.Ai;
 
-/// <summary>Puts the AI interviewer together.</summary>
+/// <summary>Registers the AI interviewer's services.</summary>
 internal static class AiServices
 {
     public static IServiceCollection AddAiInterviewer(this IServiceCollection services, IConfiguration configuration)

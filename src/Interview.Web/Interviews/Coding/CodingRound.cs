@@ -7,38 +7,38 @@ using Interview.Questions.Kinds.Code;
 
 namespace Interview.Web.Interviews.Coding;
 
-/// <summary>A coding round as one of its people sees it.</summary>
-/// <param name="Session">What happened.</param>
-/// <param name="Exercise">What is asked.</param>
+/// <summary>A coding round from one participant's point of view.</summary>
+/// <param name="Session">The session and its events.</param>
+/// <param name="Exercise">The coding exercise.</param>
 public sealed record CodingRound(MockSession Session, CodeQuestion Exercise)
 {
-    /// <summary>Where rounds are set up.</summary>
+    /// <summary>The URL of the page that sets up a coding round.</summary>
     public const string Url = "/mock/code";
 
-    /// <summary>The stage after the code.</summary>
+    /// <summary>The index of the follow-up stage, which comes after coding.</summary>
     public const int FollowUpStage = 1;
 
     /// <summary>The events that are attempts, in order.</summary>
     public ImmutableArray<MockEvent> Attempts { get; } =
         [.. Session.Events.Where(mockEvent => mockEvent.Kind == MockEventKind.Judged)];
 
-    /// <summary>The first attempt that held, or null.</summary>
+    /// <summary>The first attempt that passed the judge, or null.</summary>
     public MockEvent? Holding =>
         Attempts.FirstOrDefault(mockEvent => RoundAttempt.Read(mockEvent).Verdict == Verdict.Holds);
 
     /// <summary>How many hints were given.</summary>
     public int Hints => Session.Events.Count(mockEvent => mockEvent.Kind == MockEventKind.Answered);
 
-    /// <summary>Whether it's the time for writing code.</summary>
+    /// <summary>Whether the round is in its coding stage.</summary>
     public bool IsCoding => Session is { IsStarted: true, IsEnded: false, Stage: 0 };
 
-    /// <summary>Whether the person decides how it goes on: the interviewer, or a candidate alone.</summary>
+    /// <summary>Whether this participant controls the round: the interviewer, or a solo candidate.</summary>
     public bool Leads => Session.IsAlone || Session.Role == MockRole.Interviewer;
 
-    /// <summary>What it's called: a candidate hears the task when the clock starts.</summary>
+    /// <summary>The round's title, which hides the task from the candidate until the clock starts.</summary>
     public string Title => Session.KnowsTask ? Exercise.Title : "Coding round";
 
-    /// <summary>The round that a session is; null for any other interview.</summary>
+    /// <summary>Returns a session's coding round, or null if it's another kind of interview.</summary>
     public static CodingRound? Of(MockSession? session, QuestionBank bank) =>
         session is not null && bank.FindExercise(session) is { } exercise ? new(session, exercise) : null;
 

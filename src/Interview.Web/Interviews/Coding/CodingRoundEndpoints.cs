@@ -82,7 +82,7 @@ internal static class CodingRoundEndpoints
             return TypedResults.NotFound();
         }
 
-        // A script has saved it already, and then the number is out of date.
+        // If a script has already saved the code, this version number is stale.
         var text = (code ?? "").Replace("\r\n", "\n", StringComparison.Ordinal);
         await sessions.Write(user, id, MockPaper.Code, text, FormText.ParseInt(number));
         return await rounds.Try(user, id, text, context.RequestAborted) is { } problem

@@ -16,7 +16,7 @@ internal sealed partial class MatchmakingService(
     ILogger<MatchmakingService> log)
     : PeriodicService(TimeSpan.FromSeconds(30), time)
 {
-    /// <summary>Does what's due now.</summary>
+    /// <summary>Runs one pass of deadline checks, pairing, and emails.</summary>
     public async Task Run(CancellationToken cancel)
     {
         await upkeep.Advance(cancel);

@@ -6,7 +6,7 @@ namespace Interview.Web.Interviews.Partners;
 /// <summary>Display text for partners and matches.</summary>
 internal static class PartnerLabels
 {
-    /// <summary>Such as "A senior engineer".</summary>
+    /// <summary>Describes a partner by level, such as "A senior engineer".</summary>
     public static string DescribeEngineer(InterviewLevel level) => $"A {LevelLabels.GetInlineLabel(level)} engineer";
 
     public static string FormatDuration(MatchTime time) =>
@@ -38,7 +38,7 @@ internal static class PartnerLabels
         _ => "Something else",
     };
 
-    /// <summary>Such as "New York time".</summary>
+    /// <summary>Formats a time zone ID for display, such as "New York time".</summary>
     public static string FormatTimeZone(string name) =>
         name.Split('/') is [_, .., not "UTC" and var place] ? $"{place.Replace('_', ' ')} time" : "UTC";
 

@@ -6,7 +6,7 @@ using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Interviews.Partners;
 
-/// <summary>Registers how people find partners.</summary>
+/// <summary>Registers the services and endpoints for partner matching.</summary>
 internal static class PartnerServices
 {
     public static IServiceCollection AddPartners(this IServiceCollection services, IConfiguration configuration)

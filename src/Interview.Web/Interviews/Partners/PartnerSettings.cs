@@ -3,9 +3,9 @@ using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Interviews.Partners;
 
-/// <summary>Among whom people find partners, and where they talk.</summary>
+/// <summary>The settings for who can be matched as partners, and for their meeting link.</summary>
 /// <param name="Scope"><c>Site:Partners</c>.</param>
-/// <param name="MeetingLink"><c>Site:MeetingLink</c>: an address with <c>{room}</c> in it, or null.</param>
+/// <param name="MeetingLink"><c>Site:MeetingLink</c>: a URL template that contains <c>{room}</c>, or null.</param>
 internal sealed record PartnerSettings(PartnerScope Scope, string? MeetingLink)
 {
     private const string RoomPlaceholder = "{room}";

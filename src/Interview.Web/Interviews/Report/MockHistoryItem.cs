@@ -9,19 +9,19 @@ using Interview.Questions.Mocks;
 namespace Interview.Web.Interviews.Report;
 
 /// <summary>A mock interview in a person's history.</summary>
-/// <param name="Session">When it was held, and by whom.</param>
+/// <param name="Session">The session's time and participants.</param>
 /// <param name="Mock">The mock as it was in that round.</param>
-/// <param name="Marked">How many points are marked, and how many of them are met.</param>
+/// <param name="Marked">The number of rubric points that were graded, and how many were met.</param>
 public sealed record MockHistoryItem(MockSummary Session, MockInterview Mock, Tally Marked)
 {
-    /// <summary>The verdict of a round alone; empty where it has none.</summary>
+    /// <summary>The verdict of a solo round, or empty if there is none.</summary>
     public string Verdict { get; init; } = "";
 
-    /// <summary>The share of points met, from 0 to 1; null until most of the points are marked.</summary>
+    /// <summary>The fraction of rubric points met, from 0 to 1, or null until most are graded.</summary>
     public double? Share =>
         Marked.Count * 2 > Mock.Stages.Sum(stage => stage.Rubric.Length) ? Marked.Share : null;
 
-    /// <summary>What it is called: a candidate hears the task when the clock starts.</summary>
+    /// <summary>The interview's title, which hides the task from the candidate until the clock starts.</summary>
     public string Title => Session switch
     {
         { Role: MockRole.Interviewer } or { IsStarted: true } => Mock.Title,
@@ -31,8 +31,7 @@ public sealed record MockHistoryItem(MockSummary Session, MockInterview Mock, Ta
 
     /// <summary>Builds a history, skipping coding rounds.</summary>
     /// <param name="sessions">The interviews in their order.</param>
-    /// <param name="marks">What was marked in them, by interview.</param>
-    /// <param name="bank">The bank.</param>
+    /// <param name="marks">The grading events, by interview ID.</param>
     public static ImmutableArray<MockHistoryItem> BuildHistory(
         ImmutableArray<MockSummary> sessions, ILookup<Guid, MockEvent> marks, QuestionBank bank) =>
     [

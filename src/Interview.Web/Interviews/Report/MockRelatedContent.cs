@@ -10,7 +10,7 @@ internal static class MockRelatedContent
 {
     private const int MaxQuestions = 3;
 
-    /// <summary>A few questions on its topics, the easiest of each.</summary>
+    /// <summary>Returns the easiest question on each of a mock's topics, up to three.</summary>
     public static IEnumerable<Question> ListQuestions(QuestionBank bank, MockInterview mock) => mock.Topics
         .Select(topic => bank.Questions
             .Where(question => question.Topic == topic && question is not CodeQuestion)
@@ -18,7 +18,7 @@ internal static class MockRelatedContent
         .OfType<Question>()
         .Take(MaxQuestions);
 
-    /// <summary>The scenarios that its curveballs run, each once, with the settings of the first one.</summary>
+    /// <summary>Lists the distinct scenarios in a mock's curveballs, each with the settings of its first use.</summary>
     public static IEnumerable<(string Title, string Address)> ListScenarios(MockInterview mock) =>
         from run in mock.Stages.SelectMany(stage => stage.Prompts).Select(prompt => prompt.Run).OfType<string>()
             .DistinctBy(run => run.Split('?')[0], StringComparer.Ordinal)
@@ -26,7 +26,7 @@ internal static class MockRelatedContent
         where scenario is not null
         select (scenario.Title, $"/scenarios/{run}");
 
-    /// <summary>The slugs of the modules with its topics.</summary>
+    /// <summary>Returns the slugs of the modules that contain a mock's topics.</summary>
     public static IEnumerable<string> ListModules(MockInterview mock) =>
         mock.Topics.Select(topic => topic.Split('/')[0]).Distinct(StringComparer.Ordinal);
 }

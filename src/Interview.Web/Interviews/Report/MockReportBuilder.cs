@@ -16,7 +16,7 @@ internal sealed class MockReportBuilder(
     MockSessions sessions, QuestionBank bank, LegacyFixRuns runs, TimeProvider time)
 {
     /// <summary>The report of an interview; null if there is none, or for a coding round.</summary>
-    /// <param name="session">The interview, as the reader may see it.</param>
+    /// <param name="session">The session, with only the details that the viewer may see.</param>
     public async Task<InterviewReport?> Build(MockSession? session, CancellationToken cancel)
     {
         var papers = session is null ? null : await sessions.Papers(session, cancel: cancel);
@@ -25,7 +25,7 @@ internal sealed class MockReportBuilder(
             return null;
         }
 
-        // The lines of one turn are stored together, and so at the same time.
+        // A turn's lines are stored together, so they share a timestamp.
         var turns = round.Lines.Where(line => line.Cue is { Move: not (CueKind.Open or CueKind.Stage) })
             .GroupBy(line => line.Event.At)
             .ToList();
@@ -75,7 +75,7 @@ internal sealed class MockReportBuilder(
             suggestions?[place.Stage][place.Number] is { IsHeard: true } heard ? heard.Passage : null);
     }
 
-    /// <summary>For each stage, what the listener suggests to the people who grade it.</summary>
+    /// <summary>Suggests to the graders which rubric points were made in each stage.</summary>
     private List<ImmutableArray<PointSuggestion>> SuggestPoints(Round round)
     {
         var texts = round.Written.Select(paper => paper.Text)

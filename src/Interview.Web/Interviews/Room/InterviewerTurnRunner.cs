@@ -12,11 +12,11 @@ internal sealed class InterviewerTurnRunner(
     /// <summary>Whether a turn may have to wait for a model.</summary>
     public bool CanBeSlow => model.IsOn;
 
-    /// <summary>Says the interviewer's next lines, if any.</summary>
+    /// <summary>Adds the interviewer's next lines to the round, if there are any.</summary>
     /// <param name="user">The candidate.</param>
     /// <param name="id">The round.</param>
     /// <param name="idle">For how long the candidate hasn't typed, drawn, or spoken.</param>
-    /// <param name="cancel">Stops it; the next turn then finds the same to do.</param>
+    /// <param name="cancel">Cancels the turn, leaving its work for the next call.</param>
     /// <returns>Whether the round has changed.</returns>
     public async Task<bool> TakeTurn(Guid user, Guid id, TimeSpan idle, CancellationToken cancel)
     {

@@ -8,7 +8,7 @@ namespace Interview.Web.Interviews.Room;
 /// <summary>Notifies a mock interview's pages of changes.</summary>
 internal static class RoomChangeStream
 {
-    /// <summary>Streams the number of the latest change, and of each one that comes.</summary>
+    /// <summary>Streams the latest change number, and each later one, as server-sent events.</summary>
     public static async Task<IResult> Stream(
         Guid id, MockSessions sessions, IHostApplicationLifetime app, HttpContext context) =>
         context.User.GetVisitorId() is { } user && await sessions.Find(user, id, context.RequestAborted) is not null
@@ -22,7 +22,7 @@ internal static class RoomChangeStream
         CancellationToken stopping,
         [EnumeratorCancellation] CancellationToken cancel)
     {
-        // A server that stops ends the stream; the page asks again, and reaches another one.
+        // End the stream on shutdown, so that the page reconnects to another node.
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping, cancel);
         await foreach (var number in sessions.Follow(user, id, ended.Token))
         {

@@ -7,11 +7,11 @@ namespace Interview.Web.Interviews.Room;
 /// <summary>The data that a button in the room posts.</summary>
 internal sealed class RoomCommand
 {
-    /// <summary>What to do; it says which of the other fields count.</summary>
+    /// <summary>The action, which determines which other fields apply.</summary>
     [FromForm]
     public string? Act { get; init; }
 
-    /// <summary>The prompt or the point that it is about.</summary>
+    /// <summary>The position of the prompt or rubric point that the action applies to.</summary>
     [FromForm]
     public string? Place { get; init; }
 
@@ -43,7 +43,7 @@ internal sealed class RoomCommand
     [FromForm]
     public string? Idle { get; init; }
 
-    /// <summary>The id of what the candidate claims.</summary>
+    /// <summary>The ID of the candidate's claim.</summary>
     [FromForm]
     public string? Claim { get; init; }
 

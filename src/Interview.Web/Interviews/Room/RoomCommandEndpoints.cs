@@ -40,7 +40,7 @@ internal static class RoomCommandEndpoints
         var papers = await SaveAndLoadDocuments(sessions, user, session, move, cancel);
         var words = FormText.NormalizeLines(move.Text);
 
-        // A partner's script goes by the marks, and not by what the papers say.
+        // A partner's script depends on the grades, not on the documents.
         var known = session.Role == MockRole.Candidate ? papers : null;
         var design = round is null
             ? null
@@ -54,7 +54,7 @@ internal static class RoomCommandEndpoints
             return TypedResults.Conflict();
         }
 
-        // A page's script shows the candidate's words first, and asks for a slow reply by itself.
+        // The page's script shows the candidate's message first, and then requests a slow reply separately.
         if (!(move.Act == "say" && turns.CanBeSlow && context.Request.Headers["Sec-Fetch-Mode"] == "cors"))
         {
             await turns.TakeTurn(user, id, TimeSpan.Zero, cancel);

@@ -78,7 +78,7 @@ internal static class RoomEndpoints
             return TypedResults.NotFound();
         }
 
-        // The interviewer learns its questions while the candidate reads the task.
+        // Train the question matcher in the background while the candidate reads the task.
         _ = Task.Run(() => bank.Scripts.Of(mock).Learn(), CancellationToken.None);
         var chosen = FormText.ParseEnum<InterviewLevel>(level) ?? InterviewLevel.Senior;
         var length =

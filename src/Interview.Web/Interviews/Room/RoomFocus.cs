@@ -3,12 +3,12 @@ using Interview.Questions.Mocks;
 
 namespace Interview.Web.Interviews.Room;
 
-/// <summary>Which part of the room a stage is about, by the names in room.css.</summary>
-/// <param name="Large">The part that gets the most room on a wide screen.</param>
+/// <summary>The panes that a stage emphasizes, by their names in room.css.</summary>
+/// <param name="Large">The pane that's largest on a wide screen.</param>
 /// <param name="Shown">The part that a phone shows when the stage begins.</param>
 internal sealed record RoomFocus(string Large, string Shown)
 {
-    /// <summary>Differs from stage to stage, and before and after the round.</summary>
+    /// <summary>A key that changes with each stage, and when the round starts or ends.</summary>
     public string Stage { get; private init; } = "";
 
     /// <summary>The panes that a phone shows one at a time, with their labels.</summary>

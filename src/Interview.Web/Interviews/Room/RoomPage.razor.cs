@@ -14,10 +14,10 @@ public sealed partial class RoomPage
     /// <summary>The interview.</summary>
     [Parameter] public Guid Id { get; set; }
 
-    /// <summary>The number of the latest line that the page has; later ones are enough for it.</summary>
+    /// <summary>The number of the last event that the page has received. Only later events are sent.</summary>
     [SupplyParameterFromQuery] public string? After { get; set; }
 
-    /// <summary>Set for someone who stays in line for a partner meanwhile.</summary>
+    /// <summary>Set if the user stays in the partner queue during this round.</summary>
     [SupplyParameterFromQuery] public string? Line { get; set; }
 
     [CascadingParameter] private HttpContext Context { get; set; } = null!;

@@ -20,7 +20,7 @@ internal sealed record AudioClip(byte[] Wav)
 
     public TimeSpan Length => TimeSpan.FromSeconds((double)(Wav.Length - HeaderBytes) / BytesPerSecond);
 
-    /// <summary>Null for a file of another format, or without sound.</summary>
+    /// <summary>Creates a clip from a WAV file, or returns null if it has another format or no samples.</summary>
     public static AudioClip? Of(byte[] wav) =>
         wav.Length > HeaderBytes
         && wav.AsSpan().StartsWith("RIFF"u8)

@@ -19,13 +19,13 @@ internal sealed partial class SpeechClient(SpeechSettings? settings, ILogger<Spe
         Timeout = settings?.Timeout ?? Timeout.InfiniteTimeSpan,
     };
 
-    /// <summary>Whether it turns speech into text.</summary>
+    /// <summary>Whether speech-to-text is configured.</summary>
     public bool Hears => settings?.TranscriptionModel is not null;
 
-    /// <summary>Whether it turns text into speech.</summary>
+    /// <summary>Whether text-to-speech is configured.</summary>
     public bool Speaks => settings?.VoiceModel is not null;
 
-    /// <summary>The words in a WAV file, which may be none; null where there is no answer.</summary>
+    /// <summary>Transcribes a WAV file. The text may be empty. Returns null if the request fails.</summary>
     public async Task<string?> Transcribe(byte[] wav, CancellationToken cancel)
     {
         var model = settings!.TranscriptionModel!;
@@ -45,7 +45,7 @@ internal sealed partial class SpeechClient(SpeechSettings? settings, ILogger<Spe
     /// <summary>Converts text to an MP3 file. Returns null if there's no response.</summary>
     public async Task<byte[]?> Synthesize(string words, CancellationToken cancel)
     {
-        // With its length: not every server reads a request in chunks.
+        // Send a Content-Length, because some servers don't accept chunked requests.
         using var request = new StringContent(
             JsonSerializer.Serialize(
                 new { model = settings!.VoiceModel, voice = settings.Voice, input = words, response_format = "mp3" }),
@@ -81,7 +81,7 @@ internal sealed partial class SpeechClient(SpeechSettings? settings, ILogger<Spe
         catch (Exception reason) when (!cancel.IsCancellationRequested
             && reason is HttpRequestException or OperationCanceledException or JsonException)
         {
-            // Not the message: a server may quote the words or the key in it.
+            // Don't log the message: the server may quote the text or the API key in it.
             LogFailure(path, reason.GetType().Name, (int?)(reason as HttpRequestException)?.StatusCode ?? 0);
             return null;
         }

@@ -56,7 +56,10 @@ internal static class SpeechEndpoints
                 : CreateErrorResult(StatusCodes.Status502BadGateway);
     }
 
-    /// <summary>It takes the number of a line, and no text: it speaks nothing but the person's own round.</summary>
+    /// <summary>
+    /// Synthesizes an interviewer's line. It takes a line number instead of text, so callers can synthesize only their
+    /// own round.
+    /// </summary>
     private static async Task<IResult> Speak(
         Guid id,
         [FromForm] string? line,

@@ -3,20 +3,23 @@ using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Interviews.Speech;
 
-/// <summary>The server that hears and speaks, by OpenAI's audio API. What it has no model for, browsers do.</summary>
+/// <summary>
+/// The settings for an OpenAI-compatible audio server. The browser handles transcription or synthesis if no model is
+/// set for it.
+/// </summary>
 /// <param name="Endpoint">The server's address, such as <c>https://api.openai.com/v1</c>.</param>
-/// <param name="Key">The key, or null where the server asks for none.</param>
+/// <param name="Key">The API key, or null if the server doesn't require one.</param>
 /// <param name="TranscriptionModel">The model that turns speech into text; null for none.</param>
 /// <param name="VoiceModel">The model that turns text into speech; null for none.</param>
 /// <param name="Voice">One of that model's voices.</param>
-/// <param name="Timeout">How long an answer may take.</param>
+/// <param name="Timeout">The request timeout.</param>
 internal sealed record SpeechSettings(
     Uri Endpoint, string? Key, string? TranscriptionModel, string? VoiceModel, string Voice, TimeSpan Timeout)
 {
     /// <summary>After this long, the conversation has moved on.</summary>
     private static readonly TimeSpan MaxTimeout = TimeSpan.FromSeconds(30);
 
-    /// <summary>Reads <c>Interviewer</c>; null where it names no model for speech.</summary>
+    /// <summary>Reads the <c>Interviewer</c> section. Returns null if no speech model is configured.</summary>
     /// <exception cref="SettingException">A value cannot be used.</exception>
     public static SpeechSettings? Of(IConfiguration configuration) => SettingException.Wrap(() => Parse(configuration));
 

@@ -4,10 +4,10 @@ namespace Interview.Web.Interviews.Verdicts;
 /// <param name="Session">The interview's id.</param>
 /// <param name="Address">The page's address.</param>
 /// <param name="IsOwn">Whether the reader is the candidate.</param>
-/// <param name="CanCorrect">Whether they can pick and correct: once the round is over.</param>
+/// <param name="CanCorrect">Whether the viewer can edit the review, which requires that the round has ended.</param>
 public sealed record MockReportContext(Guid Session, string Address, bool IsOwn, bool CanCorrect)
 {
-    /// <summary>What the candidate is called.</summary>
+    /// <summary>How the report refers to the candidate: "you" or "the candidate".</summary>
     public string You => IsOwn ? "you" : "the candidate";
 
     /// <summary>The URL of a transcript line.</summary>
@@ -16,6 +16,6 @@ public sealed record MockReportContext(Guid Session, string Address, bool IsOwn,
     /// <summary>The URL of a step of the review.</summary>
     public string GetStepUrl(string step) => $"{Address}?claim={step}";
 
-    /// <summary>A clause as a sentence.</summary>
+    /// <summary>Capitalizes a clause and appends a period.</summary>
     public static string ToSentence(string clause) => $"{char.ToUpperInvariant(clause[0])}{clause[1..]}.";
 }

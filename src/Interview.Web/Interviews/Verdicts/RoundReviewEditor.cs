@@ -49,7 +49,7 @@ internal sealed class RoundReviewEditor(MockSessions sessions, QuestionBank bank
             ? [ReviewLog.CreateEvent(new GradeCorrection(mark, Claim: null))]
             : null);
 
-    /// <summary>Restores what the interviewer heard in a legacy round.</summary>
+    /// <summary>Undoes a correction in a legacy round, restoring the automatic grade.</summary>
     public Task<bool> Undo(Guid user, Guid id, string mark) => Update(user, id, (round, _) =>
         round.IsLegacy && new ReviewLog(round.Session.Events).FindCorrection(mark) is not null
             ? [ReviewLog.CreateEvent(new GradeCorrection(mark, Claim: null, IsUndone: true))]
@@ -61,8 +61,10 @@ internal sealed class RoundReviewEditor(MockSessions sessions, QuestionBank bank
     /// <summary>Has the model review the round. Returns false only if no request was made.</summary>
     /// <param name="user">The candidate.</param>
     /// <param name="id">The round.</param>
-    /// <param name="timesAsked">How often it was asked as far as the page knew, so that two tabs ask once.</param>
-    /// <param name="visitor">The request, whose sender has a limit.</param>
+    /// <param name="timesAsked">
+    /// The request count that the page last saw, which prevents duplicates from two tabs.
+    /// </param>
+    /// <param name="visitor">The HTTP request, for rate limiting.</param>
     public async Task<bool> RequestAiReview(Guid user, Guid id, int timesAsked, HttpContext visitor)
     {
         Round? asked = null;

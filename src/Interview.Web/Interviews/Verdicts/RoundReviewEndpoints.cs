@@ -10,7 +10,7 @@ namespace Interview.Web.Interviews.Verdicts;
 /// <summary>A verdict's form endpoints.</summary>
 internal static class RoundReviewEndpoints
 {
-    /// <summary>What the next address says where the round was no longer as the page had shown it.</summary>
+    /// <summary>The flag in the redirect URL if the round changed after the page was rendered.</summary>
     public const string Stale = "stale";
 
     public static void MapReviews(this IEndpointRouteBuilder routes) =>

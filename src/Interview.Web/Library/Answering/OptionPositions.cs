@@ -17,7 +17,10 @@ namespace Interview.Web.Library.Answering;
 /// </summary>
 internal static class OptionPositions
 {
-    /// <summary>What to submit for places such as <c>2</c> or <c>0,3</c>; kinds without options pass through.</summary>
+    /// <summary>
+    /// Converts screen positions, such as <c>2</c> or <c>0,3</c>, to a submission. Answers without options are
+    /// unchanged.
+    /// </summary>
     public static string ToSubmission(Question question, ImmutableArray<int> order, string shown) => question switch
     {
         NumericQuestion or PredictQuestion { Drill.Choices.IsEmpty: true } or ClozeQuestion { Words.IsEmpty: true } =>
@@ -27,7 +30,7 @@ internal static class OptionPositions
         _ => MapOptions(shown, place => place < order.Length ? Format(order[place]) : "?"),
     };
 
-    /// <summary>The places on the screen of a stored response; kinds without options pass through.</summary>
+    /// <summary>Converts a stored response to screen positions. Answers without options are unchanged.</summary>
     public static string FromResponse(Question question, ImmutableArray<int> order, string response) => question switch
     {
         OpenQuestion open => open.Describe(response).Plain,
@@ -38,7 +41,7 @@ internal static class OptionPositions
             ',', ParsePositions(response).Select(index => order.IndexOf(index ?? -1)).Order().Select(Format)),
     };
 
-    /// <summary>The picks after a click on one of several boxes.</summary>
+    /// <summary>Adds a position to a comma-separated selection, or removes it.</summary>
     public static string Toggle(string shown, int place)
     {
         var places = ParsePositions(shown).OfType<int>().ToHashSet();
@@ -50,7 +53,7 @@ internal static class OptionPositions
         return string.Join(',', places.Order().Select(Format));
     }
 
-    /// <summary>Whether a place is picked.</summary>
+    /// <summary>Determines whether a comma-separated selection contains a position.</summary>
     public static bool IsPicked(string shown, int place) => ParsePositions(shown).Contains(place);
 
     /// <summary>Reorders the entries; there is one per option.</summary>

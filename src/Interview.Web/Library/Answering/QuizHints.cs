@@ -13,7 +13,9 @@ internal static class QuizHints
 
     private static readonly RichText EliminationHint = RichText.OfMarkdown("One option is ruled out.")!;
 
-    /// <summary>Whether there is a further one. An option is only crossed out before the first try.</summary>
+    /// <summary>
+    /// Determines whether another hint is available. An option is eliminated only before the first try.
+    /// </summary>
     public static bool HasMore(SessionItem item) => item.Question.Hints.IsEmpty
         ? item is { Hints: 0, Answer: null } && ListWrongOptions(item).Length >= MinWrongOptions
         : item.Hints < item.Question.Hints.Length;

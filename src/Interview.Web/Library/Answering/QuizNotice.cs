@@ -8,7 +8,6 @@ using Interview.Web.Shared.Controls;
 namespace Interview.Web.Library.Answering;
 
 /// <summary>A status message about the last action.</summary>
-/// <param name="Text">The sentence.</param>
 /// <param name="IsWarning">Whether the learner has to do something.</param>
 public sealed record QuizNotice(string Text, bool IsWarning)
 {
@@ -31,7 +30,7 @@ public sealed record QuizNotice(string Text, bool IsWarning)
     public static QuizNotice CreateWarning(string text) => new(text, IsWarning: true);
 
     /// <summary>Creates the message for a wrong attempt when another is allowed.</summary>
-    /// <param name="score">What the try was worth by itself, from 0 to 1.</param>
+    /// <param name="score">The score of this try alone, from 0 to 1.</param>
     public static QuizNotice CreateRetry(double score) => CreateWarning(
         (score > 0 ? $"{Numbers.FormatPercent(score)} of it is right." : "Not quite.")
         + " Each new try is worth a third less.");

@@ -7,8 +7,8 @@ namespace Interview.Web.Library.Bookmarks;
 internal static class BookmarkLabels
 {
     /// <summary>Lists the filter's options.</summary>
-    /// <param name="shelf">What the list has, or null for everything.</param>
-    /// <param name="count">How many rows a view leaves, or null where that isn't counted.</param>
+    /// <param name="shelf">The list's category, or null for all categories.</param>
+    /// <param name="count">Returns the number of rows that match a filter, or null to show no count.</param>
     public static IEnumerable<FilterOption> ListOptions(SearchCategory? shelf, Func<BookmarkFilter, int?> count) =>
         BookmarkList.ListFilters(shelf)
             .Select(view => new FilterOption(BookmarkList.ToQueryValue(view), GetLabel(view, shelf), count(view)));

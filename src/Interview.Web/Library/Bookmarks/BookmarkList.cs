@@ -6,8 +6,8 @@ using Interview.Web.Shared.Controls;
 namespace Interview.Web.Library.Bookmarks;
 
 /// <summary>A page of a learner's bookmarks and notes.</summary>
-/// <param name="Items">All of it, on every page and in every view.</param>
-/// <param name="View">What is listed.</param>
+/// <param name="Items">All saved items, before filtering and paging.</param>
+/// <param name="View">The active filter.</param>
 /// <param name="Rows">The items of this page with their notes; an entry is null if its item is gone.</param>
 /// <param name="Page">The page, from 1.</param>
 internal sealed record BookmarkList(
@@ -16,7 +16,7 @@ internal sealed record BookmarkList(
     ImmutableArray<(string Id, SearchEntry? Entry, string? Note)> Rows,
     int Page)
 {
-    /// <summary>The list of somebody who keeps nothing.</summary>
+    /// <summary>A list with no bookmarks or notes.</summary>
     public static BookmarkList Empty { get; } = new([], BookmarkFilter.All, [], 1);
 
     /// <summary>Loads a page of the list.</summary>
@@ -33,11 +33,11 @@ internal sealed record BookmarkList(
             all, view, [.. items.Select(item => (item, named(item), notes.GetValueOrDefault(item)))], page);
     }
 
-    /// <summary>How many items a view has.</summary>
+    /// <summary>Counts the items that match a filter.</summary>
     public int Count(BookmarkFilter view) => Items.Count(item => Matches(view, item));
 
     /// <summary>Lists the available filters. Only questions can be a learner's own.</summary>
-    /// <param name="shelf">What the list has, or null for everything.</param>
+    /// <param name="shelf">The list's category, or null for all categories.</param>
     public static IEnumerable<BookmarkFilter> ListFilters(SearchCategory? shelf) => shelf switch
     {
         SearchCategory.Questions => [BookmarkFilter.Bookmarks, BookmarkFilter.Notes, BookmarkFilter.Mine],
@@ -67,13 +67,13 @@ internal sealed record BookmarkList(
 /// <summary>A filter on a learner's saved items.</summary>
 public enum BookmarkFilter
 {
-    /// <summary>Whatever there is.</summary>
+    /// <summary>All items.</summary>
     All,
 
-    /// <summary>What is bookmarked.</summary>
+    /// <summary>Bookmarked items.</summary>
     Bookmarks,
 
-    /// <summary>What has a note.</summary>
+    /// <summary>Items with a note.</summary>
     Notes,
 
     /// <summary>Questions that the learner added.</summary>
@@ -82,6 +82,6 @@ public enum BookmarkFilter
     /// <summary>Guides that the learner has read, and scenarios that they have done.</summary>
     Done,
 
-    /// <summary>Guides and scenarios that are left.</summary>
+    /// <summary>Unread guides and unfinished scenarios.</summary>
     Open,
 }

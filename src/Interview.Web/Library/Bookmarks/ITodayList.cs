@@ -1,9 +1,9 @@
 namespace Interview.Web.Library.Bookmarks;
 
-/// <summary>What the coach has for the current visitor, for pages outside the Study area.</summary>
+/// <summary>Provides the coach's suggestions for the current visitor to pages outside the Study area.</summary>
 internal interface ITodayList
 {
-    /// <summary>The IDs of the reviews that today still asks for.</summary>
+    /// <summary>Returns the IDs of the questions that are still due for review today.</summary>
     Task<IReadOnlySet<string>> ListDueQuestions();
 
     /// <summary>The design to take next, or null if the bank has none.</summary>

@@ -8,18 +8,17 @@ using Microsoft.AspNetCore.Diagnostics;
 namespace Interview.Web.Library.Bookmarks;
 
 /// <summary>
-/// What the visitor of a static page has done with questions, guides and scenarios: read once for each request, however
-/// many marks the page shows.
+/// The current visitor's progress on questions, guides, and scenarios, loaded at most once per request.
 /// </summary>
 internal sealed class VisitorProgress(KeptItems items, KnownSkills skills, IHttpContextAccessor context)
 {
     private Task<FrozenDictionary<string, KeptItem>>? _all;
     private Task<IReadOnlyDictionary<string, SkillRecord>>? _skills;
 
-    /// <summary>How the visitor stands with the questions that they answered, by id.</summary>
+    /// <summary>The visitor's record for each answered question, keyed by question ID.</summary>
     public Task<IReadOnlyDictionary<string, SkillRecord>> Skills => _skills ??= skills.Of(Visitor);
 
-    /// <summary>What the visitor keeps, by item.</summary>
+    /// <summary>The visitor's bookmarks, notes, and read status, keyed by item.</summary>
     public Task<FrozenDictionary<string, KeptItem>> Kept => _all ??= LoadBookmarks();
 
     /// <summary>The visitor's ID. It's null on an error page, which must not use the database.</summary>
@@ -27,7 +26,7 @@ internal sealed class VisitorProgress(KeptItems items, KnownSkills skills, IHttp
         ? context.HttpContext?.User.GetVisitorId()
         : null;
 
-    /// <summary>Whether there is nothing to mark: no answer, and nothing kept.</summary>
+    /// <summary>Determines whether the visitor has no answers and no saved items.</summary>
     public async Task<bool> IsEmpty() => (await Kept).Count == 0 && (await Skills).Count == 0;
 
     /// <summary>Gets an item's bookmark state.</summary>

@@ -6,7 +6,7 @@ using Interview.Web.Shared.Drafts;
 
 namespace Interview.Web.Library.Code;
 
-/// <summary>The draft that the script saves while a learner types, for where the server needs it too.</summary>
+/// <summary>Server-side access to the code drafts that the browser autosaves.</summary>
 internal sealed class CodeDrafts(FormDrafts drafts)
 {
     private const string Field = "code";

@@ -13,7 +13,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Library.Code;
 
-/// <summary>An exercise: a form, no circuit.</summary>
+/// <summary>The page for a coding exercise. It uses a form post, not a circuit.</summary>
 public sealed partial class ExercisePage
 {
     private CodeQuestion? _exercise;
@@ -23,7 +23,7 @@ public sealed partial class ExercisePage
     private string? _problem;
     private CodeQuestion? _next;
 
-    /// <summary>The code that the address asks for.</summary>
+    /// <summary>The shared or earlier code that the URL refers to.</summary>
     private JudgedCode? _earlier;
 
     /// <summary>Why that code can't be shown.</summary>
@@ -32,7 +32,7 @@ public sealed partial class ExercisePage
     [Parameter]
     public required string Name { get; set; }
 
-    /// <summary>The code of a link to a run.</summary>
+    /// <summary>The encoded source code from a shared link.</summary>
     [SupplyParameterFromQuery]
     public string? Run { get; set; }
 

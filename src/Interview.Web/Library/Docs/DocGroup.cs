@@ -5,7 +5,6 @@ namespace Interview.Web.Library.Docs;
 
 /// <summary>The documents for one kind of reader, in the order to read them.</summary>
 /// <param name="Title">Who they're for.</param>
-/// <param name="Documents">The documents.</param>
 internal sealed record DocGroup(string Title, ImmutableArray<Document> Documents)
 {
     private static readonly (string Title, string[] Slugs)[] Audiences =

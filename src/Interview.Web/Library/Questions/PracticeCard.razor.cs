@@ -26,19 +26,19 @@ public sealed partial class PracticeCard(
     private bool _isComparing;
     private QuizNotice? _notice;
 
-    /// <summary>What is asked.</summary>
+    /// <summary>The question to answer.</summary>
     [Parameter, EditorRequired]
     public required Question Question { get; set; }
 
-    /// <summary>The questions that it is one of; those of the bank unless others are given.</summary>
+    /// <summary>The list that the question belongs to. Defaults to the bank's questions.</summary>
     [Parameter]
     public ImmutableArray<Question> Among { get; set; }
 
-    /// <summary>The time for saying an open question aloud.</summary>
+    /// <summary>The time limit in seconds for answering an open question aloud.</summary>
     [Parameter]
     public int Seconds { get; set; } = 120;
 
-    /// <summary>The ways on from an answer; without them, those to other questions.</summary>
+    /// <summary>The links shown after an answer. Defaults to links to other questions.</summary>
     [Parameter]
     public RenderFragment? ChildContent { get; set; }
 
@@ -79,7 +79,10 @@ public sealed partial class PracticeCard(
         }
     }
 
-    /// <summary>Whether it's a question of the bank as all visitors first see it. A drill can be a live part.</summary>
+    /// <summary>
+    /// Whether this is a bank question in its initial state, which is the same for all visitors. Drills are excluded
+    /// because they can be interactive.
+    /// </summary>
     private bool IsUntouched =>
         ContentHash is null && Question is not DrillQuestion && ReferenceEquals(bank.Find(Question.Id), Question);
 

@@ -8,11 +8,11 @@ namespace Interview.Web.Library.Questions;
 /// <summary>Filter options for questions, used in the list, in search, and on curator pages.</summary>
 internal static class QuestionFilters
 {
-    /// <summary>The levels.</summary>
+    /// <summary>The filter options for difficulty levels 1 to 5.</summary>
     public static IEnumerable<FilterOption> Levels =>
         Enumerable.Range(1, 5).Select(level => new FilterOption($"{level}", LevelLabels.GetLabel(level)));
 
-    /// <summary>Each module as a whole, and its topics.</summary>
+    /// <summary>Lists a filter option for each module, followed by its topics.</summary>
     public static IEnumerable<FilterOption> ListTopics(QuestionBank bank) =>
         bank.Topics.GroupBy(topic => topic.Module).SelectMany(module => module
             .Select(topic => new FilterOption(topic.Slug, topic.Title))

@@ -18,7 +18,7 @@ namespace Interview.Web.Library.Questions;
 /// <summary>Display names for question kinds. Their files use shorter names.</summary>
 internal static class QuestionKindLabels
 {
-    /// <summary>What the reader has to do, such as <c>One answer</c> or <c>Break it</c>.</summary>
+    /// <summary>Returns the label for a question's kind, such as <c>One answer</c> or <c>Break it</c>.</summary>
     public static string Get(Question question) => question switch
     {
         ClaimQuestion => "True or false, with proof",

@@ -7,11 +7,11 @@ using Interview.Web.Library.Search;
 
 namespace Interview.Web.Library.Questions;
 
-/// <summary>What a query finds among the questions, in words and in rows.</summary>
-/// <param name="Rows">The questions that fit: the best match first, or else what's next for the learner.</param>
-/// <param name="Total">How many fit, whatever their status.</param>
-/// <param name="Counts">How many fit for each status, if that were asked for as well.</param>
-/// <param name="KeptCounts">The same for what the learner keeps.</param>
+/// <summary>The questions that match a query, with a heading and filter counts.</summary>
+/// <param name="Rows">The matching questions, ordered by relevance or else by what the learner should do next.</param>
+/// <param name="Total">The number of matches, regardless of status.</param>
+/// <param name="Counts">The number of matches for each status filter.</param>
+/// <param name="KeptCounts">The number of matches for each bookmark filter.</param>
 /// <param name="Heading">What the rows are, such as <c>12 replication questions you missed</c>.</param>
 public sealed record QuestionList(
     ImmutableArray<QuestionRow> Rows,
@@ -20,12 +20,12 @@ public sealed record QuestionList(
     ImmutableDictionary<BookmarkFilter, int> KeptCounts,
     string Heading)
 {
-    /// <summary>Asks the bank.</summary>
-    /// <param name="query">What the reader looks for.</param>
+    /// <summary>Runs a query and builds the list of matching questions.</summary>
+    /// <param name="query">The search text and filters.</param>
     /// <param name="bank">The questions.</param>
-    /// <param name="find">Finds those that fit, apart from what the learner has done with them.</param>
-    /// <param name="status">How the learner stands with a question, by its id.</param>
-    /// <param name="kept">What the learner keeps, by item.</param>
+    /// <param name="find">Finds the matches, ignoring the filters on the learner's progress.</param>
+    /// <param name="status">Returns the learner's statuses for a question ID.</param>
+    /// <param name="kept">The user's bookmarks and notes, keyed by item.</param>
     internal static QuestionList Of(
         SearchQuery query,
         QuestionBank bank,

@@ -6,11 +6,10 @@ using Interview.Web.Library.Search;
 namespace Interview.Web.Library.Questions;
 
 /// <summary>A question as a row of the list.</summary>
-/// <param name="Question">The question.</param>
 /// <param name="Topic">The title of its topic.</param>
-/// <param name="Kind">What the learner has to do.</param>
-/// <param name="Statuses">How the learner stands with it.</param>
-/// <param name="Kept">What the learner keeps on it; null for nothing.</param>
+/// <param name="Kind">The label of the question's kind.</param>
+/// <param name="Statuses">The learner's statuses for the question.</param>
+/// <param name="Kept">The learner's bookmark and note state, if any.</param>
 /// <param name="GetExcerpt">Builds the excerpt with the search terms; empty if there are none.</param>
 public sealed record QuestionRow(
     Question Question,

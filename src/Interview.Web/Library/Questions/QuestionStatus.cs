@@ -3,7 +3,7 @@ using Interview.Practice.Learning;
 
 namespace Interview.Web.Library.Questions;
 
-/// <summary>How a learner stands with a question.</summary>
+/// <summary>A learner's progress on a question.</summary>
 public enum QuestionStatus
 {
     /// <summary>Never answered.</summary>
@@ -19,7 +19,7 @@ public enum QuestionStatus
     Solved,
 }
 
-/// <summary>Finds out the status of questions.</summary>
+/// <summary>Computes, labels, and ranks question statuses.</summary>
 internal static class QuestionStatuses
 {
     /// <summary>Gets a status's display name.</summary>

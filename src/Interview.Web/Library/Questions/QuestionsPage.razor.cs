@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Library.Questions;
 
-/// <summary>Finds the questions that the address asks for, in the bank and among the learner's own.</summary>
+/// <summary>Lists the bank's and the learner's questions that match the URL's filters.</summary>
 public sealed partial class QuestionsPage(QuestionBank bank)
 {
     private SearchQuery _query = null!;

@@ -6,8 +6,7 @@ using Interview.Questions.Kinds.Open;
 namespace Interview.Web.Library.Questions;
 
 /// <summary>A quiz question with statistics about its answers.</summary>
-/// <param name="Question">The question.</param>
-/// <param name="Statistics">The figures of those who have finished the quiz.</param>
+/// <param name="Statistics">The statistics for everyone who finished the quiz.</param>
 public sealed record QuizItemAnalysis(Question Question, ItemStatistics Statistics)
 {
     /// <summary>At or above this average, in percent, the question is uninformative.</summary>
@@ -16,10 +15,10 @@ public sealed record QuizItemAnalysis(Question Question, ItemStatistics Statisti
     /// <summary>Below this index, in percent, people who do well elsewhere do barely better on this question.</summary>
     private const double MinDiscriminationPercent = 20;
 
-    /// <summary>What somebody scores who guesses, in percent; null where guessing leads nowhere.</summary>
+    /// <summary>The expected score from guessing, in percent, or null if guessing doesn't help.</summary>
     public double? Guess { get; } = 100 * GuessScore.Compute(Question);
 
-    /// <summary>Why the question needs another look; null where it doesn't, or where too few have answered.</summary>
+    /// <summary>Why the question needs review, or null if it doesn't or has too few answers.</summary>
     public string? Review => Statistics switch
     {
         { Count: < ItemStatistics.LeastForDiscrimination } => null,
@@ -30,7 +29,7 @@ public sealed record QuizItemAnalysis(Question Question, ItemStatistics Statisti
         _ => null,
     };
 
-    /// <summary>How much of the full mark people got on average; no percentage of a few.</summary>
+    /// <summary>The average score as display text. Small samples aren't shown as a percentage.</summary>
     public string Right => Statistics switch
     {
         { Facility: null } => "–",

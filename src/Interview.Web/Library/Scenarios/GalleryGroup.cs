@@ -4,7 +4,7 @@ using Interview.Web.Simulations.Catalog;
 namespace Interview.Web.Library.Scenarios;
 
 /// <summary>Scenarios under one heading.</summary>
-/// <param name="Id">Names it on the page.</param>
+/// <param name="Id">The group's element ID.</param>
 /// <param name="Title">The heading.</param>
 /// <param name="Entries">The scenarios.</param>
 internal sealed record GalleryGroup(string Id, string Title, ImmutableArray<ScenarioEntry> Entries)

@@ -7,17 +7,17 @@ using Interview.Web.Simulations.Catalog;
 
 namespace Interview.Web.Library.Scenarios;
 
-/// <summary>What a reader looks for among the scenarios, as it stands in the address.</summary>
+/// <summary>The scenario gallery's search text and filters, as encoded in the URL.</summary>
 internal sealed record GalleryQuery
 {
     public string Text { get; private init; } = "";
 
     public string? Module { get; private init; }
 
-    /// <summary>What the reader has done with the scenarios.</summary>
+    /// <summary>The filter on the user's saved items, such as bookmarks and notes.</summary>
     public BookmarkFilter Kept { get; init; }
 
-    /// <summary>What is said of a value of the address that means nothing; null where all are in order.</summary>
+    /// <summary>A message about an invalid URL parameter, or null if all are valid.</summary>
     public string? Notice { get; private init; }
 
     /// <summary>The IDs of the scenarios that match the words, best first.</summary>
@@ -41,7 +41,7 @@ internal sealed record GalleryQuery
 
     /// <summary>The scenarios that are in the module and match the words, best match first.</summary>
     /// <param name="all">All scenarios.</param>
-    /// <param name="kept">What the reader keeps, by item.</param>
+    /// <param name="kept">The user's bookmarks and notes, keyed by item.</param>
     public ImmutableArray<ScenarioEntry> Filter(
         ImmutableArray<ScenarioEntry> all, IReadOnlyDictionary<string, KeptItem> kept)
     {

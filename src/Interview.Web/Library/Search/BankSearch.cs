@@ -5,7 +5,7 @@ using Interview.Web.Shared.Content;
 
 namespace Interview.Web.Library.Search;
 
-/// <summary>Finds what is in the bank.</summary>
+/// <summary>Full-text search over the question bank's content.</summary>
 internal sealed class BankSearch : IContentIndex
 {
     private const float OwnQuestionBoost = 1.5f;
@@ -34,15 +34,15 @@ internal sealed class BankSearch : IContentIndex
     public static BankSearch CreateFor(IEnumerable<Question> questions, QuestionBank bank) =>
         new(bank, () => [.. questions.Select(SearchEntries.FromQuestion)]);
 
-    /// <summary>How much can be found.</summary>
+    /// <summary>The number of searchable entries.</summary>
     public int Count => Entries.Length;
 
-    /// <summary>Whether words can be looked for yet.</summary>
+    /// <summary>Whether the full-text index has been built.</summary>
     public bool IsReady => _index.IsValueCreated;
 
     private ImmutableArray<SearchEntry> Entries => _entries.Value;
 
-    /// <summary>Reads all words, which takes a moment.</summary>
+    /// <summary>Builds the full-text index, which can take a moment.</summary>
     public void Build() => _ = _index.Value;
 
     /// <summary>The question, guide, scenario or design with an id such as <c>scenario/quorum</c>, or null.</summary>

@@ -20,7 +20,7 @@ internal sealed class OwnQuestionSearch(OwnQuestions own, QuestionBank bank)
     {
         var questions = await own.Of(learner, cancel);
 
-        // The words are read once, not for each letter that somebody types.
+        // Cache the index, so that it isn't rebuilt on each keystroke.
         if (_searches.TryGetValue(learner ?? Guid.Empty, out CachedSearch? known)
             && known!.Questions.SequenceEqual(questions))
         {

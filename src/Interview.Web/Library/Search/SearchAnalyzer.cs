@@ -43,7 +43,7 @@ internal sealed class SearchAnalyzer : Analyzer
         tokens.Reset();
         while (tokens.IncrementToken())
         {
-            // The stem follows at the same place, where it is another.
+            // If the stem differs from the word, it follows at the same position.
             if (words is [.., var last] && last.Start == place.StartOffset)
             {
                 words[^1] = last with { Stem = form.ToString() };
@@ -69,8 +69,8 @@ internal sealed class SearchAnalyzer : Analyzer
 }
 
 /// <summary>A word in a text.</summary>
-/// <param name="Written">As it is written, in small letters.</param>
-/// <param name="Stem">What it has in common with its other forms.</param>
-/// <param name="Start">Where it begins in the text.</param>
-/// <param name="End">Where the text goes on after it.</param>
+/// <param name="Written">The word as written, in lowercase.</param>
+/// <param name="Stem">The stem shared by the word's inflections.</param>
+/// <param name="Start">The start offset in the text.</param>
+/// <param name="End">The exclusive end offset.</param>
 internal readonly record struct SearchToken(string Written, string Stem, int Start, int End);

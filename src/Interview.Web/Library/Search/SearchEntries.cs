@@ -35,7 +35,10 @@ internal static partial class SearchEntries
         .. bank.Docs.Select(FromManualPage),
     ];
 
-    /// <summary>Keys, feedback, and explanations aren't indexed, because a match would give the answer away.</summary>
+    /// <summary>
+    /// Creates a question's search entry. Keys, feedback, and explanations aren't indexed, because a match would give
+    /// the answer away.
+    /// </summary>
     public static SearchEntry FromQuestion(Question question) => new(
         SearchEntry.QuestionPrefix + question.Id,
         SearchCategory.Questions,

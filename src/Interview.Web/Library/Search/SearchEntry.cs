@@ -5,14 +5,14 @@ namespace Interview.Web.Library.Search;
 
 /// <summary>A searchable item.</summary>
 /// <param name="Id">
-/// Names a question, a guide, a scenario or a design where learners keep something on it, such as
+/// The key used for bookmarks and notes on a question, guide, scenario, or design, such as
 /// <c>guide/replication/lag</c>.
 /// </param>
-/// <param name="Shelf">What sort of thing it is.</param>
+/// <param name="Shelf">The item's category.</param>
 /// <param name="Title">Its name in lists.</param>
-/// <param name="Address">Where it stands.</param>
+/// <param name="Address">The item's URL.</param>
 /// <param name="Topics">The slugs of its topics.</param>
-/// <param name="Texts">What it says, read from the bank whenever it is needed: no text is kept twice.</param>
+/// <param name="Texts">Reads the item's text from the bank on demand, so that it isn't stored twice.</param>
 public sealed record SearchEntry(
     string? Id,
     SearchCategory Shelf,
@@ -21,19 +21,19 @@ public sealed record SearchEntry(
     ImmutableArray<string> Topics,
     Func<IEnumerable<string>> Texts)
 {
-    /// <summary>How the id of a guide begins; the slug of its topic follows.</summary>
+    /// <summary>The prefix of a guide's entry ID, followed by its topic's slug.</summary>
     public const string GuidePrefix = "guide/";
 
-    /// <summary>How the id of a worked design begins; its slug follows.</summary>
+    /// <summary>The prefix of a worked design's entry ID, followed by its slug.</summary>
     public const string DesignPrefix = "design/";
 
-    /// <summary>How the id of a question begins; the question's own follows.</summary>
+    /// <summary>The prefix of a question's entry ID, followed by the question's ID.</summary>
     public const string QuestionPrefix = "question/";
 
-    /// <summary>How the id of a scenario begins; its slug follows.</summary>
+    /// <summary>The prefix of a scenario's entry ID, followed by its slug.</summary>
     public const string ScenarioPrefix = "scenario/";
 
-    /// <summary>What else it is called.</summary>
+    /// <summary>The item's alternative names.</summary>
     public ImmutableArray<string> Names { get; init; } = [];
 
     /// <summary>Its summary, headings, and key terms, which count more than its other text.</summary>

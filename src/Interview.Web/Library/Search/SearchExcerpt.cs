@@ -7,7 +7,7 @@ internal static class SearchExcerpt
 {
     private const int MaxLength = 200;
 
-    // A list shows a few lines of each text, so the first word has to stand in the first of them.
+    // Lists show only a few lines of an excerpt, so the first match must be on the first line.
     private const int MaxLeadingLength = 40;
 
     /// <summary>Picks the line with the most search terms, trimmed to their context.</summary>

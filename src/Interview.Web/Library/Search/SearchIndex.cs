@@ -63,7 +63,7 @@ internal sealed class SearchIndex
     /// <summary>The inverse document frequency: how much a term tells entries apart.</summary>
     public float GetIdf(string term) => MathF.Log(1 + (Count / (CountEntries(term) + 1f)));
 
-    /// <summary>The most common indexed word that an unknown one is the start of, or a typo of; or null.</summary>
+    /// <summary>Completes or corrects an unknown word to the most common indexed match, or returns null.</summary>
     public string? Correct(string word)
     {
         var term = new Term(TextField, word);

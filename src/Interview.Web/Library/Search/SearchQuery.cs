@@ -10,12 +10,12 @@ using Microsoft.AspNetCore.WebUtilities;
 
 namespace Interview.Web.Library.Search;
 
-/// <summary>What a reader looks for, as it stands in the address.</summary>
+/// <summary>A search's text and filters, as encoded in the URL.</summary>
 public sealed record SearchQuery
 {
     public const int MaxTextLength = FilterForm.MaxQueryLength;
 
-    /// <summary>The page that asks.</summary>
+    /// <summary>The path of the page that runs the search.</summary>
     public string Path { get; init; } = "/search";
 
     public string Text { get; init; } = "";
@@ -28,18 +28,18 @@ public sealed record SearchQuery
 
     public int? Level { get; init; }
 
-    /// <summary>How the reader stands with the questions; null for all.</summary>
+    /// <summary>The question status to filter by, or null for any status.</summary>
     public QuestionStatus? Status { get; init; }
 
-    /// <summary>What the reader keeps on the questions.</summary>
+    /// <summary>The filter on the user's saved items, such as bookmarks and notes.</summary>
     public BookmarkFilter Kept { get; init; }
 
     public int Page { get; init; } = 1;
 
-    /// <summary>One sentence for each value of the address that means nothing.</summary>
+    /// <summary>A message for each invalid URL parameter.</summary>
     public ImmutableArray<string> Notices { get; init; } = [];
 
-    /// <summary>Whether it asks for something that only questions have.</summary>
+    /// <summary>Whether the query has a filter that applies only to questions.</summary>
     public bool IsAboutQuestions => Kind is not null || Level is not null || Status is not null;
 
     /// <summary>Returns the same terms, topic, and bookmark filter across all categories.</summary>
@@ -52,8 +52,8 @@ public sealed record SearchQuery
 
     /// <summary>Parses a URL. Invalid values are ignored and reported.</summary>
     /// <param name="bank">The bank, which knows the topics and kinds.</param>
-    /// <param name="only">The shelf whose own page asks, or null where there is a choice.</param>
-    /// <param name="address">The part of the address that begins with the question mark; may be empty.</param>
+    /// <param name="only">The category that the page is limited to, or null if the user can choose.</param>
+    /// <param name="address">The query string, including the question mark. May be empty.</param>
     public static SearchQuery Parse(QuestionBank bank, SearchCategory? only, string address)
     {
         var values = QueryHelpers.ParseQuery(address);

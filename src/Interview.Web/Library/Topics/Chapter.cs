@@ -5,41 +5,39 @@ using Interview.Web.Library.Search;
 namespace Interview.Web.Library.Topics;
 
 /// <summary>The guides of a module, in the order of teaching.</summary>
-/// <param name="Module">The module.</param>
 /// <param name="Sections">One for each of its topics.</param>
 public sealed record Chapter(Module Module, ImmutableArray<ChapterSection> Sections)
 {
-    /// <summary>Where it stands.</summary>
+    /// <summary>The chapter's URL.</summary>
     public string Address => $"/guides/{Module.Slug}";
 
-    /// <summary>The sections that are written.</summary>
+    /// <summary>The sections that have a guide.</summary>
     public IEnumerable<ChapterSection> Written => Sections.Where(section => section.Guide is not null);
 
-    /// <summary>What its first guide begins with.</summary>
+    /// <summary>The summary of the chapter's first guide.</summary>
     public string? Summary => Written.FirstOrDefault()?.Guide!.Summary;
 }
 
-/// <summary>What a chapter has on one topic.</summary>
-/// <param name="Topic">The topic.</param>
-/// <param name="Guide">Its text, or null where nobody has written it yet.</param>
+/// <summary>A chapter's guide and questions for one topic.</summary>
+/// <param name="Guide">The topic's guide, or null if it has none.</param>
 /// <param name="Questions">The questions about it, the easier ones first.</param>
 public sealed record ChapterSection(Topic Topic, Guide? Guide, ImmutableArray<Question> Questions)
 {
     private const int WordsPerMinute = 180;
 
-    /// <summary>The name of its place on the page of its chapter.</summary>
+    /// <summary>The section's anchor on its chapter's page.</summary>
     public string Place => Topic.Slug[(Topic.Slug.IndexOf('/', StringComparison.Ordinal) + 1)..];
 
-    /// <summary>What it is called where learners keep something on it.</summary>
+    /// <summary>The guide's key for bookmarks and notes.</summary>
     public string Item => SearchEntry.GuidePrefix + Topic.Slug;
 
-    /// <summary>The address of its page.</summary>
+    /// <summary>The guide's URL.</summary>
     public string Address => GetUrl(Topic);
 
     /// <summary>Whether it's one of the long guides, which are on the topics that interviews ask about most.</summary>
     public bool MattersMost => Guide is { IsLong: true };
 
-    /// <summary>How long it takes to read, with a minute for its pictures.</summary>
+    /// <summary>The estimated reading time, including a minute for the diagrams.</summary>
     public int Minutes => ((Guide?.Words ?? 0) / WordsPerMinute) + 1;
 
     /// <summary>Gets the URL of a topic's guide.</summary>

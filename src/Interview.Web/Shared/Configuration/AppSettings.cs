@@ -3,11 +3,11 @@ using Interview.Data;
 
 namespace Interview.Web.Shared.Configuration;
 
-/// <summary>The settings that operators rely on; each is checked once, at the start.</summary>
+/// <summary>Reads the operator's settings, which are validated once at startup.</summary>
 internal static class AppSettings
 {
     /// <summary>
-    /// Names the folder at which relative paths start; without it, the app's own. A program around the app sets it.
+    /// The key that a host program sets to choose the base folder for relative paths. The default is the app's folder.
     /// </summary>
     public const string FolderKey = "Interview:Folder";
 

@@ -2,7 +2,7 @@ using System.Data.Common;
 
 namespace Interview.Web.Shared.Configuration;
 
-/// <summary>The app's folder in the user's data folder: what's there outlives an update and a new build.</summary>
+/// <summary>The app's per-user data folder, which survives updates and rebuilds.</summary>
 internal static class DataFolder
 {
     public static string Location { get; } = Path.Combine(

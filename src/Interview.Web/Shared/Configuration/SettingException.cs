@@ -1,6 +1,6 @@
 namespace Interview.Web.Shared.Configuration;
 
-/// <summary>A setting has a value that cannot be used; the message is one line for an operator.</summary>
+/// <summary>The exception thrown for an invalid setting. Its message is one line for the operator.</summary>
 internal sealed class SettingException(string message) : Exception(message)
 {
     /// <summary>Runs a parser from another project, and reports its format errors as invalid settings.</summary>

@@ -4,11 +4,13 @@ namespace Interview.Web.Shared.Configuration;
 /// The site's URL for emails and link previews. It's a setting because a request can name any host, and a link to
 /// another host would allow an account takeover.
 /// </summary>
-/// <param name="Address">The address, or null where that of the request is good enough.</param>
+/// <param name="Address">The configured URL, or null to use the request's.</param>
 internal sealed record SiteUrl(Uri? Address)
 {
     /// <summary>Reads <c>Site:Address</c>.</summary>
-    /// <exception cref="SettingException">It is no address, or missing where mails reach people.</exception>
+    /// <exception cref="SettingException">
+    /// The URL is invalid, or missing although a mail server is configured.
+    /// </exception>
     public static SiteUrl Of(IConfiguration configuration)
     {
         var text = configuration["Site:Address"];

@@ -2,7 +2,7 @@ using Interview.Questions;
 
 namespace Interview.Web.Shared.Content;
 
-/// <summary>Registers the content, and what has to be made anew when it changes.</summary>
+/// <summary>Registers the content, and the services that are rebuilt when it changes.</summary>
 internal static class ContentServices
 {
     public static IServiceCollection AddContent(this IServiceCollection services) => services
@@ -14,8 +14,9 @@ internal static class ContentServices
         .AddTransient(provider => GetContentVersion(provider).Bank);
 
     /// <summary>
-    /// Adds a service that takes the <see cref="QuestionBank"/>, or one that does: a singleton would keep the first
-    /// bank forever. It can't be disposable, since the requests that share it would dispose of it.
+    /// Registers a service with one instance per <see cref="QuestionBank"/>. Use it for direct and indirect dependents
+    /// of the bank, because a singleton would keep the first bank forever. The service must not be disposable, because
+    /// the requests that share it would dispose of it.
     /// </summary>
     public static IServiceCollection AddPerBank<T>(this IServiceCollection services)
         where T : class => services

@@ -14,13 +14,13 @@ internal class ContentSource(IConfiguration configuration)
     /// <summary>The content that ships with the app, regardless of which bank it serves.</summary>
     public static readonly string BundledPath = Path.Combine(AppContext.BaseDirectory, "content");
 
-    /// <summary>The folders; a file in a later one replaces that with the same path in an earlier one.</summary>
+    /// <summary>The content folders. A file in a later folder overrides the same path in an earlier one.</summary>
     public ImmutableArray<string> Folders { get; } = string.IsNullOrWhiteSpace(configuration[ExtraPathKey])
         ? [configuration.GetContentFolder()]
         : [configuration.GetContentFolder(), configuration.ResolvePath(configuration[ExtraPathKey]!)];
 
     /// <summary>Reads the question bank, with the app's manual. Its files are parsed on first use.</summary>
-    /// <exception cref="SettingException">A folder is another one: an empty site would be no help.</exception>
+    /// <exception cref="SettingException">A folder isn't a content folder, so the site would be empty.</exception>
     /// <exception cref="DirectoryNotFoundException">A folder is missing.</exception>
     public virtual QuestionBank Read()
     {
@@ -32,8 +32,8 @@ internal class ContentSource(IConfiguration configuration)
         return QuestionBank.Open(Folders, manual: BundledPath);
     }
 
-    /// <summary>The full path of a file of the content; null where no folder has it.</summary>
-    /// <param name="pathIn">Gives its path in a folder, or null.</param>
+    /// <summary>Returns a content file's full path, or null if no folder contains it.</summary>
+    /// <param name="pathIn">Returns the file's path in a given folder, or null.</param>
     public string? Find(Func<string, string?> pathIn) => Folders.Select(pathIn).LastOrDefault(File.Exists);
 
     /// <summary>A number that changes when a file is added, removed, renamed, or written.</summary>

@@ -7,15 +7,14 @@ namespace Interview.Web.Shared.Content;
 /// <summary>
 /// A question bank and the services built from it, one instance each. All are discarded when it's replaced.
 /// </summary>
-/// <param name="bank">The bank.</param>
 /// <param name="perBank">The types of those services.</param>
-/// <param name="app">Has all other services.</param>
+/// <param name="app">The root provider, which resolves all other services.</param>
 internal sealed class ContentVersion(QuestionBank bank, FrozenSet<Type> perBank, IServiceProvider app)
     : IServiceProvider
 {
     private readonly ConcurrentDictionary<Type, Lazy<object>> _services = new();
 
-    /// <summary>Tells it from other editions in the keys of a cache.</summary>
+    /// <summary>A unique ID that distinguishes content versions in cache keys.</summary>
     public Guid Id { get; } = Guid.NewGuid();
 
     public QuestionBank Bank => bank;

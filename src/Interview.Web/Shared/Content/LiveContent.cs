@@ -5,7 +5,7 @@ using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Shared.Content;
 
-/// <summary>The content that's served. It follows its folders, unless a change brings a fault.</summary>
+/// <summary>The content being served. It reloads when its folders change, unless that introduces an error.</summary>
 internal sealed partial class LiveContent
 {
     private readonly ContentSource _source;
@@ -30,13 +30,13 @@ internal sealed partial class LiveContent
         LoadedAt = time.GetUtcNow();
     }
 
-    /// <summary>The services of the app, outside of any request.</summary>
+    /// <summary>The app's root service provider.</summary>
     public IServiceProvider App { get; }
 
     /// <summary>The last good content.</summary>
     public ContentVersion Current => _current;
 
-    /// <summary>When that was read.</summary>
+    /// <summary>The time when the current content was loaded.</summary>
     public DateTimeOffset LoadedAt { get; private set; }
 
     /// <summary>Why the latest change was refused, with the full path of each file; empty if it wasn't.</summary>
@@ -55,7 +55,7 @@ internal sealed partial class LiveContent
 
             var (bank, faults) = Read();
 
-            // While files are still being copied, the next round reads them.
+            // If files are still being copied, leave them for the next poll.
             if (_source.ComputeFingerprint() == fingerprint)
             {
                 _fingerprint = fingerprint;
@@ -64,7 +64,7 @@ internal sealed partial class LiveContent
         }
     }
 
-    /// <summary>The bank, and the faults that the last good one doesn't have.</summary>
+    /// <summary>Reads the bank, and returns the errors that the current version doesn't have.</summary>
     private (QuestionBank? Bank, ImmutableArray<Fault> Faults) Read()
     {
         try

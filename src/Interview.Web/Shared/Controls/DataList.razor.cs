@@ -3,17 +3,19 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Shared.Controls;
 
-/// <summary>Sorts the rows as the address says: by a column's key, with a minus sign for the lowest first.</summary>
-/// <typeparam name="T">What a row shows.</typeparam>
+/// <summary>
+/// A sortable, paged table. The URL holds the sort column's key, prefixed with a minus sign for ascending order.
+/// </summary>
+/// <typeparam name="T">The type of the row items.</typeparam>
 public sealed partial class DataList<T>(NavigationManager navigation)
 {
     private readonly List<ListColumn<T>> _columns = [];
 
-    /// <summary>The rows, in the order that they have until the reader picks one.</summary>
+    /// <summary>The rows, in their default order.</summary>
     [Parameter, EditorRequired]
     public required IReadOnlyList<T> Items { get; set; }
 
-    /// <summary>What the rows are, for screen readers.</summary>
+    /// <summary>The table's accessible name.</summary>
     [Parameter, EditorRequired]
     public required string Label { get; set; }
 
@@ -21,7 +23,7 @@ public sealed partial class DataList<T>(NavigationManager navigation)
     [Parameter, EditorRequired]
     public required RenderFragment ChildContent { get; set; }
 
-    /// <summary>What is said where there's no row.</summary>
+    /// <summary>The message shown if there are no rows.</summary>
     [Parameter]
     public string Empty { get; set; } = "Nothing matches these filters.";
 
@@ -33,15 +35,15 @@ public sealed partial class DataList<T>(NavigationManager navigation)
     [Parameter]
     public int PageSize { get; set; } = Pager.Size;
 
-    /// <summary>How many rows all pages have, where the database has sorted them and the items are one page.</summary>
+    /// <summary>The total row count, if the database has already sorted and paged the items.</summary>
     [Parameter]
     public int? Total { get; set; }
 
-    /// <summary>The order that the items come in, as the address would say it; null if it's no column's.</summary>
+    /// <summary>The items' default order as a URL sort value, or null if it matches no column.</summary>
     [Parameter]
     public string? Order { get; set; }
 
-    /// <summary>Tells the order of a page's second list from that of the first in the address.</summary>
+    /// <summary>A prefix for the sort parameter, which distinguishes several lists on one page.</summary>
     [Parameter]
     public string? Name { get; set; }
 
@@ -62,7 +64,7 @@ public sealed partial class DataList<T>(NavigationManager navigation)
             ? asked
             : Order;
 
-    /// <summary>Takes a column.</summary>
+    /// <summary>Registers a column.</summary>
     internal void Add(ListColumn<T> column) => _columns.Add(column);
 
     private IEnumerable<T> GetRows()

@@ -4,8 +4,8 @@ using Microsoft.AspNetCore.Components;
 namespace Interview.Web.Shared.Controls;
 
 /// <summary>
-/// Pictures of our own, drawn in the text's colour; the word beside them carries the meaning. Each is one finished text
-/// that all pages share, as a live page would keep a component for each.
+/// Decorative SVG icons in the current text color. They're shared markup strings, so that interactive pages don't keep
+/// a component for each icon.
 /// </summary>
 internal static class Icon
 {

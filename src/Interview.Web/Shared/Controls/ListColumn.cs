@@ -3,46 +3,48 @@ using Microsoft.AspNetCore.Components;
 namespace Interview.Web.Shared.Controls;
 
 /// <summary>A column of a <see cref="DataList{T}"/>, which draws it.</summary>
-/// <typeparam name="T">What a row shows.</typeparam>
+/// <typeparam name="T">The type of the row items.</typeparam>
 public sealed class ListColumn<T> : DeferredComponent
 {
-    /// <summary>What stands above it.</summary>
+    /// <summary>The column header.</summary>
     [Parameter, EditorRequired]
     public required string Title { get; set; }
 
-    /// <summary>What it's sorted by, and what a cell shows where there's no other content.</summary>
+    /// <summary>Selects the sort value, which is also displayed if there's no cell template.</summary>
     [Parameter]
     public Func<T, object?>? Value { get; set; }
 
-    /// <summary>What a cell shows.</summary>
+    /// <summary>The cell template.</summary>
     [Parameter]
     public RenderFragment<T>? ChildContent { get; set; }
 
-    /// <summary>Its name in the address, where the database sorts; else the title gives the name.</summary>
+    /// <summary>
+    /// The sort key in the URL, for columns that the database sorts. Defaults to one derived from the title.
+    /// </summary>
     [Parameter]
     public string? Key { get; set; }
 
-    /// <summary>Whether only wide screens have room for it.</summary>
+    /// <summary>Whether the column is shown only on wide screens.</summary>
     [Parameter]
     public bool IsWide { get; set; }
 
-    /// <summary>Whether only screen readers get the title, as above buttons.</summary>
+    /// <summary>Whether the header is visually hidden, such as for a column of buttons.</summary>
     [Parameter]
     public bool IsTitleHidden { get; set; }
 
-    /// <summary>Its name in the address; null if it can't be sorted.</summary>
+    /// <summary>The sort key in the URL, or null if the column isn't sortable.</summary>
     internal string? SortKey => Key ?? (Value is null ? null : Title.ToLowerInvariant().Replace(' ', '-'));
 
     /// <summary>The class of its cells.</summary>
     internal string? Class => IsWide ? "wide" : null;
 
-    /// <summary>The class of a title that is no link.</summary>
+    /// <summary>The CSS class of a header that isn't a link.</summary>
     internal string? TitleClass => IsTitleHidden ? "visually-hidden" : null;
 
     [CascadingParameter]
     private DataList<T> List { get; set; } = null!;
 
-    /// <summary>Whether an order, as the address says it, is by this column.</summary>
+    /// <summary>Determines whether a URL's sort value refers to this column, in either direction.</summary>
     internal bool SortsBy(string? sort) => SortKey is { } key && (sort == key || sort == $"-{key}");
 
     /// <summary>The content of a row's cell.</summary>

@@ -7,16 +7,16 @@ namespace Interview.Web.Shared.Controls;
 /// <summary>A list keeps its filters, sort order, and page only in the URL.</summary>
 internal static class ListUrl
 {
-    /// <summary>The name of the order in the address; that of a second list ends with it.</summary>
+    /// <summary>The name of the sort query parameter. Additional lists on a page add a prefix.</summary>
     public const string Sort = "sort";
 
-    /// <summary>The name of the page in the address.</summary>
+    /// <summary>The name of the page number query parameter.</summary>
     public const string Page = "page";
 
     /// <summary>Gets the page's URL without a query string.</summary>
     public static string GetUnfilteredUrl(this NavigationManager navigation) => new Uri(navigation.Uri).AbsolutePath;
 
-    /// <summary>Whether the address chooses anything.</summary>
+    /// <summary>Determines whether the current URL has a query string.</summary>
     public static bool HasQuery(this NavigationManager navigation) =>
         navigation.Uri.Contains('?', StringComparison.Ordinal);
 

@@ -3,11 +3,13 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Shared.Controls;
 
-/// <summary>The number field of all pages.</summary>
-/// <typeparam name="T">A type of numbers, nullable if the field may be empty; or text, as a form sent it.</typeparam>
+/// <summary>A numeric input for static and interactive pages.</summary>
+/// <typeparam name="T">A numeric type, nullable if the field may be empty, or a string for raw form values.</typeparam>
 public sealed partial class NumberField<T>
 {
-    /// <summary>How many entries the page is still working on. Its older number would undo a key press.</summary>
+    /// <summary>
+    /// The number of changes that the parent is still handling. Showing its stale value would undo a key press.
+    /// </summary>
     private int _pending;
 
     private T? _entered;
@@ -15,7 +17,7 @@ public sealed partial class NumberField<T>
     /// <summary>The number.</summary>
     [Parameter, EditorRequired] public required T Value { get; set; }
 
-    /// <summary>Tells a live part the new number.</summary>
+    /// <summary>Raised when the number changes on an interactive page.</summary>
     [Parameter] public EventCallback<T> ValueChanged { get; set; }
 
     /// <summary>The smallest number, if there is one.</summary>
@@ -24,7 +26,7 @@ public sealed partial class NumberField<T>
     /// <summary>The largest number, if there is one.</summary>
     [Parameter] public decimal? Max { get; set; }
 
-    /// <summary>How far apart the numbers are; null allows any.</summary>
+    /// <summary>The increment between valid values, or null to allow any value.</summary>
     [Parameter] public decimal? Step { get; set; } = 1;
 
     private T DisplayValue => _pending > 0 ? _entered! : Value;

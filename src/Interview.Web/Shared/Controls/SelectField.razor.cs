@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Shared.Controls;
 
-/// <summary>The select of all pages.</summary>
+/// <summary>A dropdown for static and interactive pages.</summary>
 public sealed partial class SelectField
 {
     /// <summary>Longer lists are filtered by typing.</summary>
@@ -11,22 +11,22 @@ public sealed partial class SelectField
 
     private ImmutableArray<SelectOption> _options = [];
 
-    /// <summary>What there is to choose from.</summary>
+    /// <summary>The available options.</summary>
     [Parameter, EditorRequired] public required IEnumerable<SelectOption> Options { get; set; }
 
     /// <summary>The value of the chosen option.</summary>
     [Parameter] public string? Value { get; set; }
 
-    /// <summary>Tells a live part the value that was chosen.</summary>
+    /// <summary>Raised with the selected value on an interactive page.</summary>
     [Parameter] public EventCallback<string> ValueChanged { get; set; }
 
     /// <summary>
-    /// Given in place of <see cref="Value"/> where several can be chosen. The option with the empty value then says
-    /// what none means.
+    /// The selected values of a multi-select, used instead of <see cref="Value"/>. The option with an empty value
+    /// labels an empty selection.
     /// </summary>
     [Parameter] public IReadOnlyCollection<string>? Values { get; set; }
 
-    /// <summary>Tells a live part the values that are chosen now.</summary>
+    /// <summary>Raised with the selected values on an interactive page.</summary>
     [Parameter] public EventCallback<IReadOnlyCollection<string>> ValuesChanged { get; set; }
 
     private IEnumerable<IGrouping<string?, SelectOption>> Groups => _options

@@ -9,7 +9,9 @@ namespace Interview.Web.Shared.Controls;
 /// </summary>
 internal static class TimeText
 {
-    /// <summary>The culture of those who ask for none would have it so, too; most people would not.</summary>
+    /// <summary>
+    /// Whether dates put the month first. The invariant culture does, but is excluded because most people don't.
+    /// </summary>
     private static bool IsMonthFirst =>
         FormatInfo.ShortDatePattern.StartsWith('M') && !VisitorLocale.Culture.Equals(CultureInfo.InvariantCulture);
 
@@ -51,8 +53,7 @@ internal static class TimeText
     /// <summary>
     /// Gets the day on which a learner did something. It rolls over during the night, and travel doesn't change it.
     /// </summary>
-    /// <param name="moment">The moment.</param>
-    /// <param name="days">Where the learner was; the visitor's place where that is not known.</param>
+    /// <param name="days">The learner's time zone history. Defaults to the visitor's current time zone.</param>
     public static DateOnly ToStudyDay(DateTimeOffset moment, LearnerDays? days = null) =>
         (days ?? LearnerDays.Unknown).Of(moment, VisitorLocale.TimeZone ?? TimeZoneInfo.Utc);
 
@@ -66,7 +67,7 @@ internal static class TimeText
         _ => $"{(int)duration.TotalDays} d {duration.Hours} h",
     };
 
-    /// <summary>How long ago something was.</summary>
+    /// <summary>Formats an elapsed time as a relative time in the past.</summary>
     public static string FormatAgo(TimeSpan time) => time switch
     {
         { TotalMinutes: < 2 } => "a moment ago",

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Web.Shared.Controls;
 
-/// <summary>A number as its reader types it, made plain for those who read numbers of any country.</summary>
+/// <summary>Normalizes numbers typed in the visitor's locale for culture-neutral parsing.</summary>
 internal static partial class TypedNumber
 {
     /// <summary>
@@ -13,7 +13,7 @@ internal static partial class TypedNumber
         ? ThousandsRegex().Replace(typed, ",")
         : typed;
 
-    /// <summary>The only point of a number at the start of a text, or of a gap.</summary>
+    /// <summary>Matches a lone thousands period in a number at the start of the text or of a cloze gap.</summary>
     [GeneratedRegex(
         @"(?<=(^|\|)\s*[-+−~]?[1-9][0-9]{0,2})\.(?=[0-9]{3}([^0-9.,]|$))",
         RegexOptions.ExplicitCapture,

@@ -3,11 +3,11 @@ using Interview.Playback.Formatting;
 
 namespace Interview.Web.Shared.Controls;
 
-/// <summary>How a visitor writes numbers and dates, and what time it is where they are.</summary>
+/// <summary>The current visitor's culture and time zone.</summary>
 /// <remarks>
-/// It goes with a request and with a circuit, as a culture does. What people read asks it, by way of
-/// <see cref="Numbers"/> and <see cref="TimeText"/>; all else follows the current culture, which is the invariant one:
-/// addresses, attributes, drawings and what the server reads again need no care.
+/// These flow with the request or circuit. Display text uses them through <see cref="Numbers"/> and
+/// <see cref="TimeText"/>. Everything else uses the current culture, which is invariant, so URLs, attributes, drawings,
+/// and round-tripped values need no special handling.
 /// </remarks>
 internal static class VisitorLocale
 {
@@ -16,7 +16,7 @@ internal static class VisitorLocale
     /// <summary>The culture that the browser asks for.</summary>
     public static CultureInfo Culture => CultureInfo.CurrentUICulture;
 
-    /// <summary>The time zone of the settings, else that of the browser; null while neither is known.</summary>
+    /// <summary>The time zone from the user's settings, or else the browser's. Null if neither is known.</summary>
     public static TimeZoneInfo? TimeZone
     {
         get => Ambient.Value;

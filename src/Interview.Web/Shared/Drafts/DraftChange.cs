@@ -2,14 +2,14 @@ using Interview.Data.Drafts;
 
 namespace Interview.Web.Shared.Drafts;
 
-/// <summary>What a page sends while people type.</summary>
+/// <summary>The request body that autosaves a form's draft.</summary>
 /// <remarks>It comes as JSON by PUT, which no other site can send, so it needs no token that could expire.</remarks>
 /// <param name="Fields">The values of the form's fields, by name.</param>
-/// <param name="Number">The number of the draft that it replaces.</param>
+/// <param name="Number">The version number of the draft to replace.</param>
 /// <param name="Owner">Who typed it, if the page knew: someone else may be signed in by now.</param>
 internal sealed record DraftChange(Dictionary<string, string?[]?>? Fields, int Number, Guid? Owner)
 {
-    /// <summary>The answer to a text that is too long.</summary>
+    /// <summary>The 413 response for a draft that's too long.</summary>
     public static IResult TooLarge => TypedResults.Text("", statusCode: StatusCodes.Status413PayloadTooLarge);
 
     /// <summary>Gets a field's values in a form that every database accepts.</summary>
@@ -21,8 +21,8 @@ internal sealed record DraftChange(Dictionary<string, string?[]?>? Fields, int N
 
     /// <summary>Confirms that the text was saved, or returns the current text instead.</summary>
     /// <param name="sent">The text to save.</param>
-    /// <param name="standing">The draft as it is now.</param>
-    /// <param name="fields">The fields that a text stands for.</param>
+    /// <param name="standing">The currently stored draft.</param>
+    /// <param name="fields">Converts a draft's text to form fields.</param>
     public static IResult CreateResponse(string sent, Draft standing, Func<string, object> fields) =>
         standing.Text == sent
             ? TypedResults.Ok<object>(new { standing.Number })

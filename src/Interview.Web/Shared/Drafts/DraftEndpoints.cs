@@ -49,7 +49,7 @@ internal static class DraftEndpoints
     /// <summary>Creates the function that turns a typed text into a submission for its question.</summary>
     public static Func<Question, string, string> CreateReader(string text)
     {
-        // The transaction runs elsewhere, where numbers aren't read as this visitor writes them.
+        // Normalize here, because the transaction runs without this visitor's culture.
         var numbers = TypedNumber.Normalize(text);
         return (question, typed) => question switch
         {

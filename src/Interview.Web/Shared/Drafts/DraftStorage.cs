@@ -6,7 +6,9 @@ public enum DraftStorage
     /// <summary>The server, at the draft's address.</summary>
     Server,
 
-    /// <summary>A live editor, which hears of it as a change of the field, and then shows the next number.</summary>
+    /// <summary>
+    /// An interactive editor, which receives a change event and acknowledges it with the next version number.
+    /// </summary>
     Circuit,
 
     /// <summary>The browser's tab alone, for text that we promise not to store.</summary>

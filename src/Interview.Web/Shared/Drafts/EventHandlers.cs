@@ -2,6 +2,6 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Shared.Drafts;
 
-/// <summary>Tells Razor of the event that a form gets once the server has its draft.</summary>
+/// <summary>Registers the <c>ondraftsaved</c> event, raised on a form when the server has saved its draft.</summary>
 [EventHandler("ondraftsaved", typeof(EventArgs))]
 public static class EventHandlers;

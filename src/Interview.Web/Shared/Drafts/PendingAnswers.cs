@@ -15,7 +15,7 @@ internal sealed partial class PendingAnswers(TimeProvider time, ILogger<PendingA
     private readonly ConcurrentDictionary<(Guid User, Guid Session, int Place), Entry> _entries = new();
 
     /// <summary>Saves an answer. In an outage, it throws, and keeps the answer for later.</summary>
-    /// <param name="item">Whose answer it is, and to what.</param>
+    /// <param name="item">The user, session, and question index.</param>
     /// <param name="text">The answer's text.</param>
     /// <param name="write">Writes it, given when it first arrived. It may run after the request has ended.</param>
     public async Task<Draft?> Save(

@@ -8,7 +8,7 @@ namespace Interview.Web.Shared.Fragments;
 /// <param name="names">The name of the field.</param>
 internal sealed class AntiforgeryPlaceholder(IOptions<AntiforgeryOptions> names) : AntiforgeryStateProvider
 {
-    /// <summary>It's new with each start, so no text has it by chance.</summary>
+    /// <summary>The placeholder, randomized at startup so that no content contains it by accident.</summary>
     public static readonly string Text = Guid.NewGuid().ToString("n");
 
     public override AntiforgeryRequestToken GetAntiforgeryToken() => new(Text, names.Value.FormFieldName);

@@ -5,23 +5,23 @@ using Microsoft.AspNetCore.Components.Rendering;
 namespace Interview.Web.Shared.Fragments;
 
 /// <summary>
-/// A part of a page that is rendered once for all visitors. Nothing in it may depend on the visitor but the language
-/// and the tokens of forms: no marks, no names of theirs, and no live part, which has a circuit of its own.
+/// A page fragment that's rendered once and shared by all visitors. Only the language and antiforgery tokens may vary,
+/// so it can't contain personal data or interactive components.
 /// </summary>
 public sealed class CachedFragment : IComponent
 {
     private RenderHandle _page;
 
-    /// <summary>What it shows: an object of the bank, or another one that never changes.</summary>
+    /// <summary>The cache key: the bank object or other immutable object that the fragment shows.</summary>
     [Parameter, EditorRequired] public required object Of { get; set; }
 
-    /// <summary>Which part it is, where a page shows the same object in more than one.</summary>
+    /// <summary>A name that distinguishes several fragments of the same object.</summary>
     [Parameter] public string Part { get; set; } = "";
 
-    /// <summary>Whether it's the same for all visitors; else it's rendered for this one.</summary>
+    /// <summary>Whether to use the cache. If false, the fragment is rendered for this visitor.</summary>
     [Parameter] public bool IsShared { get; set; } = true;
 
-    /// <summary>The part.</summary>
+    /// <summary>The content to cache.</summary>
     [Parameter, EditorRequired] public required RenderFragment ChildContent { get; set; }
 
     [Inject] private FragmentCache Cache { get; set; } = null!;

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Caching.Memory;
 
 namespace Interview.Web.Shared.Fragments;
 
-/// <summary>The HTML of parts of pages that don't depend on who reads them: each is rendered once.</summary>
+/// <summary>Caches the rendered HTML of page fragments that are the same for all visitors.</summary>
 [SuppressMessage("Design", "CA1001", Justification = "Its cache holds only memory, and goes with its bank.")]
 internal sealed class FragmentCache(ILoggerFactory loggers)
 {
@@ -18,10 +18,10 @@ internal sealed class FragmentCache(ILoggerFactory loggers)
     private readonly MemoryCache _rendered = new(new MemoryCacheOptions { SizeLimit = MaxCharacters });
 
     /// <summary>Gets a fragment's HTML, split wherever the visitor's antiforgery token belongs.</summary>
-    /// <param name="content">What it shows, told apart by reference.</param>
-    /// <param name="part">Which part it is, where pages show the same content in more than one.</param>
-    /// <param name="render">Renders it.</param>
-    /// <param name="page">Renders the page.</param>
+    /// <param name="content">The object that the fragment shows, compared by reference.</param>
+    /// <param name="part">A name that distinguishes several fragments of the same object.</param>
+    /// <param name="render">Renders the fragment on a cache miss.</param>
+    /// <param name="page">The requesting page's services and assets.</param>
     public ValueTask<string[]> GetOrRender(
         object content, string part, RenderFragment render, FragmentRenderContext page)
     {

@@ -3,8 +3,8 @@ using MudBlazor;
 namespace Interview.Web.Shared.Mud;
 
 /// <summary>
-/// MudBlazor's switch without the script that it asks for once it's rendered. That only listens to keys, and a checkbox
-/// has its own, so this one also works on pages that don't load it.
+/// A MudBlazor switch for pages without MudBlazor's script. The script only handles keys, which a native checkbox
+/// already does.
 /// </summary>
 public sealed class ScriptlessSwitch : MudSwitch<bool>
 {

@@ -1,9 +1,6 @@
 namespace Interview.Web.Shared.Mud;
 
-/// <summary>
-/// Marks a page on which people work: its parts come from MudBlazor, whose style and script it loads. Pages for reading
-/// go without.
-/// </summary>
+/// <summary>Marks a page that loads MudBlazor's stylesheet and script. Read-only pages omit them.</summary>
 [AttributeUsage(AttributeTargets.Class)]
 public sealed class UsesMudBlazorAttribute : Attribute
 {

@@ -2,29 +2,27 @@ using Interview.Data.Preferences;
 
 namespace Interview.Web.Shared.Visitors;
 
-/// <summary>
-/// The settings that every page needs to be drawn right: a cookie brings them, so that no page asks the database.
-/// </summary>
+/// <summary>The display settings that every page needs. They're stored in a cookie to avoid a database query.</summary>
 /// <param name="Theme">Light or dark.</param>
-/// <param name="Motion">Whether things move.</param>
+/// <param name="Motion">The animation preference.</param>
 /// <param name="TimeZone">The name of the chosen time zone; null for that of the browser.</param>
-/// <param name="IgnoresSingleKeys">Whether a key alone does nothing.</param>
+/// <param name="IgnoresSingleKeys">Whether single-key shortcuts are disabled.</param>
 internal sealed record Appearance(Theme Theme, Motion Motion, string? TimeZone, bool IgnoresSingleKeys)
 {
     private const string KeysOff = "off";
 
     private static readonly HostCookie Cookie = new("interview-look");
 
-    /// <summary>The theme as the page's root names it; null for the system's.</summary>
+    /// <summary>The root element's theme attribute, or null to follow the system.</summary>
     public string? ThemeName => Theme is Theme.System ? null : Theme.ToString().ToLowerInvariant();
 
-    /// <summary>The motion as the page's root names it; null for the system's.</summary>
+    /// <summary>The root element's motion attribute, or null to follow the system.</summary>
     public string? MotionName => Motion is Motion.System ? null : Motion.ToString().ToLowerInvariant();
 
-    /// <summary>What the page's root says of single keys; null where they work.</summary>
+    /// <summary>The root element's attribute that disables single-key shortcuts, or null if they're enabled.</summary>
     public string? SingleKeys => IgnoresSingleKeys ? KeysOff : null;
 
-    /// <summary>What the browser's cookie says; without one, all is as the system has it.</summary>
+    /// <summary>Reads the settings from the cookie, or returns the system defaults if there is none.</summary>
     public static Appearance Of(HttpContext context) =>
         context.Request.Cookies[Cookie.Name!]?.Split(' ') is [var theme, var motion, var zone, .. var more]
             ? new Appearance(

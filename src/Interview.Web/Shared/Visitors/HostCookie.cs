@@ -1,8 +1,8 @@
 namespace Interview.Web.Shared.Visitors;
 
 /// <summary>
-/// A cookie whose name says to the browser, over HTTPS, that it belongs to this host alone; over plain HTTP, where
-/// browsers refuse such names, it goes without.
+/// A cookie that has the <c>__Host-</c> prefix over HTTPS. Over plain HTTP, the prefix is omitted because browsers
+/// reject it.
 /// </summary>
 internal sealed class HostCookie : CookieBuilder
 {

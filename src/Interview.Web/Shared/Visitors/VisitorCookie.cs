@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Components.Authorization;
 
 namespace Interview.Web.Shared.Visitors;
 
-/// <summary>Who is here: a learner, with or without an account, is a row and a cookie that names it.</summary>
+/// <summary>Identifies the current learner, with or without an account, by the ID in their cookie.</summary>
 internal static class VisitorCookie
 {
     /// <summary>Gets the URL-encoded location to return to after sign-in. Forms aren't resubmitted.</summary>
@@ -26,7 +26,7 @@ internal static class VisitorCookie
     public static string GetVisitorKey(this HttpContext context) =>
         context.User.GetVisitorId()?.ToString() ?? context.Connection.RemoteIpAddress?.ToString() ?? "";
 
-    /// <summary>The visitor's id; makes a visitor and sets the cookie where there is none yet.</summary>
+    /// <summary>Returns the visitor's ID, creating the visitor and setting the cookie if necessary.</summary>
     /// <exception cref="NewVisitorLimitException">The client's IP address has added too many visitors.</exception>
     public static async Task<Guid> EnsureVisitor(this HttpContext context, VisitorAccounts visitors)
     {
@@ -41,8 +41,8 @@ internal static class VisitorCookie
         }
 
         var id = await visitors.Create(context.RequestAborted);
-        // Known, but not signed in: forms that were open before the visitor was made stay good, as their tokens
-        // name only who is signed in.
+        // Leave the identity unauthenticated. Antiforgery tokens name only authenticated users, so forms that are
+        // already open stay valid.
         var identity = new ClaimsIdentity([new Claim(ClaimTypes.NameIdentifier, id.ToString())]);
         await context.SignInAsync(new ClaimsPrincipal(identity), new AuthenticationProperties { IsPersistent = true });
         return id;

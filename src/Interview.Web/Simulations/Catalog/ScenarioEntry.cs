@@ -7,15 +7,14 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Web.Simulations.Catalog;
 
 /// <summary>A scenario as the gallery shows it.</summary>
-/// <param name="Scenario">The scenario.</param>
-/// <param name="Story">How it is told, or null where it is not.</param>
+/// <param name="Story">The scenario's story, or null if it has none.</param>
 /// <param name="Text">The article about it, or null where it has none.</param>
 /// <param name="Topic">Its first topic, or null where it has none.</param>
 /// <param name="Drills">The drills on it, the easier ones first.</param>
 public sealed record ScenarioEntry(
     IScenario Scenario, ScenarioStory? Story, ScenarioText? Text, Topic? Topic, ImmutableArray<DrillQuestion> Drills)
 {
-    /// <summary>What an interviewer would ask.</summary>
+    /// <summary>The title, phrased as an interview question if the scenario has a story.</summary>
     public string Title => Story?.Title ?? Scenario.Title;
 
     /// <summary>A sentence that gives no result away.</summary>

@@ -8,7 +8,7 @@ namespace Interview.Web.Simulations.Catalog;
 /// <summary>The gallery entries for all scenarios.</summary>
 internal sealed class ScenarioGallery(QuestionBank bank)
 {
-    /// <summary>All of them, in the order in which their topics are taught.</summary>
+    /// <summary>The entries, in the order in which their topics are taught.</summary>
     public ImmutableArray<ScenarioEntry> All { get; } = BuildEntries(bank);
 
     /// <summary>The entry for a scenario.</summary>

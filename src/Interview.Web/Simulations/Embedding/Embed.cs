@@ -9,7 +9,7 @@ using Microsoft.Extensions.Primitives;
 
 namespace Interview.Web.Simulations.Embedding;
 
-/// <summary>A scenario or the sandbox as someone puts it on their page. Reading its address runs nothing.</summary>
+/// <summary>A scenario or sandbox run embedded in a third-party page. Parsing its URL runs no simulation.</summary>
 public sealed class Embed
 {
     private const string Prefix = "/embed";
@@ -21,7 +21,7 @@ public sealed class Embed
         (Scenario, Story, _query) = (scenario, story, query);
     }
 
-    /// <summary>Null for the sandbox.</summary>
+    /// <summary>The scenario, or null for the sandbox.</summary>
     public IScenario? Scenario { get; }
 
     public ScenarioStory? Story { get; }
@@ -29,16 +29,18 @@ public sealed class Embed
     public string Title =>
         Story?.Title ?? Scenario?.Title ?? $"{(Plan.Plan ?? SandboxPlan.Default).System.Title} sandbox";
 
-    /// <summary>In pixels. On a phone, the sandbox has its logs below its servers.</summary>
+    /// <summary>
+    /// The frame's height in pixels. The sandbox is taller, because phones show its logs below its servers.
+    /// </summary>
     public int Height => Scenario is null ? 720 : 620;
 
     /// <summary>The page of this site that shows the same run.</summary>
     public string Page => Path + QueryString.Create(RunQuery);
 
-    /// <summary>What the frame loads.</summary>
+    /// <summary>The iframe's relative URL.</summary>
     public string Address => Prefix + Path + QueryString.Create(_query);
 
-    /// <summary>The part of the address that says which run it is.</summary>
+    /// <summary>The query parameters that identify the run, without the customization.</summary>
     internal Dictionary<string, StringValues> RunQuery =>
         _query.Where(pair => !EmbedCustomization.IsKey(pair.Key)).ToDictionary(StringComparer.Ordinal);
 
@@ -61,7 +63,7 @@ public sealed class Embed
         };
     }
 
-    /// <summary>The HTML to paste.</summary>
+    /// <summary>Builds the iframe HTML to paste into another page.</summary>
     /// <param name="source">The full form of <see cref="Address"/>.</param>
     /// <param name="width">In pixels; null to fill the column.</param>
     /// <param name="height">In pixels; null for the usual one.</param>

@@ -15,9 +15,9 @@ internal sealed partial class EmbedCustomization
     private readonly Dictionary<string, string> _words = new(StringComparer.Ordinal);
     private readonly List<string> _notices = [];
 
-    /// <summary>Reads them; what can't be used is left out, and said.</summary>
-    /// <param name="query">The address of the frame.</param>
-    /// <param name="nodes">The names that the run has.</param>
+    /// <summary>Parses the customization. Invalid values are ignored and reported as notices.</summary>
+    /// <param name="query">The frame's query parameters.</param>
+    /// <param name="nodes">The run's node names.</param>
     public EmbedCustomization(IReadOnlyDictionary<string, StringValues> query, ImmutableArray<string> nodes)
     {
         string GetValue(string key) =>
@@ -53,13 +53,13 @@ internal sealed partial class EmbedCustomization
     /// <summary>The names that can be replaced.</summary>
     public ImmutableArray<string> Nodes { get; }
 
-    /// <summary>The own name of each node that has one.</summary>
+    /// <summary>The custom name of each renamed node.</summary>
     public ImmutableSortedDictionary<string, string> Names { get; }
 
-    /// <summary>The own sentence; may be empty.</summary>
+    /// <summary>The author's note. May be empty.</summary>
     public string Note { get; }
 
-    /// <summary>The step that shows the sentence; null for all.</summary>
+    /// <summary>The step that shows the note, or null for all steps.</summary>
     public int? NoteStep { get; }
 
     /// <summary>The step to wait at; null to open on the result.</summary>
@@ -118,7 +118,10 @@ internal sealed partial class EmbedCustomization
     [GeneratedRegex(@"[\s\p{Cc}]+", RegexOptions.None, matchTimeoutMilliseconds: -1)]
     private static partial Regex WhitespaceRegex();
 
-    /// <summary>"A lease ends", not "A wakes up": it begins a sentence, and no verb follows.</summary>
+    /// <summary>
+    /// Matches "A" as an article ("A lease ends") but not as a node ("A wakes up"): it starts a sentence, and no verb
+    /// follows.
+    /// </summary>
     [GeneratedRegex(
         @"\G(?<=^|[.?!] |[|“])A (?!([a-z]*[a-rt-z]s|[a-z]+n['’]t|and|or|to|can|could|will|would|must|had|got|wrote|took"
         + @"|sent|still|now|then|never|already|also|only)\b)[a-z0-9$]",

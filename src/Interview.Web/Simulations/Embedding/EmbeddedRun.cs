@@ -5,13 +5,15 @@ using Interview.Playback.Stage;
 
 namespace Interview.Web.Simulations.Embedding;
 
-/// <summary>What a frame shows.</summary>
-/// <param name="Staged">The run of a scenario, with the own names; null for the sandbox, whose script asks.</param>
-/// <param name="Words">What its author has added.</param>
-/// <param name="Notices">What of the address couldn't be used.</param>
+/// <summary>The content of an embedded frame.</summary>
+/// <param name="Staged">
+/// The scenario run with custom names applied, or null for the sandbox, which fetches its own run.
+/// </param>
+/// <param name="Words">The embedding author's customization.</param>
+/// <param name="Notices">Messages about invalid URL parameters.</param>
 internal sealed record EmbeddedRun(StagedRun? Staged, EmbedCustomization Words, ImmutableArray<string> Notices)
 {
-    /// <summary>Null for the sandbox.</summary>
+    /// <summary>The scenario's view, or null for the sandbox.</summary>
     public ScenarioView? View { get; private init; }
 
     /// <summary>An embed opens on the result, unless it names a step or a steered run.</summary>

@@ -1,7 +1,6 @@
 namespace Interview.Web.Simulations.Embedding;
 
 /// <summary>An endpoint's role in framing. Without it, a page can neither contain frames nor be framed.</summary>
-/// <param name="role">Its part.</param>
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class FramePolicyAttribute(FrameRole role) : Attribute
 {
@@ -17,6 +16,6 @@ internal enum FrameRole
     /// <summary>Any page may show it in a frame.</summary>
     Framed,
 
-    /// <summary>It shows one of those in a frame.</summary>
+    /// <summary>The page contains an embeddable page in a frame.</summary>
     Framing,
 }

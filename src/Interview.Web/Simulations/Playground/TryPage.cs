@@ -8,28 +8,28 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Simulations.Playground;
 
-/// <summary>A page on which a visitor pastes a text and reads what follows from it: a form, no circuit.</summary>
-/// <typeparam name="TResult">What follows from the text.</typeparam>
+/// <summary>The base class for pages that analyze pasted text. They use a form post, not a circuit.</summary>
+/// <typeparam name="TResult">The type of the analysis result.</typeparam>
 public abstract class TryPage<TResult> : DeferredComponent
     where TResult : class
 {
-    /// <summary>The request, as the pages are static.</summary>
+    /// <summary>The current request, which is available because these pages are static.</summary>
     [CascadingParameter]
     public HttpContext Context { get; set; } = null!;
 
-    /// <summary>The example that the address asks for.</summary>
+    /// <summary>The name of the example to load.</summary>
     [SupplyParameterFromQuery]
     public string? Example { get; set; }
 
-    /// <summary>A text that someone shared by its address.</summary>
+    /// <summary>The encoded input from a shared link.</summary>
     [SupplyParameterFromQuery]
     public string? Shared { get; set; }
 
-    /// <summary>The number, from 1, at which the address asks a long result to begin.</summary>
+    /// <summary>The one-based position at which to start showing a long result.</summary>
     [SupplyParameterFromQuery]
     public string? Go { get; set; }
 
-    /// <summary>Texts to begin with.</summary>
+    /// <summary>The sample inputs.</summary>
     protected abstract ImmutableArray<TryExample> Examples { get; }
 
     /// <summary>The form's other fields, which a link holds too.</summary>
@@ -38,16 +38,16 @@ public abstract class TryPage<TResult> : DeferredComponent
     /// <summary>The text as it was sent.</summary>
     protected string Text { get; private set; } = "";
 
-    /// <summary>What is wrong with the text; null where nothing is.</summary>
+    /// <summary>The input's error message, if any.</summary>
     protected string? Problem { get; private set; }
 
-    /// <summary>What follows from the text; null before there is one, and where something is wrong with it.</summary>
+    /// <summary>The analysis result, or null if there's no valid input yet.</summary>
     protected TResult? Result { get; private set; }
 
-    /// <summary>The address that shows the result again; null where the text is too long for one.</summary>
+    /// <summary>The permalink to the result, or null if the input is too long for a URL.</summary>
     protected string? Link { get; private set; }
 
-    /// <summary>The number, from 1, at which a long result is asked to begin; null where the page chooses.</summary>
+    /// <summary>The requested one-based start of a long result, or null for the page's default.</summary>
     protected int? From => ParseNumber(GetField(Go, SentGo == "start" ? SentStart : SentGo));
 
     [SupplyParameterFromForm(Name = "text")]
@@ -73,7 +73,7 @@ public abstract class TryPage<TResult> : DeferredComponent
 
     private bool IsPost => HttpMethods.IsPost(Context.Request.Method);
 
-    /// <summary>Reads the text and computes what follows.</summary>
+    /// <summary>Parses and analyzes the input.</summary>
     /// <exception cref="FormatException">The text is malformed or too large; the message says where.</exception>
     protected abstract TResult Check(string text, CancellationToken cancel);
 
@@ -90,7 +90,9 @@ public abstract class TryPage<TResult> : DeferredComponent
         : Shared is not null ? ShowShared(Shared)
         : Show((Examples.FirstOrDefault(example => example.Name == Example) ?? Examples[0]).Text);
 
-    /// <summary>Takes the form: a file if one was chosen, a long link if try.js sent one, or else the text.</summary>
+    /// <summary>
+    /// Handles the form. An uploaded file takes priority, then a long link from try.js, then the text.
+    /// </summary>
     protected async Task Submit()
     {
         if (Upload is not { } file)

@@ -7,7 +7,7 @@ namespace Interview.Web.Simulations.Playground;
 /// <summary>Reads an uploaded file in the encodings that editors and shells use.</summary>
 internal static partial class UploadedTextReader
 {
-    /// <summary>Its text; null where it is none.</summary>
+    /// <summary>Returns the file's content, or null if it isn't text.</summary>
     public static async Task<string?> Read(IFormFile file, CancellationToken cancel)
     {
         var bytes = new byte[file.Length];

@@ -10,7 +10,7 @@ internal static class ScenarioSearch
 {
     private const int BytesPerChoice = 64;
 
-    /// <summary>Returns null if the URL requests no search.</summary>
+    /// <summary>Runs the search that the URL requests, or returns null if there is none.</summary>
     public static async Task<RunSearch?> RunIfRequested(
         ScenarioView view, ComputationScheduler scheduler, HttpContext context)
     {

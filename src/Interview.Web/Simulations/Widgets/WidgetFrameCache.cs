@@ -23,7 +23,6 @@ internal sealed class WidgetFrameCache(QuestionBank bank)
     public WidgetFrame? Find(FrameKey key) => Frames.Get<WidgetFrame>((_version, key));
 
     /// <summary>Gets a frame, computing it if necessary.</summary>
-    /// <param name="key">Which frame.</param>
     /// <param name="rename">Puts an embed's own node names into a text. Such frames aren't cached.</param>
     public WidgetFrame GetOrCreate(FrameKey key, Func<string, string>? rename = null) => rename is not null
         ? Create(key, rename)

@@ -1,7 +1,6 @@
 namespace Interview.Web.Simulations.Widgets;
 
 /// <summary>A link that carries a widget's current settings.</summary>
-/// <param name="Text">Its text.</param>
 /// <param name="Icon">The name of its icon.</param>
 /// <param name="Suffix">What it appends to the settings.</param>
 public sealed record WidgetLink(string Text, string Icon, string Suffix)

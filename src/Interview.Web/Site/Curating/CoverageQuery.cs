@@ -4,7 +4,7 @@ using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Site.Curating;
 
-/// <summary>What a curator looks at, as it stands in the address.</summary>
+/// <summary>The coverage pages' filters, as encoded in the URL.</summary>
 public sealed record CoverageQuery
 {
     /// <summary>The levels that a question can have.</summary>
@@ -26,7 +26,7 @@ public sealed record CoverageQuery
     public int Page { get; init; } = 1;
 
     /// <summary>Parses the query string, ignoring invalid values.</summary>
-    /// <param name="chosen">What the address has under a name; null for nothing.</param>
+    /// <param name="chosen">Returns a query parameter's value, or null if it's missing.</param>
     public static CoverageQuery Parse(Func<string, string?> chosen) => new()
     {
         Kind = chosen("kind"),
@@ -50,18 +50,18 @@ public sealed record CoverageQuery
 /// <summary>Which rows a curator wants to see.</summary>
 public enum CoverageView
 {
-    /// <summary>All of them.</summary>
+    /// <summary>All rows.</summary>
     All,
 
-    /// <summary>What lacks something.</summary>
+    /// <summary>Rows with coverage gaps.</summary>
     Gaps,
 
-    /// <summary>Questions whose answer nothing computes.</summary>
+    /// <summary>Questions whose answers aren't verified by computation.</summary>
     Unproved,
 
     /// <summary>Questions that were never asked.</summary>
     Unasked,
 
-    /// <summary>Questions whose figures call for another look.</summary>
+    /// <summary>Questions whose statistics suggest that they need review.</summary>
     Review,
 }

@@ -28,7 +28,7 @@ internal sealed class CuratorAuthorizer(
             return named.Length == 0 && environment.IsDevelopment();
         }
 
-        // Where mails can be sent, an address belongs to who has confirmed it.
+        // If email is configured, only a confirmed address counts.
         return await accounts.FindByIdAsync(user.FindFirstValue(ClaimTypes.NameIdentifier)!) is { } account
             && (account.EmailConfirmed || !outbox.IsOpen)
             && named.Contains(account.Email, StringComparer.OrdinalIgnoreCase);

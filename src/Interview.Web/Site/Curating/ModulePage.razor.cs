@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Site.Curating;
 
-/// <summary>Finds the questions of a module that a curator looks at.</summary>
+/// <summary>The curator's page that lists and filters a module's questions.</summary>
 public sealed partial class ModulePage(QuestionBank bank, MetQuestions met, NavigationManager navigation)
 {
     private CoverageQuery _query = null!;

@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Site.Curating;
 
-/// <summary>Reads what people scored in a quiz the first time.</summary>
+/// <summary>The page that shows statistics for first attempts at a quiz.</summary>
 public sealed partial class QuizStatisticsPage(QuestionBank bank, FirstRuns runs, NavigationManager navigation)
 {
     private Interview.Questions.Quiz? _quiz;

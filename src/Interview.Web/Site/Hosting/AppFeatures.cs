@@ -43,7 +43,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Interview.Web.Site.Hosting;
 
-/// <summary>What the site can do: a line for the services of each feature, and one for its addresses.</summary>
+/// <summary>Registers each feature's services and endpoints.</summary>
 internal static class AppFeatures
 {
     public static IServiceCollection AddFeatures(this IServiceCollection services, IConfiguration configuration) =>
@@ -71,7 +71,7 @@ internal static class AppFeatures
             .AddSingleton<ProblemReportLimiter>()
             .AddScoped<CuratorAuthorizer>();
 
-    /// <summary>The addresses beside those of pages.</summary>
+    /// <summary>Maps all non-page endpoints.</summary>
     public static void MapFeatures(this IEndpointRouteBuilder routes)
     {
         routes.MapQuizStart();

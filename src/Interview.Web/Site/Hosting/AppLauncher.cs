@@ -9,7 +9,7 @@ internal static class AppLauncher
 {
     /// <summary>Runs the app, or the command that the arguments begin with.</summary>
     /// <param name="arguments">Settings, or a command and settings.</param>
-    /// <param name="configure">Completes the settings before the app reads them.</param>
+    /// <param name="configure">Adjusts the configuration before the app reads it.</param>
     /// <returns>The exit code.</returns>
     public static async Task<int> Run(string[] arguments, Action<ConfigurationManager>? configure = null)
     {
@@ -45,17 +45,17 @@ internal static class AppLauncher
     }
 
     /// <summary>Creates the app's builder and loads its settings.</summary>
-    /// <param name="settings">Those of the command line.</param>
-    /// <param name="configure">Completes the settings.</param>
+    /// <param name="settings">The command-line settings.</param>
+    /// <param name="configure">Adjusts the configuration before the app reads it.</param>
     public static WebApplicationBuilder CreateBuilder(string[] settings, Action<ConfigurationManager>? configure)
     {
         var builder = WebApplication.CreateBuilder(new WebApplicationOptions
         {
-            // Settings are read once. Watching their files would use up something that containers have little of.
+            // Settings are read once. File watchers are a scarce resource in containers.
             Args = ["--hostBuilder:reloadConfigOnChange=false", .. settings],
-            // Settings, content and pictures lie beside the app, whatever folder it is started from.
+            // Resolve settings, content, and images from the app's folder, not the working directory.
             ContentRootPath = AppContext.BaseDirectory,
-            // The list of stylesheets and scripts has the name of this assembly, whichever program starts it.
+            // The static asset manifest is named after this assembly, even if another program hosts it.
             ApplicationName = typeof(AppLauncher).Assembly.GetName().Name,
         });
         configure?.Invoke(builder.Configuration);

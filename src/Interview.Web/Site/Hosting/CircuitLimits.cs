@@ -3,7 +3,7 @@ using Interview.Web.Shared.Visitors;
 
 namespace Interview.Web.Site.Hosting;
 
-/// <summary>How many live circuits one visitor and one address may hold: each costs memory while it lives.</summary>
+/// <summary>Limits concurrent circuits per visitor and per IP address, because each one uses memory.</summary>
 internal static class CircuitLimits
 {
     public const int MaxPerVisitor = 50;

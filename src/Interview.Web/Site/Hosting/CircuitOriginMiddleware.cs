@@ -36,8 +36,8 @@ internal sealed partial class CircuitOriginMiddleware(
 
     private bool IsSameOrigin(HttpRequest request)
     {
-        // A browser names the origin with every WebSocket and every cross-site request. The scheme is left out: a
-        // proxy may take HTTPS off.
+        // Browsers send Origin with every WebSocket and cross-site request. The scheme is ignored, because a proxy may
+        // terminate TLS.
         if (string.IsNullOrEmpty(request.Headers.Origin))
         {
             return !request.HttpContext.WebSockets.IsWebSocketRequest && request.Method != HttpMethods.Connect;

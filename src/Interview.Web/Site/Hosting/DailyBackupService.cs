@@ -36,7 +36,7 @@ internal sealed partial class DailyBackupService(
         catch (Exception reason) when (
             reason is DatabaseUnavailableException or IOException or UnauthorizedAccessException)
         {
-            // The base class would take a full backup disk for a database outage, and log nothing.
+            // The base class would mistake a full backup disk for a database outage, and log nothing.
             LogFailure(reason);
         }
     }

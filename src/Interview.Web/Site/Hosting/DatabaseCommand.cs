@@ -4,9 +4,9 @@ using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Site.Hosting;
 
-/// <summary>A command on the database of the app, with the settings of the app and one more word.</summary>
-/// <param name="Usage">What to say where the word is missing.</param>
-/// <param name="Work">Does it, and gives the line to print.</param>
+/// <summary>A command that takes one argument and runs against the app's configured database.</summary>
+/// <param name="Usage">The message to print if the argument is missing.</param>
+/// <param name="Work">Runs the command and returns the line to print.</param>
 internal sealed record DatabaseCommand(string Usage, Func<DatabaseOptions, string, Task<string>> Work)
 {
     public static readonly FrozenDictionary<string, DatabaseCommand> All = new Dictionary<string, DatabaseCommand>(
@@ -23,9 +23,9 @@ internal sealed record DatabaseCommand(string Usage, Func<DatabaseOptions, strin
             async (database, target) => $"All data copied. {await DatabaseMove.Run(database, target)}"),
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
-    /// <summary>Does the work, or says in a line why it cannot be done.</summary>
+    /// <summary>Runs the command, or prints a one-line error.</summary>
     /// <returns>The exit code.</returns>
-    /// <exception cref="SettingException">The word is missing.</exception>
+    /// <exception cref="SettingException">The argument is missing.</exception>
     public async Task<int> Run(IConfiguration settings, string? word)
     {
         if (word is null)

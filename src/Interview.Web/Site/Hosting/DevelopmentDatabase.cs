@@ -17,9 +17,9 @@ internal static class DevelopmentDatabase
     private const string DefaultConnectionString = "Data Source=interview.db";
 
     /// <summary>Points the settings at the clone's file, unless they name a database of their own.</summary>
-    /// <param name="settings">The app's.</param>
-    /// <param name="dataFolder">Where the file is.</param>
-    /// <param name="output">Hears what became of a file in <c>bin</c>.</param>
+    /// <param name="settings">The app's configuration.</param>
+    /// <param name="dataFolder">The folder that contains the database file.</param>
+    /// <param name="output">Receives a message about any existing database in <c>bin</c>.</param>
     public static async Task Use(ConfigurationManager settings, string dataFolder, TextWriter output)
     {
         if (!settings.IsEnabled(IsCloneKey) || !HasDefaultDatabase(settings))

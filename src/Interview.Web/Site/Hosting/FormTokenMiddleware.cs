@@ -32,7 +32,7 @@ internal sealed partial class FormTokenMiddleware(
     [LoggerMessage(LogLevel.Warning, "A form without a valid token was refused: {Status}.")]
     private partial void FormRefused(int status);
 
-    /// <summary>Whether there is no token because the form was not read to its end.</summary>
+    /// <summary>Determines whether the token is missing because the form was too large to read.</summary>
     private static bool IsTooLarge(Exception? reason) => reason switch
     {
         BadHttpRequestException request => request.StatusCode == StatusCodes.Status413PayloadTooLarge,

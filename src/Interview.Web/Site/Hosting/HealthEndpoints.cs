@@ -5,7 +5,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Interview.Web.Site.Hosting;
 
-/// <summary>What monitors and load balancers ask: is the process there, and can it take requests?</summary>
+/// <summary>The liveness and readiness endpoints for monitors and load balancers.</summary>
 internal static class HealthEndpoints
 {
     private const string Store = "store";

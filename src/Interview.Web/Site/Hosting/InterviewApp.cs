@@ -29,7 +29,7 @@ using MudBlazor.Services;
 
 namespace Interview.Web.Site.Hosting;
 
-/// <summary>The app, put together: what it is made of, and what a request passes through.</summary>
+/// <summary>Configures the app's services and middleware pipeline.</summary>
 internal static class InterviewApp
 {
     /// <summary>A change includes the new text twice, and the longest text is 10,000 three-byte characters.</summary>
@@ -41,7 +41,7 @@ internal static class InterviewApp
 
     public static void AddInterview(this WebApplicationBuilder builder)
     {
-        // The stylesheets lie outside this project: until the app is published, a manifest says where.
+        // The stylesheets are outside this project. Until the app is published, a manifest locates them.
         builder.WebHost.UseStaticWebAssets();
         builder.WebHost.ConfigureKestrel(server => server.AddServerHeader = false);
 
@@ -71,7 +71,7 @@ internal static class InterviewApp
 
     public static void UseInterview(this WebApplication app)
     {
-        // Read now, so that a missing folder stops the start and not the first request.
+        // Load eagerly, so that a missing folder fails at startup instead of on the first request.
         _ = app.Services.GetRequiredService<QuestionBank>();
 
         app.UseForwardedHeaders(new ForwardedHeadersOptions
@@ -206,7 +206,7 @@ internal static class InterviewApp
         app.MapRazorComponents<App>().AddInteractiveServerRenderMode(circuits =>
         {
             circuits.ContentSecurityFrameAncestorsPolicy = "'none'";
-            // A compression window for each connection costs more than the small messages of a quiz save.
+            // A per-connection compression window costs more than it saves on a quiz's small messages.
             circuits.DisableWebSocketCompression = true;
         });
     }

@@ -23,7 +23,7 @@ internal static class MetricsEndpoint
                 + "\"openssl rand -hex 32\" makes one."),
         };
 
-    /// <summary>Answers ahead of cookies and pages, so it needs no database.</summary>
+    /// <summary>Serves the metrics before cookie authentication runs, so that they don't need the database.</summary>
     public static void UseMetrics(this WebApplication app)
     {
         if (app.Configuration.GetMetricsToken() is not { } token)
@@ -49,6 +49,6 @@ internal static class MetricsEndpoint
         return Task.CompletedTask;
     }
 
-    /// <summary>Hashes have one length, so a comparison doesn't tell that of the token.</summary>
+    /// <summary>Hashes a token, so that comparison time doesn't reveal its length.</summary>
     private static byte[] Hash(string token) => SHA256.HashData(Encoding.UTF8.GetBytes(token));
 }

@@ -9,8 +9,8 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Interview.Web.Site.Hosting;
 
 /// <summary>
-/// Answers requests that the database has failed: public pages as a new visitor sees them, the operators' page from
-/// memory, and everything else with a 503.
+/// Handles requests that failed because of the database. Public pages are rendered as for a new visitor, the operators'
+/// page from memory, and everything else gets a 503.
 /// </summary>
 internal sealed partial class OutageMiddleware(
     RequestDelegate next,

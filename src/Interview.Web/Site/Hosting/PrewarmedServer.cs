@@ -42,7 +42,7 @@ internal sealed class PrewarmedServer(IServer server, IServiceProvider services)
             await Render(application, page);
         }
 
-        // A learner who isn't there has the queries compiled that the others need first.
+        // Query a nonexistent learner, to compile the queries that the first requests need.
         await services.GetRequiredService<QuizSessions>().Find(Guid.Empty, Guid.Empty, cancellationToken);
         await services.GetRequiredService<DayReader>().Load(Guid.Empty, cancellationToken);
         await index;

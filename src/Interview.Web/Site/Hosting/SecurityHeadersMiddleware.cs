@@ -5,12 +5,12 @@ using Microsoft.AspNetCore.StaticAssets;
 
 namespace Interview.Web.Site.Hosting;
 
-/// <summary>The headers that every response carries, errors and files included.</summary>
+/// <summary>Adds security headers to every response, including errors and static files.</summary>
 internal sealed class SecurityHeadersMiddleware(RequestDelegate next)
 {
     /// <summary>
-    /// Scripts, styles, pictures and connections of our own only; no frame, no inline code. What a mock interview
-    /// records is played from the browser's own memory.
+    /// Allows only same-origin scripts, styles, images, and connections, with no frames or inline code. Mock interview
+    /// recordings play from the browser's memory.
     /// </summary>
     private const string Policy =
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; "
@@ -23,7 +23,7 @@ internal sealed class SecurityHeadersMiddleware(RequestDelegate next)
     /// </summary>
     private const string PagePolicy = $"{Policy}; style-src-attr 'unsafe-inline'";
 
-    /// <summary>MudBlazor places its parts by style attributes, and its notices bring a style of their own.</summary>
+    /// <summary>MudBlazor positions elements with style attributes, and its snackbars include inline styles.</summary>
     private static readonly string PolicyWithInlineStyles = Policy.Replace(
         "style-src 'self'", "style-src 'self' 'unsafe-inline'", StringComparison.Ordinal);
 
@@ -31,12 +31,12 @@ internal sealed class SecurityHeadersMiddleware(RequestDelegate next)
     private static readonly string EmbedPolicy = Policy.Replace(
         "; frame-ancestors 'none'", "", StringComparison.Ordinal);
 
-    /// <summary>Tells Blazor's script that it may put this page into the one that is open.</summary>
+    /// <summary>The header that allows Blazor's enhanced navigation to patch this page into the current one.</summary>
     private const string EnhancedNavigation = "blazor-enhanced-nav";
 
     public Task InvokeAsync(HttpContext context)
     {
-        // On starting, so that an error page that clears the response still has them.
+        // Use OnStarting, so that the headers survive an error page that clears the response.
         context.Response.OnStarting(static state =>
         {
             var context = (HttpContext)state;

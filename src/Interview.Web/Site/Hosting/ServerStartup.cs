@@ -9,8 +9,8 @@ internal static class ServerStartup
 {
     private const string Server = "Microsoft.AspNetCore.Server.Kestrel.Core";
 
-    /// <summary>Opens the addresses and prints them.</summary>
-    /// <exception cref="SettingException">An address is taken, not allowed or no address.</exception>
+    /// <summary>Starts the server and prints the URLs that it listens on.</summary>
+    /// <exception cref="SettingException">A URL is in use, not permitted, or invalid.</exception>
     public static async Task StartListening(this WebApplication app)
     {
         try
@@ -28,7 +28,7 @@ internal static class ServerStartup
         app.Configuration.PrintLine($"Loading questions from {string.Join(" and ", folders)}.");
         foreach (var url in app.Urls)
         {
-            // An address that stands for every one of this machine cannot be opened as it is.
+            // Browsers can't open a wildcard address.
             var open = url.Replace("[::]", "localhost", StringComparison.Ordinal)
                 .Replace("0.0.0.0", "localhost", StringComparison.Ordinal);
             app.Configuration.PrintLine($"Interview is at {open} (Ctrl+C stops it).");

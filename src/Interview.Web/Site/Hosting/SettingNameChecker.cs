@@ -42,7 +42,7 @@ internal static class SettingNameChecker
     /// <summary>A line for each unknown key, with the key that was probably intended.</summary>
     public static IEnumerable<string> DescribeUnknownKeys(IConfiguration configuration)
     {
-        // Everything in the environment is a section, too: only those with something below them look like ours.
+        // Every environment variable is also a section, so check only sections with children.
         foreach (var section in configuration.GetChildren().Where(section => section.GetChildren().Any()))
         {
             if (!Known.TryGetValue(section.Key, out var names))
@@ -55,7 +55,7 @@ internal static class SettingNameChecker
                 continue;
             }
 
-            // Each provider has a name of its own, and the settings below it.
+            // Provider settings are nested under each provider's name.
             var settings = section.Key.Equals(Providers, StringComparison.OrdinalIgnoreCase)
                 ? section.GetChildren().SelectMany(provider => provider.GetChildren())
                 : section.GetChildren();

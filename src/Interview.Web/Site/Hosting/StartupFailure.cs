@@ -3,16 +3,16 @@ using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Site.Hosting;
 
-/// <summary>What keeps the app from starting, for the person who starts it.</summary>
+/// <summary>Converts startup exceptions to messages for the operator.</summary>
 internal static class StartupFailure
 {
-    /// <summary>One line that says what is wrong and what to do; null where the failure is a bug.</summary>
+    /// <summary>Returns a one-line explanation and remedy, or null if the failure is a bug.</summary>
     public static string? Explain(Exception failure) => failure switch
     {
         SettingException or DatabaseUnavailableException or IOException or UnauthorizedAccessException =>
             FormatMessage(failure.Message),
 
-        // A file with settings that is no JSON: the innermost reason names the line.
+        // A settings file has invalid JSON. The innermost exception has the line number.
         InvalidDataException { InnerException: { } reason } =>
             FormatMessage($"{failure.Message} {reason.GetBaseException().Message}"),
         _ => null,

@@ -9,8 +9,7 @@ internal static class StartupOutput
 
     /// <summary>Prints a problem to standard error.</summary>
     /// <param name="configuration">Null if the settings couldn't be read.</param>
-    /// <param name="level">How bad it is.</param>
-    /// <param name="line">The text.</param>
+    /// <param name="level">The severity.</param>
     public static void PrintError(this IConfiguration? configuration, LogLevel level, string line) =>
         Console.Error.WriteLine(Format(configuration, level, line));
 

@@ -9,7 +9,7 @@ using OpenTelemetry.Trace;
 
 namespace Interview.Web.Site.Hosting;
 
-/// <summary>Sends traces and metrics to an OpenTelemetry collector, and has metrics for Prometheus, if set.</summary>
+/// <summary>Configures OpenTelemetry export and Prometheus metrics, if they're enabled.</summary>
 internal static class Telemetry
 {
     private const string CollectorKey = "OTEL_EXPORTER_OTLP_ENDPOINT";

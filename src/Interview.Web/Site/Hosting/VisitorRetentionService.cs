@@ -18,13 +18,13 @@ internal sealed partial class VisitorRetentionService(
     ILogger<VisitorRetentionService> log)
     : PeriodicService(TimeSpan.FromDays(1), time)
 {
-    /// <summary>Soon enough for an app that is started every day, and not while it starts.</summary>
+    /// <summary>Avoids startup, but is short enough for an app that's restarted daily.</summary>
     protected override TimeSpan InitialDelay => TimeSpan.FromMinutes(30);
 
     /// <inheritdoc/>
     protected override Task RunOnce(CancellationToken cancel) => DeleteExpired(cancel);
 
-    /// <summary>Deletes what is due now.</summary>
+    /// <summary>Deletes expired sign-ins and drafts, and visitors past the retention period.</summary>
     public async Task DeleteExpired(CancellationToken cancel)
     {
         await drafts.DeleteExpired(cancel);

@@ -13,7 +13,7 @@ namespace Interview.Web.Site.Operating;
 internal sealed class OperatingReport(
     IConfiguration configuration, OperatingData data, EmailOutbox outbox, AiClient model, TimeProvider time)
 {
-    /// <summary>Reads everything now.</summary>
+    /// <summary>Loads the current statistics, in groups.</summary>
     public async Task<ImmutableArray<SiteStatisticGroup>> Read(CancellationToken cancel)
     {
         var figures = await data.Read(cancel);
@@ -67,8 +67,7 @@ internal sealed class OperatingReport(
 }
 
 /// <summary>A group of related statistics.</summary>
-/// <param name="Title">That thing.</param>
-/// <param name="Figures">The figures.</param>
+/// <param name="Title">The group's heading.</param>
 internal sealed record SiteStatisticGroup(string Title, ImmutableArray<SiteStatistic> Figures);
 
 /// <summary>A named statistic.</summary>

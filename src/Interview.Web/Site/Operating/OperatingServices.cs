@@ -6,7 +6,7 @@ using Interview.Web.Site.Operating.Users;
 
 namespace Interview.Web.Site.Operating;
 
-/// <summary>Registers what the page for operators shows.</summary>
+/// <summary>Registers the services for the operators' page.</summary>
 internal static class OperatingServices
 {
     public static IServiceCollection AddOperating(this IServiceCollection services) => services

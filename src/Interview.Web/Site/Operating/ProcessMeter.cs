@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Interview.Web.Site.Operating;
 
-/// <summary>Listens to what the framework measures: requests and live pages.</summary>
+/// <summary>Collects request durations and circuit counts from ASP.NET Core's meters.</summary>
 internal sealed class ProcessMeter : IHostedService, IDisposable
 {
     private const string Requests = "http.server.request.duration";
@@ -37,7 +37,7 @@ internal sealed class ProcessMeter : IHostedService, IDisposable
         });
     }
 
-    /// <summary>How many live pages there are.</summary>
+    /// <summary>The number of active Blazor circuits.</summary>
     public long Circuits => Interlocked.Read(ref _circuits);
 
     /// <summary>How long this process has been running.</summary>

@@ -5,14 +5,14 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Interview.Web.Site.Operating;
 
-/// <summary>Counts what the log calls an error, by the route of its page: an address may hold a key.</summary>
+/// <summary>Counts logged errors by route template, because a URL may contain a secret key.</summary>
 internal sealed class RecentErrors(TimeProvider time, IHttpContextAccessor requests, DatabaseStatus database)
     : ILoggerProvider, ILogger
 {
-    /// <summary>Stands in for the page where the database was down, since that's no page's fault.</summary>
+    /// <summary>The label used instead of a route for errors caused by a database outage.</summary>
     public const string Outage = "database outages";
 
-    /// <summary>Stands in for the page where the database was up, but too busy.</summary>
+    /// <summary>The label used instead of a route for errors caused by database overload.</summary>
     public const string Overload = "overload";
 
     /// <summary>Beyond this, the count only shows that something is very wrong.</summary>
@@ -90,7 +90,7 @@ internal sealed class RecentErrors(TimeProvider time, IHttpContextAccessor reque
     /// <inheritdoc/>
     public void Dispose()
     {
-        // It holds nothing but numbers.
+        // There's nothing to release.
     }
 
     private string Classify(Exception? exception)

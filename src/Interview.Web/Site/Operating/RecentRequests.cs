@@ -3,7 +3,7 @@ namespace Interview.Web.Site.Operating;
 /// <summary>How many requests there were in the last minute, and how long they took.</summary>
 internal sealed class RecentRequests(TimeProvider time)
 {
-    /// <summary>Where there are more a minute, the latest ones speak for all.</summary>
+    /// <summary>Above this many requests per minute, the most recent ones serve as a sample.</summary>
     private const int Capacity = 8192;
 
     private static readonly TimeSpan Window = TimeSpan.FromMinutes(1);
@@ -11,7 +11,7 @@ internal sealed class RecentRequests(TimeProvider time)
     private readonly Lock _lock = new();
     private readonly Queue<(long At, double Seconds)> _latest = new(Capacity);
 
-    /// <summary>Notes a request that has ended.</summary>
+    /// <summary>Records a completed request's duration.</summary>
     public void Add(double seconds)
     {
         lock (_lock)

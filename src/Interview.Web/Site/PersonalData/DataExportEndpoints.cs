@@ -23,7 +23,8 @@ internal static class DataExportEndpoints
         TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { AddInt64Strings } },
     };
 
-    // A spreadsheet would run a text that begins as a formula does. Signs are looked at below: numbers have them, too.
+    // Spreadsheets execute text that starts like a formula. Plus and minus signs are handled below, because numbers
+    // start with them too.
     private static readonly CsvWriterOptions Csv = new()
     {
         Injection = CsvInjection.Escape,
@@ -75,7 +76,7 @@ internal static class DataExportEndpoints
         }
     }
 
-    /// <summary>A file of comma-separated values for each table.</summary>
+    /// <summary>Writes a zip archive with one CSV file per table.</summary>
     private static async Task WriteZip(Dictionary<string, IAsyncEnumerable<object>> tables, Stream stream)
     {
         await using var zip = await ZipArchive.CreateAsync(

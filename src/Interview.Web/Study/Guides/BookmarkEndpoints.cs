@@ -28,7 +28,7 @@ internal static class BookmarkEndpoints
         VisitorAccounts visitors,
         HttpContext context)
     {
-        // Only what there is can be kept: anyone can send any name, of any length.
+        // Save only items that exist, because a client can send any name of any length.
         var mine = await own.GetForLearner(context.User.GetVisitorId(), context.RequestAborted);
         string[] items = [.. named.Select(formValue => formValue.Text).Distinct(StringComparer.Ordinal).Where(item =>
             (bank.FindById(item) ?? mine.FindById(item)) is not null)];

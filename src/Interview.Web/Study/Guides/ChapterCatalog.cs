@@ -7,14 +7,14 @@ namespace Interview.Web.Study.Guides;
 /// <summary>The chapters of the bank.</summary>
 internal sealed class ChapterCatalog(QuestionBank bank)
 {
-    /// <summary>All of them in the order of teaching.</summary>
+    /// <summary>The chapters, in teaching order.</summary>
     public ImmutableArray<Chapter> All { get; } = BuildChapters(bank);
 
     /// <summary>The addresses of all chapters and guides.</summary>
     public IEnumerable<string> Addresses =>
         All.SelectMany(chapter => chapter.Sections.Select(section => section.Address).Prepend(chapter.Address));
 
-    /// <summary>The chapter that has a topic, with its section on it; null for no topic.</summary>
+    /// <summary>Returns a topic's chapter and section, or null if the topic doesn't exist.</summary>
     /// <param name="module">What the topic's slug begins with, or its module's slug, which can differ.</param>
     /// <param name="name">The rest of the topic's slug.</param>
     public (Chapter Chapter, ChapterSection Section)? Find(string module, string name)

@@ -5,8 +5,8 @@ using Interview.Web.Library.Topics;
 
 namespace Interview.Web.Study.Guides;
 
-/// <summary>The guides that a reader looks for, chapter by chapter.</summary>
-/// <param name="View">What narrows the list down.</param>
+/// <summary>The guides that match a search and filter, grouped by chapter.</summary>
+/// <param name="View">The active filter.</param>
 /// <param name="Chapters">The chapters, each with the sections that fit. Search results are one group.</param>
 internal sealed record GuideList(BookmarkFilter View, ImmutableArray<Chapter> Chapters)
 {
@@ -16,11 +16,11 @@ internal sealed record GuideList(BookmarkFilter View, ImmutableArray<Chapter> Ch
     /// <summary>What is listed, such as <c>12 guides you haven't read</c>.</summary>
     public string Heading => BookmarkLabels.FormatCount(Count, View, SearchCategory.Guides);
 
-    /// <summary>Finds what a reader looks for.</summary>
+    /// <summary>Builds the list of guides that match a search and filter.</summary>
     /// <param name="all">All chapters.</param>
-    /// <param name="view">What narrows them down.</param>
+    /// <param name="view">The active filter.</param>
     /// <param name="matches">The search results, best first, or null to list the guides by chapter.</param>
-    /// <param name="reader">Who looks.</param>
+    /// <param name="reader">The reader's progress.</param>
     public static GuideList Of(
         ImmutableArray<Chapter> all, BookmarkFilter view, IEnumerable<SearchEntry>? matches, GuideProgress reader)
     {

@@ -5,8 +5,8 @@ namespace Interview.Web.Study.Guides;
 
 /// <summary>The link to what comes after a guide.</summary>
 /// <param name="Label">Why it's next.</param>
-/// <param name="Title">What it is.</param>
-/// <param name="Address">Its page, or where to post the item.</param>
+/// <param name="Title">The title of the next item.</param>
+/// <param name="Address">The URL to open, or to post the plan item to.</param>
 /// <param name="Item">The key of an item of today's list; null for a link.</param>
 internal sealed record GuideNextLink(string Label, string Title, string Address, string? Item = null)
 {

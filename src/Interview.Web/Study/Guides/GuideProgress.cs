@@ -6,8 +6,8 @@ using Interview.Web.Library.Topics;
 namespace Interview.Web.Study.Guides;
 
 /// <summary>What a visitor has read, and what they missed.</summary>
-/// <param name="Kept">What they keep, by item.</param>
-/// <param name="Skills">How they stand with the questions that they answered, by id.</param>
+/// <param name="Kept">The visitor's bookmarks and read status, keyed by item.</param>
+/// <param name="Skills">The visitor's record for each answered question, keyed by question ID.</param>
 internal sealed record GuideProgress(
     IReadOnlyDictionary<string, KeptItem> Kept, IReadOnlyDictionary<string, SkillRecord> Skills)
 {

@@ -6,13 +6,13 @@ namespace Interview.Web.Study.Guides;
 
 /// <summary>The guide to read next.</summary>
 /// <param name="Section">The guide.</param>
-/// <param name="Why">Why it's this one.</param>
+/// <param name="Why">The reason for the suggestion.</param>
 internal sealed record NextGuide(ChapterSection Section, string Why)
 {
     /// <summary>Picks a planned, missed, or started guide, or else the first. Returns null once all are read.</summary>
     /// <param name="chapters">The chapters to choose from.</param>
-    /// <param name="reader">Who reads.</param>
-    /// <param name="planned">The addresses that the reader's plan has left, in its order.</param>
+    /// <param name="reader">The reader's progress.</param>
+    /// <param name="planned">The URLs remaining in the reader's plan, in order.</param>
     public static NextGuide? Find(ImmutableArray<Chapter> chapters, GuideProgress reader, IEnumerable<string?> planned)
     {
         var left = chapters.SelectMany(chapter => chapter.Written)

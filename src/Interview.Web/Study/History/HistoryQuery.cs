@@ -12,7 +12,7 @@ internal static class HistoryQuery
     /// <summary>Parses the query parameters, ignoring invalid values.</summary>
     /// <param name="quiz">The slug of a quiz; one without runs shows none.</param>
     /// <param name="mode">The name of a mode.</param>
-    /// <param name="sort">The name of an order, with a minus sign for the lowest first.</param>
+    /// <param name="sort">The sort key, prefixed with a minus sign for ascending order.</param>
     public static HistoryFilter Parse(string? quiz, string? mode, string? sort)
     {
         var isAscending = sort?.StartsWith('-') == true;

@@ -8,7 +8,7 @@ namespace Interview.Web.Study.History;
 /// <summary>Display text for a learner's runs.</summary>
 internal static class RunHistoryText
 {
-    /// <summary>Two points always make a line.</summary>
+    /// <summary>Two points aren't enough to show a trend.</summary>
     private const int MinRunsForTrend = 3;
 
     /// <summary>What the list shows, such as <c>3 exams of “Consensus”</c>.</summary>
@@ -39,7 +39,6 @@ internal static class RunHistoryText
 
     /// <summary>Plots each run's percentage score in order. Returns null if there's no trend to show.</summary>
     /// <param name="runs">Whole runs, the newest first.</param>
-    /// <param name="now">The time now.</param>
     public static Plot? BuildTrendPlot(IReadOnlyList<HistoryEntry> runs, DateTimeOffset now)
     {
         var days = runs.Select(run => Math.Round((now - run.StartedAt).TotalDays, 1)).Reverse().ToImmutableArray();

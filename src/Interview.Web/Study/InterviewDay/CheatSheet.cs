@@ -7,8 +7,8 @@ namespace Interview.Web.Study.InterviewDay;
 
 /// <summary>The personalized content of the interview day page, limited to one printed sheet.</summary>
 /// <param name="Say">One quote per topic, starting with the guides that the learner has read.</param>
-/// <param name="Twice">What they missed on two days or more: a title, and what its guide says.</param>
-/// <param name="Open">What is still open, likewise.</param>
+/// <param name="Twice">The topics missed on two or more days, each with a title and an excerpt from its guide.</param>
+/// <param name="Open">The remaining gaps, each with a title and an excerpt from its guide.</param>
 internal sealed record CheatSheet(
     ImmutableArray<(string Topic, RichText Sentence)> Say,
     ImmutableArray<(string Title, string Sentence)> Twice,
@@ -16,7 +16,7 @@ internal sealed record CheatSheet(
 {
     public const string Url = "/interview-day";
 
-    /// <summary>The page that asks how it went.</summary>
+    /// <summary>The URL of the debrief page after an interview.</summary>
     public const string DebriefUrl = Url + "/after";
 
     /// <summary>The lookup whose table the sheet prints.</summary>
@@ -25,7 +25,7 @@ internal sealed record CheatSheet(
     private const int MaxTalkingPoints = 4;
     private const int MaxMistakes = 5;
 
-    /// <summary>The sheet of a learner; without one, what holds for everyone.</summary>
+    /// <summary>Builds a learner's cheat sheet, or a generic one if there's no daily plan.</summary>
     public static CheatSheet Of(DailyPlan? day, QuestionBank bank, DayText words)
     {
         var read = day?.History.Deeds.Where(deed => deed.Kind == DeedKind.Read).Select(deed => deed.Subject) ?? [];

@@ -15,7 +15,7 @@ internal static class InterviewDayEndpoints
 {
     private const int WarmUpLength = 10;
 
-    /// <summary>How an interview can have gone: what is stored, and what is shown.</summary>
+    /// <summary>The options for how an interview went.</summary>
     public static ImmutableArray<SelectOption> Verdicts { get; } =
         [new("well", "Well"), new("unsure", "Hard to say"), new("badly", "Not well")];
 
@@ -57,7 +57,7 @@ internal static class InterviewDayEndpoints
                 .Take(DebriefQuestions.MaxLines).Select(line => (line, questions.DescribeNearest(line))).ToList(),
         });
 
-    /// <summary>A refusal is answered by "see other", which keeps the form's draft.</summary>
+    /// <summary>Saves the debrief. Invalid input gets a 303 redirect, which keeps the form's draft.</summary>
     private static async Task<IResult> Save(
         [FromForm] string? went,
         [FromForm] string? asked,

@@ -13,7 +13,7 @@ using Interview.Web.Study.Today;
 
 namespace Interview.Web.Study.Offline;
 
-/// <summary>Practice without a connection: which questions a device keeps, and how answers come back.</summary>
+/// <summary>Selects the questions for offline practice, and accepts their answers when the device reconnects.</summary>
 internal static class OfflineQuestions
 {
     public const string Url = "/practice/offline";
@@ -83,12 +83,14 @@ internal static class OfflineQuestions
 }
 
 /// <summary>An answer as a device sends it.</summary>
-/// <param name="Owner">For whom the page was made; null before there was a learner.</param>
+/// <param name="Owner">The learner that the page was rendered for, or null if there wasn't one yet.</param>
 /// <param name="Question">The question's id.</param>
 /// <param name="Content">The hash of the text that was answered.</param>
 /// <param name="Seed">Which variant it was.</param>
 /// <param name="Parts">The values of the inputs.</param>
-/// <param name="SecondsAgo">How long ago it was given: a device's clock may be wrong, and still runs right.</param>
+/// <param name="SecondsAgo">
+/// The answer's age. A device measures elapsed time correctly even if its clock is wrong.
+/// </param>
 internal sealed record OfflineAnswer(
     Guid? Owner, string? Question, string? Content, ulong Seed, string?[]? Parts, int SecondsAgo)
 {

@@ -29,7 +29,7 @@ internal sealed class InterviewPlanEndpoints(
 
     public const string Title = "Your interview plan";
 
-    /// <summary>Names the sessions that plans of data format 2 started, in the place of a quiz's slug.</summary>
+    /// <summary>The pseudo quiz slug of sessions that were started by plans in data format 2.</summary>
     public const string QuizSlug = "plan";
 
     /// <summary>The maximum number of days from today to an interview.</summary>
@@ -101,7 +101,7 @@ internal sealed class InterviewPlanEndpoints(
         await SetDates(user, [date, .. day?.Upcoming ?? []]);
     }
 
-    /// <summary>Takes the nearest date, the level, the minutes, and the weekdays; a plan goes on with them.</summary>
+    /// <summary>Starts or updates a plan from the next interview date, level, daily minutes, and weekdays.</summary>
     private async Task<IResult> Start(
         string? date, string? level, string? minutes, FormValue[] named, string? slug, HttpContext context)
     {
@@ -144,7 +144,7 @@ internal sealed class InterviewPlanEndpoints(
         return Url;
     }
 
-    /// <summary>Each date is a tick, and the nearest is a setting, too.</summary>
+    /// <summary>Stores each interview date in the plan log, and the nearest one in the settings too.</summary>
     private async Task SetDates(Guid user, ImmutableArray<DateOnly> dates, InterviewLevel? level = null)
     {
         var before = await settings.Get(user);
@@ -156,7 +156,7 @@ internal sealed class InterviewPlanEndpoints(
             tick => PlanLog.HasPrefix(tick, PlanLog.Interview) || PlanLog.HasPrefix(tick, PlanLog.Paused));
     }
 
-    /// <summary>Forgets the dates, and with them the plan; what was answered stays.</summary>
+    /// <summary>Ends the plan by removing its dates. Answers are kept.</summary>
     private async Task<string?> Stop(DailyPlan day)
     {
         await settings.Save(day.User, day.Learner.Settings with { InterviewOn = null });

@@ -27,7 +27,7 @@ public sealed partial class InterviewPlanForm(QuestionBank bank, TimeProvider ti
     /// <summary>Whether it also asks for the weekdays and the order of topics.</summary>
     [Parameter] public bool IsFull { get; set; }
 
-    /// <summary>Whether the page has something more important to do.</summary>
+    /// <summary>Whether the form is secondary to another action on the page.</summary>
     [Parameter] public bool IsAside { get; set; }
 
     [CascadingParameter] private DailyPlan? Day { get; set; }

@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Study.Plans;
 
-/// <summary>A followed plan as a calendar file: an entry for each day, with titles and links and no more.</summary>
+/// <summary>Serves a study plan as a calendar file, with one event per day that has only titles and links.</summary>
 internal static class PlanCalendar
 {
     public const string RenewUrl = InterviewPlanEndpoints.Url + "/calendar";

@@ -22,13 +22,13 @@ public sealed partial class PracticeForm(SavedSettings savedSettings)
     /// <summary>The learner, or null before there is one.</summary>
     [Parameter, EditorRequired] public required Guid? User { get; set; }
 
-    /// <summary>The chosen modules, as the address has them; so are the next three.</summary>
+    /// <summary>The selected modules. This and the next three parameters come from the URL.</summary>
     [Parameter, EditorRequired] public required IReadOnlyList<string> Modules { get; set; }
     [Parameter, EditorRequired] public required IReadOnlyList<string> Kinds { get; set; }
     [Parameter] public string? Wish { get; set; }
     [Parameter] public string? Length { get; set; }
 
-    /// <summary>Whether the page has something more important to do.</summary>
+    /// <summary>Whether the form is secondary to another action on the page.</summary>
     [Parameter] public bool IsAside { get; set; }
 
     [Inject] private QuestionPicker Picker { get; set; } = null!;

@@ -4,7 +4,7 @@ using Interview.Web.Study.Reminders;
 
 namespace Interview.Web.Study.Practice;
 
-/// <summary>Registers what chooses questions, and says when it is time for them.</summary>
+/// <summary>Registers the services that select and schedule practice questions.</summary>
 internal static class PracticeServices
 {
     public static IServiceCollection AddPractice(this IServiceCollection services) =>

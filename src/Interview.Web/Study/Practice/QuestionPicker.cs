@@ -26,13 +26,13 @@ internal sealed class QuestionPicker(
     /// <summary>The placeholder module for a learner's own questions.</summary>
     public static readonly Module OwnQuestionsModule = new(OwnQuestions.Module, "Your questions");
 
-    /// <summary>Variants that are looked at to find one that the learner has not seen.</summary>
+    /// <summary>The number of variants to try when looking for one that the learner hasn't seen.</summary>
     private const int VariantsToTry = 8;
 
     /// <summary>The number of single-answer questions asked before any other kind.</summary>
     private const int InitialSimpleQuestions = 5;
 
-    /// <summary>What everyone can be asked, in the order of teaching: by topic, the easiest first.</summary>
+    /// <summary>The bank's practice questions, in teaching order by topic and then easiest first.</summary>
     public ImmutableArray<Question> Questions { get; } =
     [
         .. bank.Questions
@@ -67,7 +67,7 @@ internal sealed class QuestionPicker(
         [.. modules.Intersect(questions.Select(GetModuleSlug), StringComparer.Ordinal)],
         [.. kinds.Intersect(questions.Select(question => question.Kind), StringComparer.Ordinal)]);
 
-    /// <summary>Starts a session with its first question; null where nothing fits the wishes.</summary>
+    /// <summary>Starts a session and returns its ID, or null if no question matches the options.</summary>
     public async Task<Guid?> Start(Guid user, PracticeWishes wishes, bool asksCertainty)
     {
         if (!wishes.Questions.IsEmpty)
@@ -137,7 +137,7 @@ internal sealed class QuestionPicker(
             return null;
         }
 
-        // The bank has so many new questions that the learner's own would wait for months: they take turns.
+        // Alternate with the learner's own questions, which would otherwise wait months behind the bank's new ones.
         if (IsNew(choice) && !(asked is [.., var last] && OwnQuestions.IsOwn(last)))
         {
             choice = ChooseFrom(fitting.Where(own =>

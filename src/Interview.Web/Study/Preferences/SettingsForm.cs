@@ -8,7 +8,7 @@ using Motions = Interview.Data.Preferences.Motion;
 namespace Interview.Web.Study.Preferences;
 
 /// <summary>Settings as the form sends them.</summary>
-/// <remarks>Each property is the field of its name, as text: what can't be used gets a sentence of ours.</remarks>
+/// <remarks>Fields are bound as text, so that invalid values get our own error messages.</remarks>
 internal sealed class SettingsForm
 {
     /// <summary>The minimum desired retention, in percent.</summary>

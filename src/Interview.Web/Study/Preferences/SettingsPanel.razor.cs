@@ -20,7 +20,7 @@ public sealed partial class SettingsPanel(IJSRuntime scripts, ISnackbar snackbar
 
     private LearnerSettings _settings = LearnerSettings.Default;
 
-    /// <summary>The settings as they are kept.</summary>
+    /// <summary>The saved settings.</summary>
     [Parameter, EditorRequired]
     public required LearnerSettings Saved { get; set; }
 
@@ -28,7 +28,7 @@ public sealed partial class SettingsPanel(IJSRuntime scripts, ISnackbar snackbar
     [Parameter]
     public bool HasMail { get; set; }
 
-    /// <summary>Whether the learner has an address to write to.</summary>
+    /// <summary>Whether the learner has an account to send emails to.</summary>
     [Parameter]
     public bool HasAccount { get; set; }
 

@@ -6,15 +6,15 @@ using Microsoft.AspNetCore.Localization;
 
 namespace Interview.Web.Study.Preferences;
 
-/// <summary>Finds out with each request how its visitor writes numbers, and where they are.</summary>
+/// <summary>Sets the visitor's culture and time zone for each request.</summary>
 internal static class VisitorLocalization
 {
-    /// <summary>Set by the page's script.</summary>
+    /// <summary>The name of the cookie in which the page's script stores the browser's time zone.</summary>
     public const string TimeZoneCookieName = "time-zone";
 
     public static void UseVisitorLocale(this IApplicationBuilder app)
     {
-        // The language of the machine decides nothing.
+        // Ignore the server's own locale.
         CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;
         CultureInfo.DefaultThreadCurrentUICulture = CultureInfo.InvariantCulture;
         app.UseRequestLocalization(new RequestLocalizationOptions

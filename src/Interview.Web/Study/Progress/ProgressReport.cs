@@ -8,8 +8,8 @@ using Interview.Web.Study.Practice;
 
 namespace Interview.Web.Study.Progress;
 
-/// <summary>What a learner's answers say: what they know, how sure that is, and how it changes.</summary>
-/// <remarks>A question counts once, as it was answered last; only the first try says what was known.</remarks>
+/// <summary>A learner's accuracy by topic, by confidence level, and over time.</summary>
+/// <remarks>Each question counts once, using the first try from the last time it was asked.</remarks>
 public sealed class ProgressReport
 {
     private const int WeeksToShow = 12;
@@ -17,10 +17,7 @@ public sealed class ProgressReport
     private readonly Learner _learner;
     private readonly DateOnly _today;
 
-    /// <summary>Looks at what a learner has answered.</summary>
-    /// <param name="bank">The questions that there are.</param>
-    /// <param name="learner">The learner.</param>
-    /// <param name="now">The time now.</param>
+    /// <summary>Computes the report from a learner's answers.</summary>
     /// <param name="own">The questions that the learner added.</param>
     public ProgressReport(QuestionBank bank, Learner learner, DateTimeOffset now, ImmutableArray<Question> own)
     {
@@ -50,10 +47,10 @@ public sealed class ProgressReport
         Streak = Streak.Of(learner.Answers.ByDay.Keys.ToHashSet(), _today);
     }
 
-    /// <summary>How the learner stands in each topic, in the order of teaching.</summary>
+    /// <summary>The learner's progress in each topic, in teaching order.</summary>
     public ImmutableArray<TopicProgress> Topics { get; }
 
-    /// <summary>The same for each module; the learner's own questions are the last.</summary>
+    /// <summary>The learner's progress in each module, with their own questions last.</summary>
     public ImmutableArray<TopicProgress> Modules { get; }
 
     /// <summary>How many questions were answered, and how many of them are correct.</summary>
@@ -71,7 +68,7 @@ public sealed class ProgressReport
     /// <summary>The number of drills whose latest answer is correct.</summary>
     public int CorrectDrills { get; }
 
-    /// <summary>The number of coding exercises whose code has held at least once.</summary>
+    /// <summary>The number of coding exercises that have passed at least once.</summary>
     public int DoneExercises { get; }
 
     /// <summary>How many first tries were right in each of the last weeks, the oldest first.</summary>

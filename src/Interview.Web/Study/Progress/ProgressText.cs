@@ -8,7 +8,7 @@ namespace Interview.Web.Study.Progress;
 /// <summary>One-line explanations of the numbers on the progress page.</summary>
 internal static class ProgressText
 {
-    /// <summary>How many weeks are now, and not before.</summary>
+    /// <summary>The number of weeks that count as recent.</summary>
     private const int RecentWeeks = 4;
 
     /// <summary>Compares recent weeks with earlier ones.</summary>

@@ -12,7 +12,7 @@ public sealed record TopicProgress(string Title, string Slug, Tally Correct)
     /// <summary>With fewer questions, a percentage would be noise.</summary>
     public const int MinQuestions = 10;
 
-    /// <summary>The list of its questions.</summary>
+    /// <summary>The URL that lists the topic's or module's questions.</summary>
     public string Address => Slug == OwnQuestions.Module ? "/questions?kept=mine" : $"/questions?topic={Slug}";
 
     /// <summary>Whether the learner has answered any of its questions.</summary>

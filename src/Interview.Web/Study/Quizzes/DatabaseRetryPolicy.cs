@@ -10,13 +10,13 @@ internal sealed class DatabaseRetryPolicy(TimeProvider time)
 
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(2);
 
-    /// <summary>Whether a call has taken longer than people wait without a word.</summary>
+    /// <summary>Whether a call has taken long enough that the page should show a notice.</summary>
     public bool IsSlow { get; private set; }
 
     /// <summary>Called when <see cref="IsSlow"/> becomes true.</summary>
     public Action? Slowed { get; set; }
 
-    /// <summary>Runs a call that does no harm if it's run twice.</summary>
+    /// <summary>Runs an idempotent call, retrying while the database is unreachable.</summary>
     public async Task<T> Run<T>(Func<Task<T>> call)
     {
         var work = RunWithRetries(call);

@@ -16,7 +16,7 @@ namespace Interview.Web.Study.Quizzes;
 /// <remarks>The session keeps what was drawn: a reload and another device show the same questions.</remarks>
 internal sealed class ExamGenerator(QuestionBank bank, Learners learners)
 {
-    /// <summary>Stands in the place of a quiz's slug.</summary>
+    /// <summary>The pseudo quiz slug of generated exams.</summary>
     public const string Slug = "exam";
 
     public const string Title = "Exam";
@@ -34,7 +34,7 @@ internal sealed class ExamGenerator(QuestionBank bank, Learners learners)
     public static int GetTargetScore(InterviewLevel level) =>
         (int)Math.Round(ExamForecast.Goal(DifficultyLevels.GetTarget(level), GetLevels(level)));
 
-    /// <summary>Draws an exam for a learner: what they have not seen comes first.</summary>
+    /// <summary>Generates an exam for a learner, preferring questions that they haven't seen.</summary>
     public async Task<Interview.Questions.Quiz> Draw(Guid user)
     {
         var learner = await learners.Read(user);
@@ -45,11 +45,9 @@ internal sealed class ExamGenerator(QuestionBank bank, Learners learners)
             (ulong)Random.Shared.NextInt64());
     }
 
-    /// <summary>Draws an exam; the same seed draws the same one.</summary>
-    /// <param name="bank">Where the questions are.</param>
-    /// <param name="level">What the learner interviews for, or null.</param>
+    /// <summary>Generates an exam deterministically from a seed.</summary>
+    /// <param name="level">The learner's target seniority, or null.</param>
     /// <param name="timesSeen">How often the learner has answered a question, by its id.</param>
-    /// <param name="seed">Any number.</param>
     internal static Interview.Questions.Quiz Draw(
         QuestionBank bank, InterviewLevel? level, Func<string, int> timesSeen, ulong seed)
     {
@@ -75,7 +73,7 @@ internal sealed class ExamGenerator(QuestionBank bank, Learners learners)
         return new Interview.Questions.Quiz(Slug, Title, new RichText("", ""), TimeLimit, BuildSections(bank, drawn));
     }
 
-    /// <summary>Whether it fits a clock: no simulation to steer, no text to mark oneself, and no code.</summary>
+    /// <summary>Determines whether a question suits a timed exam: it isn't a drill, open question, or code.</summary>
     private static bool IsQuick(Question question) => question is not (DrillQuestion or OpenQuestion or CodeQuestion);
 
     /// <summary>Picks the best remaining question: on a new topic, unseen, and near the level.</summary>

@@ -40,7 +40,7 @@ internal static class QuizEndpoints
         var user = await context.EnsureVisitor(visitors);
         var quiz = isFresh ? await exams.Draw(user) : bank.FindQuiz(slug)!;
 
-        // A form that does not ask leaves it to the learner's settings.
+        // If the form has no confidence option, use the learner's setting.
         var asks = asked is null
             ? (await settings.Get(user)).AsksCertainty
             : string.Equals(certainty, "on", StringComparison.Ordinal);

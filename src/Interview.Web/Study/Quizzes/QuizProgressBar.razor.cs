@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Study.Quizzes;
 
-/// <summary>What the bar says of each question.</summary>
+/// <summary>Shows the status of each question in a session.</summary>
 public sealed partial class QuizProgressBar
 {
     [Parameter, EditorRequired] public required QuizRun Run { get; set; }

@@ -9,13 +9,15 @@ public sealed partial class QuizRun
 {
     private bool _isComparing;
 
-    /// <summary>The points that the learner finds in their own text: places with commas.</summary>
+    /// <summary>The comma-separated indexes of the rubric points that the learner has checked.</summary>
     public string Found { get; private set; } = GetCheckedPoints(session.Items[session.Position]);
 
     /// <summary>Chooses and asks the next question of the session.</summary>
     public Func<Session, Task<bool>> AskNext { get; init; } = _ => Task.FromResult(false);
 
-    /// <summary>The points that a text seems to make: places with commas.</summary>
+    /// <summary>
+    /// A function that returns the comma-separated indexes of the rubric points that a text seems to make.
+    /// </summary>
     public Func<string, OpenQuestion, string> Suggest { get; init; } = (_, _) => "";
 
     /// <summary>Gives a hint; after a second one, the answer is worth a third less.</summary>
@@ -33,7 +35,7 @@ public sealed partial class QuizRun
         }
     });
 
-    /// <summary>Shows the answer; the question takes no more tries then.</summary>
+    /// <summary>Reveals the answer, after which the question accepts no more tries.</summary>
     public Task ShowAnswer(int index) => Enqueue(index, async () =>
     {
         if (await _retries.Run(() => practice.Reveal(user, Session.Id, Item)) is { } revealed)
@@ -59,7 +61,10 @@ public sealed partial class QuizRun
         ? string.Join(',', open.Found(given.Response))
         : "";
 
-    /// <summary>Lets a text in one's own words be compared before it is marked; null where that is done.</summary>
+    /// <summary>
+    /// Starts comparing a written answer with the model answer before grading. Returns null if no comparison is
+    /// pending.
+    /// </summary>
     private QuizNotice? BeginComparing()
     {
         if (Item.Question is not OpenQuestion open || _isComparing)

@@ -8,13 +8,13 @@ namespace Interview.Web.Study.Quizzes;
 /// <content>Typed answers: the page saves them without the circuit, which then hears of it.</content>
 public sealed partial class QuizRun
 {
-    /// <summary>The number of the saved text that the field began with.</summary>
+    /// <summary>The version number of the draft that the field was initialized with.</summary>
     public int DraftNumber { get; private set; } = session.Items[session.Position].Draft?.Number ?? 0;
 
     /// <summary>Whether the item's answer is typed, and can still change.</summary>
     public bool IsTyping => TypedAnswers.AreAskedBy(Item.Question) && !IsRevealed;
 
-    /// <summary>Whether the text in the field is the answer as it stands.</summary>
+    /// <summary>Whether this is a typed exam question, whose current text counts as the answer.</summary>
     private bool IsTypingExam => IsExam && IsTyping;
 
     /// <summary>

@@ -7,8 +7,8 @@ using Interview.Web.Library.Answering.Parts;
 namespace Interview.Web.Study.Quizzes;
 
 /// <summary>
-/// A learner's way through a session, for one page: what is shown, picked and saved. Everything that matters is in the
-/// database; this is what a reload throws away.
+/// One page's state for a quiz session: the current item, selection, and save status. Durable state is in the database,
+/// so a reload can discard this.
 /// </summary>
 public sealed partial class QuizRun(
     QuizSessions sessions, TypedAnswers typed, PracticeSessions practice, TimeProvider time, Guid user, Session session)
@@ -22,27 +22,27 @@ public sealed partial class QuizRun(
     /// <summary>The index of the item that is shown.</summary>
     public int Index { get; private set; } = session.Position;
 
-    /// <summary>What is picked or typed for the item and perhaps not yet saved, in the form of the page.</summary>
+    /// <summary>The current item's selected or typed answer, in the page's format. It may be unsaved.</summary>
     public string Draft { get; private set; } = GetDraft(session.Mode, session.Items[session.Position]);
 
     /// <summary>How sure the learner is of the draft, or null.</summary>
     public Certainty? Certainty { get; private set; } = session.Items[session.Position].Answer?.Certainty;
 
-    /// <summary>What is to be said about the last thing done, or null.</summary>
+    /// <summary>The status message for the last action, if any.</summary>
     public QuizNotice? Notice
     {
         get => _retries.IsSlow ? QuizNotice.NotYetSaved : field;
         private set;
     } = GetNotice(session.Mode, session.Items[session.Position]);
 
-    /// <summary>Called when the database takes so long that the page has to say so.</summary>
+    /// <summary>Called when the database is slow enough that the page should show a notice.</summary>
     public Action? Slowed
     {
         get => _retries.Slowed;
         set => _retries.Slowed = value;
     }
 
-    /// <summary>How many changes of an answer have been heard of and dealt with.</summary>
+    /// <summary>The number of answer changes that have been received and processed.</summary>
     public int Heard { get; private set; }
 
     /// <summary>Whether the learner is asked to confirm the end.</summary>
@@ -107,8 +107,8 @@ public sealed partial class QuizRun(
     });
 
     /// <summary>
-    /// What the main button does: commits a practice answer, or goes to the next item; after the last one a practice
-    /// ends and an exam asks whether to.
+    /// Handles the primary button: checks a practice answer, or moves to the next item. After the last item, practice
+    /// finishes and an exam asks for confirmation.
     /// </summary>
     public Task Proceed(int index, bool revealed) => Enqueue(index, async () =>
     {
@@ -155,7 +155,7 @@ public sealed partial class QuizRun(
     /// <summary>Ends the session.</summary>
     public Task Finish() => Enqueue(EndSession);
 
-    /// <summary>Reads the session again: its time may be up, or another tab may have gone on.</summary>
+    /// <summary>Reloads the session, which may have expired or advanced in another tab.</summary>
     public Task Reload() => Enqueue(ReloadAndShow);
 
     /// <summary>Ends the session at its deadline, unless that has moved.</summary>
@@ -188,7 +188,7 @@ public sealed partial class QuizRun(
 
     private async Task SavePositionAndShow(int index)
     {
-        // Remembered first: what is on the screen is where a killed server brings the learner back to.
+        // Save the position first, so that after a server crash the learner returns to the item on screen.
         if (await _retries.Run(() => sessions.MoveTo(user, Session.Id, index)))
         {
             Show(index);

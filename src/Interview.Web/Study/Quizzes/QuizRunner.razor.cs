@@ -12,18 +12,18 @@ using Microsoft.JSInterop;
 
 namespace Interview.Web.Study.Quizzes;
 
-/// <summary>The live quiz: what a key or a click leads to, and where the focus goes after it.</summary>
+/// <summary>The interactive quiz, which handles keys and clicks and manages focus.</summary>
 public sealed partial class QuizRunner : IDisposable
 {
     [Parameter, EditorRequired] public required Guid SessionId { get; set; }
 
-    /// <summary>The learner whose session it is; null for the one who uses this browser.</summary>
+    /// <summary>The session's owner, or null for the current visitor.</summary>
     [Parameter] public Guid? Owner { get; set; }
 
     /// <summary>The page to load once the session has ended or moved; null for the result of a quiz.</summary>
     [Parameter] public string? Next { get; set; }
 
-    /// <summary>What stands above the question; null for the bar of a quiz.</summary>
+    /// <summary>The header above the question, or null for the default progress bar.</summary>
     [Parameter] public RenderFragment<QuizPosition>? Bar { get; set; }
 
     [CascadingParameter] private Task<AuthenticationState> Authentication { get; set; } = null!;
@@ -99,7 +99,9 @@ public sealed partial class QuizRunner : IDisposable
         }
     }
 
-    /// <summary>Blazor also renders when an event begins to wait; here there is nothing new to show by then.</summary>
+    /// <summary>
+    /// Skips Blazor's extra render when an event handler first awaits, since nothing has changed yet.
+    /// </summary>
     protected override bool ShouldRender()
     {
         var hasNewAcknowledgment = _renderedHeard < _run?.Heard;
@@ -133,7 +135,9 @@ public sealed partial class QuizRunner : IDisposable
         _focus = FocusTarget.Heading;
     }
 
-    /// <summary>The button that was pressed is gone afterwards: the keys need the focus within the question.</summary>
+    /// <summary>
+    /// Shows a hint. Its button may disappear, so focus moves into the question to keep shortcuts working.
+    /// </summary>
     private async Task TakeHint(int index)
     {
         await _run!.TakeHint(index);
@@ -169,7 +173,7 @@ public sealed partial class QuizRunner : IDisposable
     {
         try
         {
-            // Once the page has sent its last words, there is nothing to wait for, and the result can be shown.
+            // Once the browser has saved its last drafts, the result can be shown without waiting.
             await (await AreDraftsSaved() ? _run!.FinishIfExpired() : _run!.Reload());
             StateHasChanged();
         }

@@ -1,6 +1,6 @@
 namespace Interview.Web.Study.Reminders;
 
-/// <summary>Registers emails about reviews.</summary>
+/// <summary>Registers the services for review reminder emails.</summary>
 internal static class ReminderServices
 {
     public static IServiceCollection AddReminders(this IServiceCollection services) => services

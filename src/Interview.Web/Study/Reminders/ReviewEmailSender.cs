@@ -23,7 +23,7 @@ internal sealed partial class ReviewEmailSender(
     private const int FirstHour = 8;
     private const int LastHour = 20;
 
-    /// <summary>Writes to everyone for whom it is time.</summary>
+    /// <summary>Emails each learner who is due a review reminder.</summary>
     public async Task SendDue(DaySummaryCache glances, CancellationToken cancel)
     {
         foreach (var reminder in await reminders.Wanted(cancel))

@@ -14,7 +14,9 @@ internal sealed class UnsubscribeEndpoints(IDataProtectionProvider protection, R
 
     private readonly IDataProtector _protector = protection.CreateProtector("emails about reviews");
 
-    /// <summary>Adds the request that turns emails off. The key is the proof: mail programs have no token.</summary>
+    /// <summary>
+    /// Maps the unsubscribe endpoint. The key authenticates it, because email clients have no antiforgery token.
+    /// </summary>
     public static void Map(IEndpointRouteBuilder routes) => routes
         .MapPost(
             PageUrlPrefix + "{key}" + OneClickSuffix, (string key, UnsubscribeEndpoints off) => off.Unsubscribe(key))

@@ -8,10 +8,10 @@ using Interview.Web.Study.Practice;
 
 namespace Interview.Web.Study.Results;
 
-/// <summary>What the answers of a session show: one number, and sentences that they bear out.</summary>
-/// <param name="Headline">The number. An unanswered question earns no points.</param>
-/// <param name="Basis">The sentences; may be empty.</param>
-/// <param name="Costly">The modules to work on, the costliest first.</param>
+/// <summary>A session's headline score, and the conclusions that its answers support.</summary>
+/// <param name="Headline">The score as text. An unanswered question earns no points.</param>
+/// <param name="Basis">The supporting sentences. May be empty.</param>
+/// <param name="Costly">The modules to work on, ordered by most points lost.</param>
 /// <param name="SureAndWrong">The first few answers that were given with high confidence, and are wrong.</param>
 public sealed record ResultVerdict(
     string Headline, string Basis, ImmutableArray<ModuleResult> Costly, ImmutableArray<SessionItem> SureAndWrong)
@@ -27,7 +27,7 @@ public sealed record ResultVerdict(
     /// <summary>A module with this accuracy isn't recommended as a starting point.</summary>
     private const double StrongThreshold = 0.8;
 
-    /// <summary>Judges a finished session.</summary>
+    /// <summary>Summarizes a finished session's results.</summary>
     public static ResultVerdict Of(Session session, QuestionBank bank)
     {
         var total = Tally.Of(SessionResult.ListDecidedItems(session).Select(item => item.Answer?.Score ?? 0));
@@ -89,16 +89,15 @@ public sealed record ResultVerdict(
     private static string Capitalize(string text) => char.ToUpperInvariant(text[0]) + text[1..];
 }
 
-/// <summary>How a module went in a session.</summary>
-/// <param name="Module">The module.</param>
+/// <summary>A session's results for one module.</summary>
 /// <param name="Right">Its questions, and how many were right.</param>
-/// <param name="MissedTopics">The topics of which something was missed, in the order of the session.</param>
+/// <param name="MissedTopics">The topics with missed questions, in session order.</param>
 public sealed record ModuleResult(Module Module, Tally Right, ImmutableArray<Topic> MissedTopics)
 {
     /// <summary>Its name within a sentence, such as <c>replication</c>.</summary>
     public string Name => Titles.ToMidSentence(Titles.Shorten(Module.Title));
 
-    /// <summary>How many marks were missed.</summary>
+    /// <summary>The number of points lost.</summary>
     public double Missed => Right.Count - Right.Sum;
 
     /// <summary>Lists the results by module. Omits questions whose topic no longer exists.</summary>

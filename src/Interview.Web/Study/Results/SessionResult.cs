@@ -18,7 +18,7 @@ public sealed class SessionResult(Session session)
             : $"{item.Section} · {item.SectionTitle}",
         GetScore);
 
-    /// <summary>The certainty figures; null where the session did not ask or nothing was answered.</summary>
+    /// <summary>The confidence statistics, or null if confidence wasn't asked or nothing was answered.</summary>
     public CertaintySummary? Certainty { get; } = CertaintyMarking.Summarize(
         from item in session.Questions
         let answer = item.Answer

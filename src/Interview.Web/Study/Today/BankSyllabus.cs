@@ -10,10 +10,8 @@ using Interview.Questions.Kinds.Open;
 
 namespace Interview.Web.Study.Today;
 
-/// <summary>The bank as the coach sees it.</summary>
-/// <remarks>
-/// After the core, the presets say what's most asked: the shorter a preset, the more its topics matter.
-/// </remarks>
+/// <summary>Converts the question bank to the syllabus that the coach plans from.</summary>
+/// <remarks>After the core topics, presets determine priority: topics in shorter presets rank higher.</remarks>
 internal sealed class BankSyllabus(QuestionBank bank)
 {
     /// <summary>The one guide that everyone reads.</summary>
@@ -60,8 +58,11 @@ internal sealed class BankSyllabus(QuestionBank bank)
         };
     }
 
-    /// <summary>An open question takes minutes, so it comes back as something to say aloud.</summary>
-    /// <remarks>A coding exercise is done once it holds.</remarks>
+    /// <summary>
+    /// Determines whether a question gets spaced reviews. Open questions take minutes, so they return as speaking
+    /// practice instead.
+    /// </summary>
+    /// <remarks>A coding exercise is done once it passes.</remarks>
     private static bool IsReviewed(Question question) => question is not (OpenQuestion or CodeQuestion);
 
     private static ImmutableArray<SyllabusTopic> BuildTopics(QuestionBank bank)

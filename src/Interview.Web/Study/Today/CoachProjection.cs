@@ -18,7 +18,7 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
     /// <summary>Reads the summary of all answers, and the history that follows from them.</summary>
     /// <param name="user">The learner.</param>
     /// <param name="empty">Their summary before any answer.</param>
-    /// <param name="start">Their standing before any answer.</param>
+    /// <param name="start">The learner's initial progress, before any answers.</param>
     /// <param name="planMadeAt">When they made their plan.</param>
     /// <param name="own">Their own questions.</param>
     public async Task<(AnswerSummary Summary, StudyHistory History)> Read(

@@ -33,10 +33,10 @@ internal sealed class DailyPlan
 
     public required CoachedDay Coached { get; init; }
 
-    /// <summary>The timed designs that were compared, oldest first.</summary>
+    /// <summary>The timed designs that the learner has reviewed, oldest first.</summary>
     public required ImmutableArray<TimedDesign> Timed { get; init; }
 
-    /// <summary>What verdicts have put on the list, oldest first.</summary>
+    /// <summary>The advice from mock interviews that was added to the plan, oldest first.</summary>
     public ImmutableArray<MockAdvice> Advice { get; init; } = [];
 
     public DayList List => Coached.List;
@@ -51,19 +51,19 @@ internal sealed class DailyPlan
     /// <summary>The interviews after today, the nearest first.</summary>
     public IEnumerable<DateOnly> Upcoming => Goal.Interviews.Where(date => date > Date).Distinct().Order();
 
-    /// <summary>The last interview, today's included, while it's at most a week ago.</summary>
+    /// <summary>The date of the latest interview in the past week, including today, or null.</summary>
     public DateOnly? Held => Goal.Interviews
         .Where(date => date <= Date && date >= Date.AddDays(-DebriefWindowDays))
         .Max(date => (DateOnly?)date);
 
-    /// <summary>Whether the learner has yet to say how that one went.</summary>
+    /// <summary>Whether the learner has yet to report how their latest interview went.</summary>
     public bool OwesDebrief => Held is { } held && !Ticks.ListDates(PlanLog.InterviewOutcome).Contains(held);
 
     /// <summary>Today's list, unless the day is off, and those of the days ahead.</summary>
     public IEnumerable<DayList> Days => Coached.Outlook.Days.Prepend(List)
         .Where(list => Interview is null ? !Goal.IsOff(list.Day) : Coached.Countdown.Days.Contains(list.Day));
 
-    /// <summary>What an exam of new questions would likely give; null after too few answers.</summary>
+    /// <summary>The predicted score range on an exam of new questions, or null with too few answers.</summary>
     public (int From, int To)? ExamRange => ExamForecast.Range(
         Learner.Answers.Questions.Values.Select(question => question.First),
         Syllabus.Topics.SelectMany(topic => topic.Questions),
@@ -74,7 +74,7 @@ internal sealed class DailyPlan
 
     public bool IsPaused => Interview is null && Ticks.ListDates(PlanLog.Paused).Any();
 
-    /// <summary>The reviews that today still asks for.</summary>
+    /// <summary>The IDs of the questions that are still due for review today.</summary>
     public ImmutableArray<string> Reviews =>
         !IsPaused && !Coached.IsEnded && List[Activity.Reviews] is { Moves: false } item ? item.ToAnswer : [];
 

@@ -52,7 +52,7 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
     public string? FindGuideUrl(string topic) =>
         bank.FindTopic(topic) is { } found ? ChapterSection.GetUrl(found) : null;
 
-    /// <summary>The first stage of a design that the learner hasn't said yet.</summary>
+    /// <summary>Returns the URL of a design's first stage that the learner hasn't answered aloud.</summary>
     private static string GetNextStageUrl(MockInterview mock, DailyPlan day, bool isShort)
     {
         var skills = day.Learner.Record.Skills;

@@ -23,7 +23,7 @@ internal sealed class DayNavigator(
     /// <summary>A timed design with fewer minutes, including its comparison, uses the short format.</summary>
     private const int FullTimedDesignMinutes = 60;
 
-    /// <summary>The address at which an item goes on; a session is started if it needs one.</summary>
+    /// <summary>Returns the URL for continuing an item, and starts a session if it needs one.</summary>
     public async Task<string> Open(DailyPlan day, DayItem? item)
     {
         if (item is null)
@@ -85,7 +85,10 @@ internal sealed class DayNavigator(
                 : null;
     }
 
-    /// <summary>What was missed can't be read before the new topics are tried.</summary>
+    /// <summary>
+    /// Determines whether an item can be started. Reading about missed topics must wait until the new topics have been
+    /// attempted.
+    /// </summary>
     public static bool CanBeOpened(DayItem item) => item is { IsDone: false, Moves: false }
         and not { Activity: Activity.Reading, ToRead.IsEmpty: true, ToAnswer.IsEmpty: true };
 

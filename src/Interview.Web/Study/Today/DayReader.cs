@@ -18,7 +18,7 @@ using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Study.Today;
 
-/// <summary>Collects what a learner has done, and asks the coach.</summary>
+/// <summary>Loads a learner's history and has the coach plan their day.</summary>
 internal sealed class DayReader(
     QuestionBank bank,
     BankSyllabus syllabus,

@@ -6,8 +6,8 @@ namespace Interview.Web.Study.Today;
 /// <summary>
 /// What every page shows of a learner's day: the review count and, on the day's pages, the navigation bar.
 /// </summary>
-/// <param name="DueQuestions">The reviews that today still asks for.</param>
-/// <param name="Lines">The items of today's list, without those that move.</param>
+/// <param name="DueQuestions">The IDs of the questions that are still due for review today.</param>
+/// <param name="Lines">The items on today's list, except those postponed to another day.</param>
 internal sealed record DaySummary(ImmutableHashSet<string> DueQuestions, ImmutableArray<DaySummaryItem> Lines)
 {
     public static DaySummary Empty { get; } = new([], []);
@@ -27,13 +27,13 @@ internal sealed record DaySummary(ImmutableHashSet<string> DueQuestions, Immutab
 }
 
 /// <summary>An item on today's list.</summary>
-/// <param name="Key">Names it in forms.</param>
+/// <param name="Key">The item's identifier in forms.</param>
 /// <param name="Title">What to do.</param>
 /// <param name="Minutes">How long it takes.</param>
 /// <param name="IsDone">Whether it's done.</param>
-/// <param name="Places">How the addresses of its pages begin.</param>
+/// <param name="Places">The URL prefixes of the item's pages.</param>
 /// <param name="Guides">The guides that are left to read in it, in order.</param>
-/// <param name="Questions">How many questions follow those.</param>
+/// <param name="Questions">The number of questions after the guides.</param>
 internal sealed record DaySummaryItem(
     string Key,
     string Title,
@@ -43,7 +43,7 @@ internal sealed record DaySummaryItem(
     ImmutableArray<(string Place, string Title)> Guides,
     int Questions)
 {
-    /// <summary>What follows a guide within the item, or null.</summary>
+    /// <summary>Returns the title of the item's next part after the current guide, or null.</summary>
     public string? FindNextPartTitle(PathString guide) => Guides.FirstOrDefault(other => other.Place != guide).Title
         ?? (Questions > 0 ? Numbers.Pluralize(Questions, "question") : null);
 }

@@ -4,10 +4,10 @@ using Interview.Practice.Coaching;
 
 namespace Interview.Web.Study.Today;
 
-/// <summary>Something that the verdict of a mock interview, or a partner, has put on the list.</summary>
+/// <summary>A study task recommended by a mock interview's verdict or by a partner.</summary>
 /// <param name="Day">The day of the verdict.</param>
 /// <param name="Step">What to do, and why.</param>
-/// <param name="Rank">Its place in the verdict, from 0; a partner's comes first.</param>
+/// <param name="Rank">The zero-based position in the verdict. A partner's advice comes first.</param>
 internal sealed record MockAdvice(DateOnly Day, RoundNextStep Step, int Rank)
 {
     public Gap Gap =>
@@ -23,7 +23,7 @@ internal sealed record MockAdvice(DateOnly Day, RoundNextStep Step, int Rank)
         _ => "Say it once more.",
     };
 
-    /// <summary>A partner's one thing to work on, in their own words if they wrote some.</summary>
+    /// <summary>Creates advice from a partner's suggested improvement, quoting their comment if any.</summary>
     public static MockAdvice Of(DateOnly day, PartnerFeedback feedback, bool isStage) =>
         new(
             day, new RoundNextStep(

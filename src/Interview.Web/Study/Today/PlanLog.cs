@@ -46,7 +46,7 @@ internal sealed class PlanLog(FollowedPlan? plan)
     /// <summary>When the learner made the plan. Null if they only started an item of the default list.</summary>
     public DateTimeOffset? MadeAt => plan?.Minutes is null ? null : plan.StartedAt;
 
-    /// <summary>The ticks with a verb.</summary>
+    /// <summary>The log entries that have the given verb.</summary>
     public IEnumerable<(DateOnly Date, string[] Words)> this[string verb] => _ticks[verb];
 
     public static string FormatEntry(string verb, DateOnly date, params IEnumerable<string> words) =>

@@ -22,7 +22,7 @@ internal sealed class PlanLogWriter(FollowedPlans plans, KeptItems kept)
         }
     }
 
-    /// <summary>Adds ticks, and removes others. What only mattered on earlier days goes, too.</summary>
+    /// <summary>Adds and removes plan log entries, and prunes those that applied only to earlier days.</summary>
     public async Task Write(DailyPlan day, IReadOnlyCollection<string> added, Func<string, bool>? isRemoved = null)
     {
         if (day.Plan is null)
@@ -37,7 +37,7 @@ internal sealed class PlanLogWriter(FollowedPlans plans, KeptItems kept)
             PlanLog.HasPrefix(tick, verb) && !PlanLog.HasPrefix(tick, PlanLog.FormatEntry(verb, day.Date));
     }
 
-    /// <summary>Follows the interview plan. What an earlier one has noted stays, such as the designs read.</summary>
+    /// <summary>Starts an interview plan, keeping an earlier plan's log, such as the designs read.</summary>
     public Task Follow(Guid user, StudyDates dates, int? minutes, StudyPlan? preset = null) => plans.Follow(
         user, preset?.Slug ?? DayReader.Slug, dates, minutes, (VisitorLocale.TimeZone ?? TimeZoneInfo.Utc).Id);
 }

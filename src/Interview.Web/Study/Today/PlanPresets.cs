@@ -17,7 +17,7 @@ internal static class PlanPresets
     public static Weekdays GetWeekdays(this StudyPlan preset) =>
         preset.Weekdays.Aggregate(Weekdays.None, (week, day) => week | Enum.Parse<Weekdays>($"{day}"));
 
-    /// <summary>The day after the last one, for a learner who starts on a given date.</summary>
+    /// <summary>Returns the day after a preset's last study day, given its start date.</summary>
     public static DateOnly GetEnd(this StudyPlan preset, DateOnly start) =>
         new StudyDates(start, preset.GetWeekdays()).Planned(preset.Days.Length)[^1].AddDays(1);
 

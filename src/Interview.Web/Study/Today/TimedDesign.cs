@@ -7,24 +7,24 @@ using Interview.Questions.Mocks;
 
 namespace Interview.Web.Study.Today;
 
-/// <summary>A mock interview that the learner has held, as it was marked on the day of its first mark.</summary>
+/// <summary>A learner's completed mock interview, with its grades as of the day it was first graded.</summary>
 /// <param name="Mock">The interview in the bank.</param>
-/// <param name="Day">That day.</param>
-/// <param name="Stages">The marked points of each stage, and how many of them are met; none after a verdict.</param>
+/// <param name="Day">The day it was first graded.</param>
+/// <param name="Stages">Each stage's graded and met rubric points. Empty if the round has a verdict.</param>
 internal sealed record TimedDesign(MockInterview Mock, DateOnly Day, ImmutableArray<Tally> Stages)
 {
     private const int MaxWeakestStages = 2;
 
     public Tally Points { get; private init; } = new(Stages.Sum(stage => stage.Count), Stages.Sum(stage => stage.Sum));
 
-    /// <summary>The stages to say once more, by the id of their question.</summary>
+    /// <summary>The weakest stages, to practice aloud again, by question ID.</summary>
     public IEnumerable<(string Question, Tally Points)> Weakest => Mock.Stages.Zip(Stages)
         .Where(stage => stage.Second.Share < 1)
         .OrderBy(stage => stage.Second.Share)
         .Take(MaxWeakestStages)
         .Select(stage => (StageIds.GetQuestionId(Mock, stage.First), stage.Second));
 
-    /// <summary>Reads it off its verdict or its marks; null before there is one.</summary>
+    /// <summary>Builds the result from a round's verdict or grades, or returns null if it has neither.</summary>
     public static TimedDesign? Of(
         MockInterview mock, IEnumerable<MockEvent> events, Func<DateTimeOffset, DateOnly> dayOf)
     {

@@ -27,7 +27,9 @@ internal static class TodayEndpoints
         return TypedResults.LocalRedirect((day is null ? null : await act(day)) ?? "/");
     }
 
-    /// <summary>An item by its key; without one, or from a list of another day, the first that's left.</summary>
+    /// <summary>
+    /// Opens the item with the given key, or the first remaining item if the key is missing or stale.
+    /// </summary>
     private static Task<IResult> Open([FromForm] string? item, DayNavigator guide, HttpContext context) =>
         context.RunWithDay(async day => await guide.Open(
             day,

@@ -5,7 +5,7 @@ using Interview.Web.Study.Plans;
 
 namespace Interview.Web.Study.Today;
 
-/// <summary>Registers what leads a learner to an interview.</summary>
+/// <summary>Registers the services for the daily study plan.</summary>
 internal static class TodayServices
 {
     public static IServiceCollection AddToday(this IServiceCollection services) =>

@@ -9,10 +9,10 @@ internal sealed class VisitorDay(VisitorProgress progress, DayReader days, DaySu
     private Task<DaySummary>? _glance;
     private Task<DailyPlan?>? _day;
 
-    /// <summary>What the visitor's day still asks for.</summary>
+    /// <summary>The cached summary of the visitor's remaining work for today.</summary>
     public Task<DaySummary> Glance => _glance ??= glances.Get(progress.Visitor, () => Day);
 
-    /// <summary>All of the visitor's day; null without a learner.</summary>
+    /// <summary>The visitor's full daily plan, or null if they haven't saved anything.</summary>
     public Task<DailyPlan?> Day => _day ??= days.Load(progress.Visitor);
 
     public async Task<IReadOnlySet<string>> ListDueQuestions() => (await Glance).DueQuestions;

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Identity;
 
 namespace Interview.Web.Accounts.Passwords.Blocklist;
 
-/// <summary>Refuses the passwords that attackers try first, in upper and lower case.</summary>
+/// <summary>Rejects common and easily guessed passwords, ignoring case.</summary>
 internal sealed class PasswordBlocklist : IPasswordValidator<Account>
 {
     /// <summary>The site's name, which is also its subject.</summary>

@@ -55,7 +55,10 @@ internal static class AshbyApi
             : CreateError("The team has deleted this candidate.");
     }
 
-    /// <summary>Someone who has started can finish. The team keeps their result, and Ashby hears no more.</summary>
+    /// <summary>
+    /// Cancels an invitation. A candidate who has started can finish: the team keeps the result, but Ashby gets no more
+    /// updates.
+    /// </summary>
     private static async Task<IResult> Cancel(
         CallerIdentity caller, Canceling body, TrackedCandidates tracked, Candidates candidates, TimeProvider time)
     {

@@ -10,7 +10,7 @@ internal sealed record AshbyUrl(Uri Update)
     private const string DefaultUrl = "https://api.ashbyhq.com";
 
     /// <summary>Reads the setting.</summary>
-    /// <exception cref="SettingException">It is no address.</exception>
+    /// <exception cref="SettingException">The value isn't a valid URL.</exception>
     public static AshbyUrl Of(IConfiguration configuration)
     {
         var text = configuration[Setting] is { Length: > 0 } set ? set : DefaultUrl;

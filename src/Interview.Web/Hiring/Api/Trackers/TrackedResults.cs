@@ -9,10 +9,10 @@ using Interview.Web.Hiring.Reports;
 
 namespace Interview.Web.Hiring.Api.Trackers;
 
-/// <summary>What applicant tracking systems learn of a candidate. They get no score before it's final.</summary>
+/// <summary>Loads candidate results for applicant tracking systems. A score is omitted until it's final.</summary>
 internal sealed class TrackedResults(TrackedCandidates tracked, Candidates candidates, CandidateResults results)
 {
-    /// <summary>How far a candidate is; null where the team has no such one.</summary>
+    /// <summary>Returns a candidate's status and result, or null if the team has no such candidate.</summary>
     public async Task<TrackedResult?> Find(CallerIdentity caller, Guid candidate, CancellationToken cancel)
     {
         var (key, team) = caller;
@@ -65,9 +65,9 @@ internal sealed class TrackedResults(TrackedCandidates tracked, Candidates candi
     }
 }
 
-/// <summary>How far a candidate is.</summary>
+/// <summary>A candidate's status and score, as reported to an applicant tracking system.</summary>
 /// <param name="Candidate">Their invitation.</param>
-/// <param name="Report">The page of their report.</param>
+/// <param name="Report">The URL of the candidate's report.</param>
 /// <param name="Percent">Their share of the points, from 0 to 100; null until it's final.</param>
 /// <param name="Facts">The details to show beside the status.</param>
 internal sealed record TrackedResult(
@@ -77,8 +77,8 @@ internal sealed record TrackedResult(
     public string Status => Percent is null ? $"{Candidate.Status}" : "Complete";
 }
 
-/// <summary>A line beside a score.</summary>
-/// <param name="Id">Its name for programs.</param>
-/// <param name="Label">Its name for people.</param>
+/// <summary>A labeled detail that an applicant tracking system shows next to a score.</summary>
+/// <param name="Id">The machine-readable name.</param>
+/// <param name="Label">The display name.</param>
 /// <param name="Value">A text, or a number of minutes.</param>
 internal sealed record TrackedFact(string Id, string Label, object Value);

@@ -8,7 +8,7 @@ using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Hiring.Api.Trackers;
 
-/// <summary>Tells applicant tracking systems of statuses and results, through the same guard as webhooks.</summary>
+/// <summary>Sends statuses and results to applicant tracking systems, with the same URL checks as webhooks.</summary>
 internal sealed class TrackerClient(
     TrackerConnections connections,
     TrackedResults results,
@@ -22,7 +22,7 @@ internal sealed class TrackerClient(
     private static readonly DeliveryOutcome Gone =
         new(HasArrived: false, "The candidate or the connection is gone") { IsGone = true };
 
-    /// <summary>Sends what is true now, so that a retry doesn't undo a later update.</summary>
+    /// <summary>Sends the candidate's current state, so that a retry doesn't undo a later update.</summary>
     public async Task<DeliveryOutcome> Send(DueDelivery delivery, CancellationToken cancel) =>
         await connections.CallFor(delivery, cancel) switch
         {

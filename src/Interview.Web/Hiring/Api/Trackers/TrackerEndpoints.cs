@@ -24,7 +24,10 @@ internal static class TrackerEndpoints
 
     private static string GetPathSegment(Tracker tracker) => $"/{tracker}".ToLowerInvariant();
 
-    /// <summary>With any other key, we couldn't send the system the results of the candidates it invites.</summary>
+    /// <summary>
+    /// Maps a route group that requires the tracking system's own key. Results couldn't be delivered for candidates
+    /// invited with another key.
+    /// </summary>
     private static RouteGroupBuilder MapTrackerGroup(IEndpointRouteBuilder api, Tracker tracker) => api
         .MapGroup(GetPathSegment(tracker))
         .ExcludeFromDescription()

@@ -28,11 +28,9 @@ internal sealed class TrackerInvitationHandler(
         (await assessments.Of(caller.Key, caller.Team, cancel) ?? []).Where(IsAccepting);
 
     /// <summary>Emails a person their link, unless they have one that works.</summary>
-    /// <param name="tracker">The system.</param>
     /// <param name="id">The assessment's id, as the system sent it.</param>
     /// <param name="person">The person, with the id of their application.</param>
-    /// <param name="address">Where the system wants to be told of the result, if it says so.</param>
-    /// <param name="context">The request.</param>
+    /// <param name="address">The callback URL for the result, if the system sent one.</param>
     public async Task<TrackerStartResult> Start(
         Tracker tracker, string? id, CandidateToInvite person, string? address, HttpContext context)
     {
@@ -101,7 +99,7 @@ internal sealed class TrackerInvitationHandler(
             await candidates.Withdraw(key, team, before.Candidate);
         }
 
-        // Of two starts at the same moment, one has invited; both find that invitation.
+        // If two requests race, only one creates the invitation, and both find it here.
         return await tracked.Follow(key, team, assessment.Id, application) is { State: TrackingState.Followed } now
             ? new TrackerStartResult(now.Candidate)
             : AlreadyInvited;

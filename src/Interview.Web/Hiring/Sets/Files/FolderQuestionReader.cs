@@ -7,7 +7,7 @@ using Interview.Web.Hiring.TeamQuestions;
 namespace Interview.Web.Hiring.Sets.Files;
 
 /// <summary>Reads the questions in a folder. Questions that are new to the team get new team IDs.</summary>
-/// <param name="own">Reads texts, and gives ids.</param>
+/// <param name="own">Parses questions and allocates IDs.</param>
 /// <param name="known">The ids of the team's questions.</param>
 internal sealed class FolderQuestionReader(OwnQuestions own, ImmutableHashSet<string> known)
 {
@@ -20,12 +20,11 @@ internal sealed class FolderQuestionReader(OwnQuestions own, ImmutableHashSet<st
     /// <summary>The questions that could be read.</summary>
     public ImmutableArray<Question> Questions => [.. _questions];
 
-    /// <summary>What can't be read, with the file.</summary>
+    /// <summary>The parse errors, each with its file name.</summary>
     public ImmutableArray<string> Problems => [.. _problems];
 
     /// <summary>Reads a file.</summary>
     /// <param name="path">Its path in the folder.</param>
-    /// <param name="text">Its text.</param>
     public void ReadFile(string path, string text)
     {
         text = text.TrimStart();

@@ -9,7 +9,7 @@ internal static partial class QuestionFileText
     /// <summary>The ID in a file's front matter, or empty if there is none.</summary>
     public static string GetId(string text) => IdRegex().Match(GetFrontMatter(text)).Groups["id"].Value;
 
-    /// <summary>The same text with another id.</summary>
+    /// <summary>Returns a question file's text with its ID replaced.</summary>
     public static string WithId(string id, string text) =>
         ItemText.WithId(
             id, IdRegex().Replace(GetFrontMatter(text), "", count: 1) + text[GetFrontMatter(text).Length..]);

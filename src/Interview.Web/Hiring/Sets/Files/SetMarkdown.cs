@@ -7,9 +7,8 @@ using Interview.Data.Teams.Sets;
 namespace Interview.Web.Hiring.Sets.Files;
 
 /// <summary>A question set as a Markdown file, which links to the files of the team's own questions.</summary>
-/// <param name="Id">The id that the set had where it was written; null for a new one.</param>
-/// <param name="Title">Its title.</param>
-/// <param name="Set">What it asks.</param>
+/// <param name="Id">The ID of the set that was exported, or null for a new set.</param>
+/// <param name="Set">The set's definition.</param>
 internal sealed partial record SetMarkdown(Guid? Id, string Title, SetDefinition Set)
 {
     /// <summary>The name of the file.</summary>
@@ -32,8 +31,8 @@ internal sealed partial record SetMarkdown(Guid? Id, string Title, SetDefinition
     /// <summary>The path of a question's file: the same as in the bank.</summary>
     public static string GetPath(string question) => $"{QuestionsFolder}{question}{FileExtension}";
 
-    /// <summary>The text of the file.</summary>
-    /// <param name="words">Names the questions.</param>
+    /// <summary>Serializes the set as Markdown.</summary>
+    /// <param name="words">Supplies the question titles.</param>
     public string Serialize(SetPartLabels words)
     {
         var text = new StringBuilder($"---\nid: {Id:N}\n---\n\n# {Escape(Title)}\n");
@@ -54,7 +53,7 @@ internal sealed partial record SetMarkdown(Guid? Id, string Title, SetDefinition
         return text.ToString();
     }
 
-    /// <summary>What somebody typed, from a text in which it was escaped.</summary>
+    /// <summary>Removes Markdown escapes, restoring the text that the user typed.</summary>
     public static string Unescape(string text) => EscapedCharRegex().Replace(text, sign => sign.Value[1..]);
 
     private static string FormatPart(SetPart part, SetPartLabels words) => part switch

@@ -53,7 +53,7 @@ internal sealed partial class SetMarkdownParser
             return null;
         }
 
-        // Without a title, only the sign of the heading is left.
+        // A heading without a title consists of only its # marker.
         var start = $"{line} ";
         return start.StartsWith(SectionPrefix, StringComparison.Ordinal)
             ? StartSection(UnescapeHeading(start[SectionPrefix.Length..]))

@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.TeamQuestions.Editing;
 
-/// <summary>Saves a question of a team, unless that would replace a text that its writer hasn't seen.</summary>
+/// <summary>Saves a team's question, unless that would overwrite changes that the author hasn't seen.</summary>
 public sealed partial class ItemEditForm
 {
     private const string ConflictMessage = "Not saved yet: someone else changed this question while you were editing. "

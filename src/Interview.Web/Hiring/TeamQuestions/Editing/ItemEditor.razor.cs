@@ -32,11 +32,11 @@ public sealed partial class ItemEditor
     [Parameter, EditorRequired]
     public required Guid TeamId { get; set; }
 
-    /// <summary>The question's id, which it has from the start.</summary>
+    /// <summary>The question's ID, which is assigned before the first save.</summary>
     [Parameter, EditorRequired]
     public required string QuestionId { get; set; }
 
-    /// <summary>What there is to begin with.</summary>
+    /// <summary>The initial Markdown.</summary>
     [Parameter, EditorRequired]
     public required string Text { get; set; }
 

@@ -83,7 +83,7 @@ public sealed class QuestionForm
         }
     }
 
-    /// <summary>Takes the posted fields, so saving doesn't depend on what the circuit has received.</summary>
+    /// <summary>Applies the posted fields, so that saving doesn't depend on what the circuit has received.</summary>
     internal void Apply(QuestionFormInput posted)
     {
         Title = Normalize(posted.Title);

@@ -25,7 +25,7 @@ internal static partial class QuestionFormParser
         return $"{keys}{body}";
     }
 
-    /// <summary>Returns null if the form can't hold the text without losing some of it.</summary>
+    /// <summary>Parses Markdown into a form, or returns null if the form can't represent all of it.</summary>
     public static QuestionForm? Parse(string text)
     {
         var (keys, body) = FrontMatter.Split(text);

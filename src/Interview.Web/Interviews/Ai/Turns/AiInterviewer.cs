@@ -28,9 +28,8 @@ internal sealed partial class AiInterviewer(
     /// <summary>Starts loading the model for a round, unless that has already happened.</summary>
     public void StartWarmUp(Round round) => _ = warmUp.WarmUp(round, Visitor);
 
-    /// <summary>What the interviewer says.</summary>
-    /// <param name="round">The round.</param>
-    /// <param name="events">What the rules would say.</param>
+    /// <summary>Returns the interviewer's next turn, from the model or else from the rules.</summary>
+    /// <param name="events">The turn that the rules propose.</param>
     public async Task<NewMockEvent[]> Decide(Round round, NewMockEvent[] events, CancellationToken cancel)
     {
         var proposal = new TurnProposal(round, events);

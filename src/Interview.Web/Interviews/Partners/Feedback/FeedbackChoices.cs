@@ -6,7 +6,7 @@ using Interview.Questions.Scripts;
 
 namespace Interview.Web.Interviews.Partners.Feedback;
 
-/// <summary>What an interviewer can tap in the feedback: the points of the rubric, as they've marked them.</summary>
+/// <summary>The options in an interviewer's feedback form, based on how they graded the rubric points.</summary>
 internal sealed class FeedbackChoices
 {
     private const int MinStrengths = 4;
@@ -29,7 +29,7 @@ internal sealed class FeedbackChoices
             .. GeneralStrengths.Take(Math.Max(2, MinStrengths - heard[true].Count())),
         ];
 
-        // Without a missed point, it's one that they never got to. Someone who made them all can still go deeper.
+        // If no point was missed, suggest one that wasn't reached. A candidate who made them all can still go deeper.
         var missed =
             heard[false].Where(point => marks.GetGrade(MockRole.Interviewer, RuleFindings.GetPosition(point)) == false);
         IEnumerable<RubricPoint>[] choices = [missed, heard[false], heard[true]];

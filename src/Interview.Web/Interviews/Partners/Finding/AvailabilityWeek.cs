@@ -13,10 +13,9 @@ internal sealed class AvailabilityWeek
 
     private readonly Dictionary<(DateOnly, int), AvailabilityHour> _hours;
 
-    /// <summary>Lays the week out.</summary>
-    /// <param name="home">Who can when.</param>
-    /// <param name="now">The time.</param>
-    /// <param name="showsNight">Whether it has all hours, even those of the night that no one has marked.</param>
+    /// <summary>Builds the week's grid.</summary>
+    /// <param name="home">The availability of the user and their potential partners.</param>
+    /// <param name="showsNight">Whether to include night hours that no one has selected.</param>
     public AvailabilityWeek(PartnerHome home, DateTimeOffset now, bool showsNight)
     {
         Zone = GetTimeZone(home);
@@ -62,7 +61,7 @@ internal sealed class AvailabilityWeek
 }
 
 /// <summary>An hour of the week.</summary>
-/// <param name="Name">What a form calls it; null if it's too soon, or if clocks skip it.</param>
-/// <param name="IsMarked">Whether the visitor can then.</param>
-/// <param name="Others">How many who would fit can then.</param>
+/// <param name="Name">The form value, or null if the hour is too soon or skipped by a clock change.</param>
+/// <param name="IsMarked">Whether the visitor is available.</param>
+/// <param name="Others">The number of compatible partners who are available.</param>
 internal sealed record AvailabilityHour(string? Name, bool IsMarked, int Others);

@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Interviews.Partners.Finding;
 
-/// <summary>What someone tells us to find partners.</summary>
+/// <summary>The form for a user's partner-matching profile.</summary>
 public sealed partial class PartnerProfileForm
 {
     private const string Form = "profile";
@@ -24,11 +24,11 @@ public sealed partial class PartnerProfileForm
     private PartnerProfile _shown = null!;
     private string? _problem;
 
-    /// <summary>What they've chosen so far; null for nothing.</summary>
+    /// <summary>The saved profile, if any.</summary>
     [Parameter]
     public PartnerProfile? Profile { get; set; }
 
-    /// <summary>Whether it's all that its page asks for.</summary>
+    /// <summary>Whether this form is the page's only action.</summary>
     [Parameter]
     public bool IsFirst { get; set; }
 

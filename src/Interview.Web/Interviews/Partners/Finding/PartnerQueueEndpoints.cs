@@ -68,7 +68,9 @@ internal static class PartnerQueueEndpoints
         return TypedResults.LocalRedirect(PartnerSearchEndpoints.HomeUrl);
     }
 
-    /// <summary>Its room keeps them in line, and says so when someone comes.</summary>
+    /// <summary>
+    /// Starts a round with the built-in interviewer. The user stays queued and is notified when a partner arrives.
+    /// </summary>
     private static async Task<IResult> StartWithApp(
         [FromForm] string? _, PartnerProfiles profiles, MockSessions sessions, QuestionBank bank, HttpContext context)
     {

@@ -82,7 +82,7 @@ internal static class MatchEndpoints
             : TypedResults.NotFound();
 
     /// <summary>
-    /// Ends the match, unless it's over, and leads to the line, to a round with the app, or to its page.
+    /// Ends the match if it's still active, and redirects to the queue, a solo round, or the match's page.
     /// </summary>
     private static async Task<IResult> Leave(
         Guid id,

@@ -5,8 +5,7 @@ namespace Interview.Web.Interviews.Partners.Meeting;
 
 /// <summary>Describes a match's status.</summary>
 /// <param name="Lead">The small line above the title.</param>
-/// <param name="Title">The title.</param>
-/// <param name="Text">What follows it.</param>
+/// <param name="Text">The text below the title.</param>
 internal sealed record MatchStatusText(string Lead, string Title, string Text)
 {
     public static MatchStatusText Of(MatchView match) => match.State switch

@@ -10,8 +10,8 @@ using Interview.Simulation.Scenarios.Drills;
 
 namespace Interview.Web.Library.Answering.Drills;
 
-/// <summary>A run, or settings, that a learner is putting together as an answer.</summary>
-/// <remarks>A run shows by itself what breaks in it; settings are judged only when they are handed in.</remarks>
+/// <summary>A learner's in-progress answer to a drill: either a run or a set of settings.</summary>
+/// <remarks>A run shows violations as it's built. Settings are evaluated only on submission.</remarks>
 public sealed class RunDraft
 {
     private RunDraft(BreakDrill drill, PhraseReplacer phrases, bool canBelieve)
@@ -21,25 +21,25 @@ public sealed class RunDraft
         Playback = (drill as RunDrill)?.Start();
     }
 
-    /// <summary>What is to be broken.</summary>
+    /// <summary>The drill whose invariant the learner tries to violate.</summary>
     public BreakDrill Drill { get; }
 
-    /// <summary>Whether one may also believe what is claimed.</summary>
+    /// <summary>Whether the learner can accept the claim instead of refuting it.</summary>
     public bool CanBelieve { get; }
 
-    /// <summary>Whether one believes (true) or refutes (false) what is claimed; null while that is open.</summary>
+    /// <summary>True if the learner accepts the claim, false if they dispute it, or null if undecided.</summary>
     public bool? Believes { get; private set; }
 
-    /// <summary>The run so far; null where settings are the answer.</summary>
+    /// <summary>The run so far, or null if the answer consists of settings.</summary>
     public IPlayback? Playback { get; private set; }
 
-    /// <summary>The settings as they are now.</summary>
+    /// <summary>The current settings.</summary>
     public Settings Settings { get; private set; }
 
-    /// <summary>Whether a run or settings are to be put together now.</summary>
+    /// <summary>Whether the learner is building a run or choosing settings.</summary>
     public bool IsBuilding => !CanBelieve || Believes == false;
 
-    /// <summary>The parameters that may be set; empty where a run is steered.</summary>
+    /// <summary>The parameters that the learner can set. Empty if the answer is a run.</summary>
     public ImmutableArray<Parameter> Parameters => Drill is SettingsDrill { MaySet: var names }
         ? [.. Drill.Scenario.Parameters.Where(parameter => names.Contains(parameter.Name, StringComparer.Ordinal))]
         : [];
@@ -47,10 +47,10 @@ public sealed class RunDraft
     /// <summary>The names of the steps taken.</summary>
     public ImmutableArray<string> Steps { get; private set; } = [];
 
-    /// <summary>Whether the run so far does what is asked for; false where settings are the answer.</summary>
+    /// <summary>Whether the run meets the drill's goal. Always false if the answer consists of settings.</summary>
     public bool IsDone => Drill is RunDrill drill && drill.IsBroken(Playback!);
 
-    /// <summary>The answer so far, as the question reads it; empty where there is none.</summary>
+    /// <summary>The answer so far, in the question's response format, or empty if there is none.</summary>
     public string Value => (Believes, Playback) switch
     {
         (true, _) => ClaimQuestion.Holds,
@@ -60,12 +60,12 @@ public sealed class RunDraft
         _ => "",
     };
 
-    /// <summary>Whether settings were changed, so that they can be handed in.</summary>
+    /// <summary>Whether the settings have changed and can be submitted.</summary>
     public bool IsSet { get; private set; }
 
     internal PhraseReplacer Phrases { get; }
 
-    /// <summary>The draft of an answer to a question; null where its answer is no run.</summary>
+    /// <summary>Creates a draft for a question, or returns null if it isn't answered with a run or settings.</summary>
     public static RunDraft? Of(DrillQuestion question) => question switch
     {
         ScheduleQuestion schedule => new RunDraft(schedule.Drill, question.Phrases, canBelieve: false),
@@ -73,7 +73,7 @@ public sealed class RunDraft
         _ => null,
     };
 
-    /// <summary>Goes on from an answer that was given before; one that cannot be read is left out.</summary>
+    /// <summary>Restores an earlier answer. An invalid value is ignored.</summary>
     public void Load(string value)
     {
         if (value == ClaimQuestion.Holds && CanBelieve)
@@ -96,7 +96,7 @@ public sealed class RunDraft
     /// <summary>Accepts the claim, or starts refuting it.</summary>
     public void SetBelief(bool believes) => Believes = believes;
 
-    /// <summary>Takes a step.</summary>
+    /// <summary>Advances the run by the chosen step.</summary>
     public void Choose(ushort choice)
     {
         if (Playback is { } run && run.Step < RunDrill.MostSteps
@@ -117,7 +117,7 @@ public sealed class RunDraft
         }
     }
 
-    /// <summary>Begins again.</summary>
+    /// <summary>Resets the run to its initial state.</summary>
     public void Restart()
     {
         Playback = (Drill as RunDrill)?.Start();

@@ -7,13 +7,12 @@ namespace Interview.Web.Library.Answering.Exercises;
 /// <summary>Lets a candidate test their code.</summary>
 public sealed partial class CodeTestPanel : IDisposable
 {
-    /// <summary>The exercise.</summary>
     [Parameter, EditorRequired] public required CodeQuestion Exercise { get; set; }
 
-    /// <summary>The session, which waits for the judge as one person.</summary>
+    /// <summary>The session's ID, which identifies the caller in the judge's queue.</summary>
     [Parameter, EditorRequired] public required Guid Session { get; set; }
 
-    /// <summary>Gives the code as it's saved; null before anything is typed.</summary>
+    /// <summary>A function that returns the saved code, or null if nothing has been entered.</summary>
     [Parameter, EditorRequired] public required Func<Task<string?>> Saved { get; set; }
 
     private readonly CancellationTokenSource _gone = new();

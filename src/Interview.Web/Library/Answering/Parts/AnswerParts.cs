@@ -4,7 +4,7 @@ using Interview.Questions.Kinds.Cloze;
 
 namespace Interview.Web.Library.Answering.Parts;
 
-/// <summary>An answer that has an input for each part, as the one text that a page keeps.</summary>
+/// <summary>Converts between a multipart answer's inputs and the single string that a page stores.</summary>
 internal static class AnswerParts
 {
     /// <summary>Splits the text into one part per input.</summary>
@@ -33,8 +33,8 @@ internal static class AnswerParts
     private static char GetSeparator(Question question) => question is ClozeQuestion ? ClozeQuestion.Separator : ',';
 }
 
-/// <summary>What was put into one of several inputs.</summary>
-/// <param name="Place">The input, from 0.</param>
+/// <summary>The value of one input in a multipart answer.</summary>
+/// <param name="Place">The input's zero-based index.</param>
 /// <param name="Count">How many inputs there are.</param>
-/// <param name="Text">What it holds now.</param>
+/// <param name="Text">The input's current value.</param>
 public sealed record AnswerPart(int Place, int Count, string Text);

@@ -5,9 +5,9 @@ using Microsoft.AspNetCore.Components.Rendering;
 
 namespace Interview.Web.Library.Answering.Parts;
 
-/// <summary>Text of the bank with something live in each of its gaps.</summary>
+/// <summary>Renders a cloze question's HTML with a component in each gap.</summary>
 /// <remarks>
-/// A page takes markup in whole elements only, so every element around a gap is opened and closed by itself.
+/// Blazor accepts raw markup only as whole elements, so each ancestor of a gap is opened and closed explicitly.
 /// </remarks>
 public sealed class GappedText : ComponentBase
 {
@@ -16,7 +16,7 @@ public sealed class GappedText : ComponentBase
     /// <summary>The text as HTML, with a <see cref="ClozeQuestion.GapHtml"/> for each gap.</summary>
     [Parameter, EditorRequired] public required string Html { get; set; }
 
-    /// <summary>What stands in a gap, given by its place from 0.</summary>
+    /// <summary>The template for a gap, which receives the gap's zero-based index.</summary>
     [Parameter, EditorRequired] public required RenderFragment<int> ChildContent { get; set; }
 
     /// <inheritdoc/>

@@ -6,8 +6,7 @@ using Interview.Web.Shared.Scheduling;
 namespace Interview.Web.Library.Code.Judging;
 
 /// <summary>Code with its verdict.</summary>
-/// <param name="Code">The code.</param>
-/// <param name="Judgment">What the judge says.</param>
+/// <param name="Judgment">The judge's result.</param>
 /// <param name="Mistake">The named mistake that fails in the same way, or null.</param>
 public sealed record JudgedCode(string Code, Judgment Judgment, CodeMistake? Mistake = null)
 {

@@ -6,13 +6,10 @@ namespace Interview.Web.Library.Code.Parts;
 
 /// <summary>A failing run, prepared for display. code/run.js gets it as JSON.</summary>
 /// <param name="Title">What kind of run it is.</param>
-/// <param name="Verdict">The verdict's word.</param>
-/// <param name="End">What is wrong at the last step, unless that step says so itself.</param>
-/// <param name="Code">The code.</param>
-/// <param name="Check">The check; null where it's hidden, and then no step has a line of it.</param>
-/// <param name="Length">How many steps the run has, also those that are left out of a long one.</param>
-/// <param name="Threads">The threads.</param>
-/// <param name="Steps">The steps.</param>
+/// <param name="Verdict">The verdict's name.</param>
+/// <param name="End">The failure at the last step, unless that step already describes it.</param>
+/// <param name="Check">The check's source, or null if it's hidden, in which case no step refers to its lines.</param>
+/// <param name="Length">The total number of steps, including any omitted from a long run.</param>
 internal sealed record CodeRunModel(
     string Title,
     string Verdict,
@@ -29,7 +26,7 @@ internal sealed record CodeRunModel(
     private const int MaxColumns = 5;
     private const int ColorCount = 5;
 
-    /// <summary>The run of a judgment that has one.</summary>
+    /// <summary>Creates the display model for a judgment that has a failing run.</summary>
     public static CodeRunModel Of(Judgment judgment, string code, string? check)
     {
         var run = judgment.Run;
@@ -133,8 +130,7 @@ internal sealed record CodeRunModel(
 }
 
 /// <summary>A thread of a run.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Badge">Its letters beside a line.</param>
+/// <param name="Badge">The abbreviation shown next to its current line.</param>
 /// <param name="Column">Its column, from 1; 0 if it has none.</param>
 /// <param name="Color">Its color, from 1 to 6.</param>
 internal sealed record CodeRunThread(string Name, string Badge, int Column, int Color);
@@ -142,22 +138,22 @@ internal sealed record CodeRunThread(string Name, string Badge, int Column, int 
 /// <summary>A step of a run.</summary>
 /// <param name="Number">Its number, from 1.</param>
 /// <param name="Thread">Its thread.</param>
-/// <param name="Line">Its line; 0 where that's hidden.</param>
-/// <param name="InCheck">Whether the line is one of the check.</param>
-/// <param name="Did">A few words.</param>
-/// <param name="Told">A sentence.</param>
+/// <param name="Line">The source line, or 0 if it's hidden.</param>
+/// <param name="InCheck">Whether the line belongs to the check.</param>
+/// <param name="Did">A short label for the action.</param>
+/// <param name="Told">A sentence that describes the action.</param>
 internal sealed record CodeRunStep(int Number, int Thread, int Line, bool InCheck, string Did, string Told)
 {
     public required ImmutableArray<string> Said { get; init; }
 
     public required bool Matters { get; init; }
 
-    /// <summary>The place of the first step of its fold; null if it's always shown.</summary>
+    /// <summary>The index of the first step in its collapsed group, or null if it's always shown.</summary>
     public required int? Fold { get; init; }
 
     public required bool IsEvent { get; init; }
 
-    /// <summary>Whether it stands for a whole call, whose steps follow in its fold.</summary>
+    /// <summary>Whether the step summarizes a call, whose steps follow in a collapsed group.</summary>
     public required bool IsSummary { get; init; }
 
     public required ImmutableArray<Field> Fields { get; init; }
@@ -169,5 +165,5 @@ internal sealed record CodeRunStep(int Number, int Thread, int Line, bool InChec
 
 /// <summary>A thread's position after a step.</summary>
 /// <param name="Line">Its next line in the code; 0 if it's elsewhere.</param>
-/// <param name="Note">What it waits for, that it has ended, or empty.</param>
+/// <param name="Note">What the thread is waiting for, or that it has ended. May be empty.</param>
 internal sealed record CodeRunPosition(int Line, string Note);

@@ -18,13 +18,13 @@ internal static partial class CodeVerdictText
         _ => verdict.ToString(),
     };
 
-    /// <summary>A headline, and what stands below it; both may have code in backticks.</summary>
+    /// <summary>Splits a judgment's text into a headline and details. Both may contain code in backticks.</summary>
     public static (string Headline, string Remainder) Split(Judgment judgment) =>
         judgment is { Verdict: Verdict.Broken, Message.Length: > 0 and <= MaxHeadlineLength }
             ? (judgment.Message, "")
             : (GetHeadline(judgment), StripLinePrefix(judgment));
 
-    /// <summary>What a verdict means.</summary>
+    /// <summary>Returns a headline that explains a judgment's verdict.</summary>
     public static string GetHeadline(Judgment judgment) => judgment.Verdict switch
     {
         Verdict.Holds => "Your code holds in every interleaving.",

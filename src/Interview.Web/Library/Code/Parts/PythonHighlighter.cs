@@ -11,8 +11,7 @@ internal static partial class PythonHighlighter
     private static readonly string[] Kinds = ["comment", "string", "name", "keyword", "number"];
 
     /// <summary>Renders one numbered element per line. Their combined text is the code.</summary>
-    /// <param name="code">Any text.</param>
-    /// <param name="blamed">The line to mark, or null.</param>
+    /// <param name="blamed">The line to highlight, or null.</param>
     public static MarkupString ToHtml(string code, int? blamed)
     {
         var (html, line) = (new StringBuilder(), 0);
@@ -51,7 +50,7 @@ internal static partial class PythonHighlighter
         yield return (code[end..], null);
     }
 
-    // A string that isn't closed ends with its line or with the text, so no input makes this go back.
+    // An unclosed string ends at the end of its line or of the text, so no input causes backtracking.
     [GeneratedRegex(
         """
         (?<comment>\#.*|^[ \t]*@[\w.]+)

@@ -3,7 +3,7 @@ using Interview.Playback.Playground;
 
 namespace Interview.Web.Library.Code.Playground;
 
-/// <summary>Files with a check to begin with; the first is in the editor when the page opens.</summary>
+/// <summary>Starter files that include a check. The editor opens with the first one.</summary>
 internal static class CodeExamples
 {
     public static readonly ImmutableArray<TryExample> All =

@@ -19,7 +19,7 @@ public sealed partial class CodeTryPage
     [SupplyParameterFromQuery]
     public string? Example { get; set; }
 
-    /// <summary>The code of a link to a run.</summary>
+    /// <summary>The encoded source code from a shared link.</summary>
     [SupplyParameterFromQuery]
     public string? Run { get; set; }
 

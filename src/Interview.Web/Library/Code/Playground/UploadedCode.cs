@@ -9,7 +9,7 @@ internal static class UploadedCode
     /// <summary>UTF-32 uses four bytes per character.</summary>
     private const int MaxBytes = 4 * CodeJudge.MostBytes;
 
-    /// <summary>The code, or else a sentence that says why there is none.</summary>
+    /// <summary>Reads an uploaded file, and returns either its code or an error message.</summary>
     public static async Task<(string? Code, string? Problem)> Read(IFormFile file, CancellationToken cancel)
     {
         if (file.Length is 0 or > MaxBytes)

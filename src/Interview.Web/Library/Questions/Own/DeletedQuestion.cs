@@ -6,8 +6,7 @@ using Interview.Web.Library.Search;
 
 namespace Interview.Web.Library.Questions.Own;
 
-/// <summary>A question that its owner deleted a moment ago, with all that it takes to bring it back.</summary>
-/// <param name="Question">The question.</param>
+/// <summary>A snapshot of a just-deleted question, for undoing the deletion.</summary>
 /// <param name="IsBookmarked">Whether it was bookmarked.</param>
 /// <param name="Note">The note on it; empty where there was none.</param>
 internal sealed record DeletedQuestion(Question Question, bool IsBookmarked, string Note)
@@ -16,11 +15,11 @@ internal sealed record DeletedQuestion(Question Question, bool IsBookmarked, str
 
     private string Item => SearchEntry.QuestionPrefix + Question.Id;
 
-    /// <summary>The fields of a form that brings it back.</summary>
+    /// <summary>The fields of the form that undoes the deletion.</summary>
     public IEnumerable<(string Name, string Value)> Fields =>
         [("text", Question.Source), ("bookmark", IsBookmarked ? On : ""), ("note", Note)];
 
-    /// <summary>Deletes a question and what its owner keeps on it.</summary>
+    /// <summary>Deletes a question, along with its bookmark and note.</summary>
     public static async Task<DeletedQuestion> Delete(OwnQuestions own, KeptItems items, Guid user, Question question)
     {
         var deleted = new DeletedQuestion(question, IsBookmarked: false, Note: "");
@@ -41,7 +40,7 @@ internal sealed record DeletedQuestion(Question Question, bool IsBookmarked, str
             ? new DeletedQuestion(question, bookmark == On, note ?? "")
             : null;
 
-    /// <summary>Brings it back; false where there is no more room for it.</summary>
+    /// <summary>Restores the question. Returns false if the learner has reached their limit.</summary>
     public async Task<bool> Undo(OwnQuestions own, KeptItems items, Guid user)
     {
         if (!await own.Add(user, [Question]))

@@ -12,13 +12,13 @@ namespace Interview.Web.Library.Questions.Own;
 
 /// <summary>The parts of a question that its owner can edit. The rest of the source is unchanged.</summary>
 /// <param name="Title">The name in lists.</param>
-/// <param name="Answer">The right answer, or null where it stands in the body.</param>
-/// <param name="Body">The text below the keys.</param>
+/// <param name="Answer">The correct answer, or null if it's part of the body.</param>
+/// <param name="Body">The text below the front matter.</param>
 internal sealed partial record EditableQuestion(string Title, string? Answer, string Body)
 {
     private const string FrontMatterEnd = "\n---\n";
 
-    /// <summary>What there is to edit.</summary>
+    /// <summary>Extracts a question's editable parts.</summary>
     public static EditableQuestion Of(Question question) => new(
         question.Title,
         question switch
@@ -30,7 +30,7 @@ internal sealed partial record EditableQuestion(string Title, string? Answer, st
         question.Source[(question.Source.IndexOf(FrontMatterEnd, StringComparison.Ordinal) + FrontMatterEnd.Length)..]
             .Trim());
 
-    /// <summary>What a form sent for a question.</summary>
+    /// <summary>Creates the editable parts from a form's posted values.</summary>
     public static EditableQuestion Of(Question question, string? title, string? answer, string? body) =>
         new(title ?? "", Of(question).Answer is null ? null : answer ?? "", body ?? "");
 

@@ -8,7 +8,7 @@ internal static class FileFormats
     /// <summary>The extensions that the browser's file picker offers.</summary>
     public const string Extensions = ".xlsx,.xml,.zip,.imscc,.txt,.gift,.aiken,.csv,.tsv,.apkg,.colpkg,.md,.markdown";
 
-    /// <summary>What questions can be saved as, what most people want first.</summary>
+    /// <summary>The export formats, most popular first.</summary>
     public static ImmutableArray<FileFormat> All { get; } =
     [
         new("anki", "Anki", ".apkg", "Flash cards: choices and open questions, with pictures"),

@@ -5,8 +5,7 @@ using Interview.Questions;
 
 namespace Interview.Web.Library.Questions.Own;
 
-/// <summary>What a file would become; nothing of it is kept yet.</summary>
-/// <param name="File">The file.</param>
+/// <summary>The result of parsing an import file, before anything is saved.</summary>
 /// <param name="Questions">The questions, in the order of the file.</param>
 /// <param name="Notes">What was left out and why, in the order of the file.</param>
 /// <param name="Problem">Why there is no question at all, or null.</param>

@@ -9,8 +9,8 @@ namespace Interview.Web.Library.Questions.Own;
 /// <summary>Writes a learner's own questions as a file.</summary>
 internal sealed class OwnQuestionExporter(OwnQuestions own, OwnPictures pictures, ComputationScheduler scheduler)
 {
-    /// <summary>Writes the file when it is its turn; null where this learner has no questions.</summary>
-    /// <exception cref="OperationCanceledException">The learner went away.</exception>
+    /// <summary>Queues the export and returns the file, or null if the learner has no questions.</summary>
+    /// <exception cref="OperationCanceledException">The request was canceled.</exception>
     public async Task<ExportedQuestionFile?> Write(Guid? learner, FileFormat format, CancellationToken cancel)
     {
         var questions = await own.Of(learner, cancel);

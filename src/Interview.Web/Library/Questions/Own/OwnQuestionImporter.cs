@@ -60,8 +60,7 @@ internal sealed class OwnQuestionImporter(
     public void Dispose() => _previews.Dispose();
 
     /// <summary>Waits in the queue, then parses a file.</summary>
-    /// <param name="visitor">Who waits for it: of a visitor, one file is read at a time.</param>
-    /// <param name="file">The file.</param>
+    /// <param name="visitor">The requester's key. Each visitor's files are parsed one at a time.</param>
     public async Task<ImportPreview> QueueRead(string visitor, ImportFile file, CancellationToken cancel)
     {
         using var late = new CancellationTokenSource(TotalTimeout, time);
@@ -155,7 +154,7 @@ internal sealed class OwnQuestionImporter(
         };
     }
 
-    // Browsers run what is in an SVG.
+    // An SVG can contain scripts, which browsers would run.
     private static Func<string, ReadOnlyMemory<byte>, string?> CreateImageValidator()
     {
         var total = 0;

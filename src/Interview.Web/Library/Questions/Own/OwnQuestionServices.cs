@@ -1,6 +1,6 @@
 namespace Interview.Web.Library.Questions.Own;
 
-/// <summary>Registers what learners' own questions need.</summary>
+/// <summary>Registers the services that import and export learners' own questions.</summary>
 internal static class OwnQuestionServices
 {
     public static IServiceCollection AddQuestionImportExport(

@@ -81,7 +81,7 @@ public sealed partial class QuestionImport
             return;
         }
 
-        // A table goes on even without questions, because other columns may fix that.
+        // Preview a table even if it has no questions, because changing the column roles may fix that.
         var preview = await Imports.QueueRead(Context.GetVisitorKey(), file, Context.RequestAborted);
         if (preview is { Problem: not null, Layout: null })
         {

@@ -6,10 +6,10 @@ using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Library.Questions.Own;
 
-/// <summary>Has files checked by ClamAV's daemon, where the operator runs one.</summary>
-/// <param name="server">Where it listens, or null where files aren't checked.</param>
-/// <param name="time">Ends the wait for a server that doesn't answer.</param>
-/// <param name="log">Learns of each virus and each failure.</param>
+/// <summary>Scans uploads with the ClamAV daemon, if one is configured.</summary>
+/// <param name="server">The daemon's endpoint, or null to disable scanning.</param>
+/// <param name="time">The clock for the scan timeout.</param>
+/// <param name="log">Logs detected viruses and failed scans.</param>
 internal sealed partial class VirusScanner(EndPoint? server, TimeProvider time, ILogger<VirusScanner> log)
 {
     private const string Key = "Uploads:VirusScanner";

@@ -7,13 +7,13 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Simulations.Playground.Logs;
 
-/// <summary>How a log is read, and which of its runs is shown.</summary>
+/// <summary>The page that parses a pasted log and shows one of its runs.</summary>
 public sealed partial class LogTryPage
 {
-    /// <summary>Its own default expects what happened above the process.</summary>
+    /// <summary>ShiViz's default pattern expects the event text on the line above the host.</summary>
     private const string ShiVizExpression = @"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 
-    /// <summary>Known also where the chosen one is refused, so that another can be chosen.</summary>
+    /// <summary>The log's runs, kept even if the selected run is rejected so that the user can pick another.</summary>
     private ImmutableArray<ShiVizLog> _runs = [];
 
     /// <inheritdoc/>

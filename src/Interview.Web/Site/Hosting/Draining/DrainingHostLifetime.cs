@@ -20,7 +20,7 @@ internal sealed class DrainingHostLifetime(ShutdownDrain drain, IHostApplication
         return Task.CompletedTask;
     }
 
-    /// <summary>Lets the answers be committed that came in while the live pages were closed.</summary>
+    /// <summary>Waits for writes that arrived while the circuits were closing.</summary>
     public Task StopAsync(CancellationToken cancellationToken) => drain.WaitForWrites();
 
     /// <inheritdoc/>

@@ -1,6 +1,6 @@
 namespace Interview.Web.Site.Hosting.Draining;
 
-/// <summary>Registers what happens between the order to stop and the stop.</summary>
+/// <summary>Registers the services for graceful shutdown.</summary>
 internal static class DrainingServices
 {
     public static IServiceCollection AddDraining(this IServiceCollection services)

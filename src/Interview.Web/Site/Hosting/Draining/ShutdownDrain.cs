@@ -19,7 +19,7 @@ internal sealed class ShutdownDrain(PendingWrites writes, TimeProvider time)
     /// <summary>Whether the server is about to stop.</summary>
     public bool HasBegun => _hasBegun;
 
-    /// <summary>Lets the writes in flight end, and their pages hear of it.</summary>
+    /// <summary>Starts draining: lets in-flight writes finish and their pages receive the results.</summary>
     public async Task Run()
     {
         _hasBegun = true;

@@ -5,27 +5,27 @@ using Interview.Web.Site.Operating.Monitoring;
 
 namespace Interview.Web.Site.Operating.Announcing;
 
-/// <summary>Changes the announcement: here immediately, and on other nodes with their next look.</summary>
+/// <summary>Updates the site announcement: immediately on this node, and on others at their next poll.</summary>
 internal sealed partial class AnnouncementEditor(
     Announcements announcements, SiteMonitor watch, TimeProvider time, ILogger<AnnouncementEditor> log)
 {
     private const string FieldFormat = "yyyy-MM-dd'T'HH:mm";
 
-    /// <summary>Where the operator is: the form's times are those of this zone.</summary>
+    /// <summary>The operator's time zone, which the form's times use.</summary>
     public static TimeZoneInfo Zone => VisitorLocale.TimeZone ?? TimeZoneInfo.Utc;
 
     /// <summary>The announcement that pages show now, or null.</summary>
     public Announcement? Shown => watch.Announcement;
 
-    /// <summary>Its end as a field holds it; without one, this time tomorrow.</summary>
+    /// <summary>The announcement's end time as a form value. Defaults to this time tomorrow.</summary>
     public string End => TimeZoneInfo.ConvertTime(Shown?.EndsAt ?? time.GetUtcNow().AddDays(1), Zone)
         .ToString(FieldFormat, CultureInfo.InvariantCulture);
 
-    /// <summary>Replaces it.</summary>
-    /// <returns>What to change in the form; null if it's shown now.</returns>
+    /// <summary>Replaces the current announcement.</summary>
+    /// <returns>A validation error, or null on success.</returns>
     public async Task<string?> Set(string? text, string? end, Guid by)
     {
-        // In the first and the last year that a date can have, not every zone's time exists in UTC.
+        // In years 1 and 9999, converting a local time to UTC can overflow.
         if (!DateTime.TryParseExact(end, FieldFormat, CultureInfo.InvariantCulture, DateTimeStyles.None, out var local)
             || local.Year is 1 or 9999)
         {
@@ -41,7 +41,7 @@ internal sealed partial class AnnouncementEditor(
         return problem;
     }
 
-    /// <summary>Takes it down.</summary>
+    /// <summary>Removes the current announcement.</summary>
     public async Task Remove(Guid by)
     {
         await announcements.Remove();

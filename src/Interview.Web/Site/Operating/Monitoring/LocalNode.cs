@@ -8,7 +8,7 @@ using Interview.Web.Site.Hosting;
 
 namespace Interview.Web.Site.Operating.Monitoring;
 
-/// <summary>What this process knows about itself, without the database.</summary>
+/// <summary>This node's identity and metrics, which are available without the database.</summary>
 internal sealed class LocalNode(
     IConfiguration configuration,
     ProcessMeter process,
@@ -24,7 +24,7 @@ internal sealed class LocalNode(
 
     private readonly int _maxConnections = configuration.GetDatabaseOptions().MaxConnections();
 
-    /// <summary>The release, and the start of its commit.</summary>
+    /// <summary>The release version and abbreviated commit hash.</summary>
     public static string Version { get; } =
         typeof(LocalNode).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
             .InformationalVersion.Split('+') switch
@@ -33,10 +33,10 @@ internal sealed class LocalNode(
             var parts => string.Join('+', parts),
         };
 
-    /// <summary>New with each start.</summary>
+    /// <summary>The node's ID, which is regenerated at each startup.</summary>
     public Guid Id { get; } = Guid.NewGuid();
 
-    /// <summary>Its machine, and the port that its settings name.</summary>
+    /// <summary>The node's machine name and configured port.</summary>
     public string Name { get; } =
         (configuration["urls"] ?? configuration["http_ports"])?.Split(';')[0].Split(':')[^1].TrimEnd('/') is { } port
             ? $"{Environment.MachineName}:{port}"

@@ -16,33 +16,33 @@ internal sealed record NodeMetrics
 
     public double RequestsPerSecond { get; init; }
 
-    /// <summary>Of the last minute; null without requests.</summary>
+    /// <summary>The p99 request latency over the last minute, or null if there were no requests.</summary>
     public TimeSpan? P99 { get; init; }
 
     public long MemoryBytes { get; init; }
 
-    /// <summary>What .NET may use: the machine's memory, or three quarters of a container's.</summary>
+    /// <summary>The memory available to .NET: all of the machine's, or 75% of a container's limit.</summary>
     public long MemoryLimitBytes { get; init; }
 
-    /// <summary>Against the database's clock; negative if it's behind.</summary>
+    /// <summary>How far the node's clock is ahead of the database's. Negative if it's behind.</summary>
     public TimeSpan ClockAhead { get; init; }
 
-    /// <summary>Emails that were refused or given up since the start.</summary>
+    /// <summary>The number of emails rejected or abandoned since startup.</summary>
     public int FailedEmails { get; init; }
 
-    /// <summary>How long ago the latest of them was; null without one.</summary>
+    /// <summary>The time since the last email failure, or null if there was none.</summary>
     public TimeSpan? EmailFailedAgo { get; init; }
 
     /// <summary>The errors of the last hour, by page.</summary>
     public IReadOnlyDictionary<string, int> Errors { get; init; } = new Dictionary<string, int>(StringComparer.Ordinal);
 
-    /// <summary>The first fault for which the latest change of the content was refused; or null.</summary>
+    /// <summary>The first error in the latest content change if it was rejected, or else null.</summary>
     public string? RefusedContent { get; init; }
 
     /// <summary>Its latest failed sign-in with an identity provider, if any.</summary>
     public ProviderFailure? SignInFailure { get; init; }
 
-    /// <summary>How many connections to PostgreSQL it can hold.</summary>
+    /// <summary>The maximum number of PostgreSQL connections that the node can open.</summary>
     public int MaxConnections { get; init; }
 
     /// <summary>The temp folder that it can't write to, if any.</summary>
@@ -51,10 +51,10 @@ internal sealed record NodeMetrics
     /// <summary>Why its AI model can't lead a round, if anything is wrong.</summary>
     public string? AiProblem { get; init; }
 
-    /// <summary>Reads what a node has stored.</summary>
+    /// <summary>Deserializes the metrics that a node stored.</summary>
     public static NodeMetrics FromJson(string json) =>
         JsonSerializer.Deserialize<NodeMetrics>(json) ?? new NodeMetrics();
 
-    /// <summary>The form in which it's stored.</summary>
+    /// <summary>Serializes the metrics for storage.</summary>
     public string ToJson() => JsonSerializer.Serialize(this);
 }

@@ -4,11 +4,11 @@ using Interview.Web.Shared;
 
 namespace Interview.Web.Site.Operating.Monitoring;
 
-/// <summary>Gives monitors what the page for operators shows. Reading it asks nothing of the database.</summary>
+/// <summary>Publishes the operators' page statistics as metrics, without querying the database.</summary>
 internal sealed class SiteMeter(
     IMeterFactory meters, SiteMonitor watch, LocalNode node, RecentErrors errors, TimeProvider time) : IHostedService
 {
-    /// <summary>The name under which it can be listened to.</summary>
+    /// <summary>The meter's name.</summary>
     public const string Name = MeterNames.Web;
 
     private NodeMetrics Metrics => node.CollectMetrics(watch.View.ClockAhead);
@@ -69,7 +69,7 @@ internal sealed class SiteMeter(
         AddGauge("interview.backup.age", "s", "Since the last backup; infinite without one.", state =>
             (time.GetUtcNow() - state.ClockAhead - state.LastBackup)?.TotalSeconds ?? double.PositiveInfinity);
 
-        // Before the first look, there's no value rather than a wrong one.
+        // Before the first poll, report no value instead of a wrong one.
         void AddGauge(string name, string unit, string description, Func<SiteState, double> read) =>
             meter.CreateObservableGauge(
                 name,

@@ -29,7 +29,7 @@ internal sealed partial class SiteMonitor(
 
     private volatile SiteSnapshot _view = new();
 
-    /// <summary>What the latest look found, and any outage that has begun since.</summary>
+    /// <summary>The latest snapshot, including any outage that has begun since it was read.</summary>
     public SiteSnapshot View =>
         database.Failure is { } failure ? _view with { IsAway = true, IsOverloaded = false, Failure = failure } : _view;
 
@@ -95,7 +95,7 @@ internal sealed partial class SiteMonitor(
                 ReadAt = Time.GetUtcNow(),
             };
 
-            // A stop waits for this: a report that came after the node had left would look like a crash.
+            // Shutdown waits for this write, because a report after the node deregisters would look like a crash.
             using var toWrite = new CancellationTokenSource(Timeout);
             await states.Report(node.Id, node.Name, node.CollectMetrics(view.ClockAhead).ToJson(), toWrite.Token);
             return view;
@@ -111,7 +111,7 @@ internal sealed partial class SiteMonitor(
         }
     }
 
-    /// <summary>Once for each change, not every few seconds.</summary>
+    /// <summary>Logs only state transitions, not every poll.</summary>
     private void LogChanges(SiteSnapshot before, SiteSnapshot now)
     {
         if (before.Failure is null && now.Failure is { } failure)

@@ -2,15 +2,15 @@ namespace Interview.Web.Site.Operating.Monitoring;
 
 /// <summary>A node's status, as known to this node.</summary>
 /// <param name="Name">Its machine and port.</param>
-/// <param name="Figures">The latest that it reported.</param>
+/// <param name="Figures">The node's most recently reported metrics.</param>
 /// <param name="Age">How old that report was when the database was last read.</param>
-/// <param name="IsThisOne">Whether it's the node that answers.</param>
+/// <param name="IsThisOne">Whether this is the node that's serving the request.</param>
 internal sealed record SiteNodeStatus(string Name, NodeMetrics Figures, TimeSpan Age, bool IsThisOne)
 {
     /// <summary>Whether it has missed several reports.</summary>
     public bool IsSilent => Age >= TimeSpan.FromMinutes(1);
 
-    /// <summary>This node as it is now, and the others as they last reported.</summary>
+    /// <summary>Lists this node's current status and the other nodes' last reported status.</summary>
     public static IReadOnlyList<SiteNodeStatus> ListAll(LocalNode own, SiteSnapshot view) =>
     [
         .. (view.State?.Nodes ?? []).Where(other => other.Id != own.Id)

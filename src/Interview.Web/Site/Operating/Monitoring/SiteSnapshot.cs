@@ -9,16 +9,16 @@ internal sealed record SiteSnapshot
     /// <summary>The latest state that could be read; null before the first.</summary>
     public SiteState? State { get; init; }
 
-    /// <summary>When that was.</summary>
+    /// <summary>The time when the state was read.</summary>
     public DateTimeOffset ReadAt { get; init; }
 
-    /// <summary>Where operators were signed in then.</summary>
+    /// <summary>The IDs of the operators' sign-ins when the state was read.</summary>
     public ImmutableHashSet<Guid> OperatorSignIns { get; init; } = [];
 
-    /// <summary>Why the latest try to read or write failed; null if both worked.</summary>
+    /// <summary>The error from the latest read or write, or null if both succeeded.</summary>
     public string? Failure { get; init; }
 
-    /// <summary>Whether even reading failed.</summary>
+    /// <summary>Whether the database can't even be read.</summary>
     public bool IsAway { get; init; }
 
     /// <summary>Whether the failure came from a database that's up, but too busy.</summary>

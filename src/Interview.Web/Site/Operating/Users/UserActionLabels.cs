@@ -21,7 +21,7 @@ internal static class UserActionLabels
         _ => "Merged with another account",
     };
 
-    /// <summary>Who did it.</summary>
+    /// <summary>Describes who performed an action on an account.</summary>
     public static string DescribeActor(UserActEntry entry) =>
         entry.Act == UserAct.Merge ? "its owner"
         : entry.By is { } by ? entry.ByEmail ?? $"account {by}"

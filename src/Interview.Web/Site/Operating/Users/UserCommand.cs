@@ -6,10 +6,10 @@ using Interview.Web.Site.Hosting;
 
 namespace Interview.Web.Site.Operating.Users;
 
-/// <summary>A command on accounts, of the app and of the tool.</summary>
-/// <param name="Name">What people type.</param>
+/// <summary>An account management command, shared by the app and the .NET tool.</summary>
+/// <param name="Name">The command's name.</param>
 /// <param name="Summary">What it does, for the help.</param>
-/// <param name="Work">Does it with the word after the name, and gives the exit code.</param>
+/// <param name="Work">Runs the command with its argument and returns the exit code.</param>
 internal sealed record UserCommand(string Name, string Summary, Func<UserConsole, string, Task<int>> Work)
 {
     public static readonly ImmutableArray<UserCommand> All =
@@ -35,10 +35,10 @@ internal sealed record UserCommand(string Name, string Summary, Func<UserConsole
             UserAct.ResetSecondFactor),
     ];
 
-    /// <summary>Whether the word after the name is required.</summary>
+    /// <summary>Whether the command requires an email address argument.</summary>
     public bool NeedsAddress { get; private init; } = true;
 
-    /// <summary>Puts the app together without starting it, and does the work.</summary>
+    /// <summary>Builds the app without starting it, and runs the command.</summary>
     /// <returns>The exit code.</returns>
     /// <exception cref="SettingException">The address is missing.</exception>
     public async Task<int> Run(WebApplicationBuilder builder, string? word)
@@ -49,7 +49,7 @@ internal sealed record UserCommand(string Name, string Summary, Func<UserConsole
                 $"{Name} needs the email address of the account, such as {Name} ada@example.org.");
         }
 
-        // What it prints may go into a file, so the log stays out of that.
+        // Log to standard error, because the output may be redirected to a file.
         builder.Logging.AddConsole(console => console.LogToStandardErrorThreshold = LogLevel.Trace);
         builder.AddInterview();
         await using var app = builder.Build();

@@ -11,7 +11,7 @@ using Microsoft.AspNetCore.Identity;
 
 namespace Interview.Web.Site.Operating.Users;
 
-/// <summary>What the commands on accounts do and print. Each method gives the exit code.</summary>
+/// <summary>Implements the account management commands. Each method returns an exit code.</summary>
 internal sealed class UserConsole(
     Stream output,
     TextWriter errors,

@@ -5,14 +5,14 @@ using Interview.Web.Accounts.SigningIn;
 
 namespace Interview.Web.Site.Operating.Users;
 
-/// <summary>What the pages for operators and the app's commands do to accounts.</summary>
+/// <summary>The account operations shared by the operators' pages and the command line.</summary>
 internal sealed class UserOperations(
     UserActs acts, PasswordReset reset, CookieValidator check, ILogger<UserOperations> log)
 {
     /// <summary>Creates an account.</summary>
     /// <param name="email">Its address.</param>
     /// <param name="by">The operator; null for a command.</param>
-    /// <returns>The page on which its owner chooses a password; null if the address has an account.</returns>
+    /// <returns>The URL for choosing a password, or null if the email address already has an account.</returns>
     public async Task<string?> Add(string email, Guid? by)
     {
         if (await acts.Add(email, by) is not { } account)
@@ -25,7 +25,7 @@ internal sealed class UserOperations(
     }
 
     /// <inheritdoc cref="UserActs.Do"/>
-    /// <remarks>A sign-in that it ends is out at once on this node, and within a minute on others.</remarks>
+    /// <remarks>Ending a sign-in takes effect immediately on this node, and within a minute on others.</remarks>
     public async Task<bool> Apply(UserAct act, Guid account, Guid? by)
     {
         if (!await acts.Do(act, account, by))
