@@ -6,25 +6,24 @@ namespace Interview.Simulation.Scenarios;
 /// <summary>The value of a fact: a whole number, an exact fraction, a decimal, a yes or no, or a word.</summary>
 public abstract record FactValue
 {
-    /// <summary>The value as a learner reads and types it.</summary>
+    /// <summary>The value as text, in the form that a learner reads and types.</summary>
     public abstract string Text { get; }
 
-    /// <summary>Whether a text says this value.</summary>
+    /// <summary>Determines whether a typed answer matches this value.</summary>
     /// <param name="text">
-    /// A whole number, a decimal, a fraction such as <c>2/3</c>, a percentage such as <c>66.7 %</c>, <c>yes</c>,
-    /// <c>no</c> or a word. A decimal or percentage says the value if the value, rounded to as many digits as the
-    /// text has, is the number written.
+    /// An integer, a decimal, a fraction such as <c>2/3</c>, a percentage such as <c>66.7%</c>, <c>yes</c>, <c>no</c>,
+    /// or a word. A decimal or percentage matches if it equals the value rounded to the same number of digits.
     /// </param>
     /// <remarks>
-    /// 2/3 is said by <c>2/3</c>, <c>4/6</c>, <c>0.667</c>, <c>0,667</c>, <c>66.7 %</c> and <c>67%</c>, not by
-    /// <c>0.66</c>. A whole number (also <c>0 %</c>, <c>1.0</c> and <c>100 %</c>) says only itself: seldom is not
-    /// never. A half is rounded away from 0. Words may be written in capitals. The rules are the same in every culture.
+    /// 2/3 matches <c>2/3</c>, <c>4/6</c>, <c>0.667</c>, <c>0,667</c>, <c>66.7 %</c>, and <c>67%</c>, but not
+    /// <c>0.66</c>. An integer (including <c>0%</c>, <c>1.0</c>, and <c>100%</c>) must match exactly, so that "never"
+    /// isn't accepted for "rarely". Midpoints round away from 0. Words are case-insensitive. The rules are
+    /// culture-invariant.
     /// </remarks>
     public abstract bool IsSaidBy(string text);
 }
 
-/// <summary>A count.</summary>
-/// <param name="Number">The count.</param>
+/// <summary>A fact value that is an integer, such as a count.</summary>
 public sealed record WholeValue(int Number) : FactValue
 {
     /// <inheritdoc/>
@@ -34,8 +33,7 @@ public sealed record WholeValue(int Number) : FactValue
     public override bool IsSaidBy(string text) => NumberText.Read(text)?.Says(Fraction.Of(Number, 1)) == true;
 }
 
-/// <summary>An exact share or ratio.</summary>
-/// <param name="Number">The number.</param>
+/// <summary>A fact value that is an exact share or ratio.</summary>
 public sealed record FractionValue(Fraction Number) : FactValue
 {
     /// <inheritdoc/>
@@ -45,15 +43,17 @@ public sealed record FractionValue(Fraction Number) : FactValue
     public override bool IsSaidBy(string text) => NumberText.Read(text)?.Says(Number) == true;
 }
 
-/// <summary>A computed number that is no fraction of whole numbers, such as 1 - 1/e.</summary>
-/// <param name="Number">The number; finite. It counts to 12 significant digits: the rest is the machine's.</param>
+/// <summary>A floating-point fact value, for numbers that aren't exact fractions, such as 1 - 1/e.</summary>
+/// <param name="Number">
+/// A finite number. Only 12 significant digits count, because the rest are machine-dependent.
+/// </param>
 /// <param name="Digits">How many decimals to show, from 0 to 12.</param>
 public sealed record DecimalValue(double Number, int Digits) : FactValue
 {
     private const int SignificantDigits = 12;
 
     /// <inheritdoc/>
-    /// <remarks>More decimals are shown where so few would make a whole number of what is none.</remarks>
+    /// <remarks>Shows extra decimals if rounding would make a non-integer look like an integer.</remarks>
     public override string Text
     {
         get
@@ -78,8 +78,7 @@ public sealed record DecimalValue(double Number, int Digits) : FactValue
         Fraction.Of(number.Rounded(digits), BigInteger.Pow(10, digits));
 }
 
-/// <summary>A yes or a no.</summary>
-/// <param name="IsYes">Whether it is yes.</param>
+/// <summary>A Boolean fact value, displayed as "yes" or "no".</summary>
 public sealed record YesNoValue(bool IsYes) : FactValue
 {
     /// <inheritdoc/>
@@ -89,7 +88,7 @@ public sealed record YesNoValue(bool IsYes) : FactValue
     public override bool IsSaidBy(string text) => text.Trim().Equals(Text, StringComparison.OrdinalIgnoreCase);
 }
 
-/// <summary>One of several words, or the reason why there is no number.</summary>
+/// <summary>A textual fact value: one of several named outcomes, or the reason that there is no number.</summary>
 /// <param name="Word">The word or words, such as <c>reads only</c>.</param>
 public sealed record WordValue(string Word) : FactValue
 {
@@ -97,7 +96,7 @@ public sealed record WordValue(string Word) : FactValue
     public override string Text => Word;
 
     /// <inheritdoc/>
-    /// <remarks>"For ever" says "forever": earlier versions wrote it that way.</remarks>
+    /// <remarks>"For ever" matches "forever", because earlier versions spelled it that way.</remarks>
     public override bool IsSaidBy(string text) =>
         Joined(text.Trim()).Equals(Joined(Word), StringComparison.OrdinalIgnoreCase);
 

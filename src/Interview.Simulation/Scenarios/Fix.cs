@@ -4,10 +4,10 @@ namespace Interview.Simulation.Scenarios;
 /// <param name="Name">What to do, in a few words.</param>
 /// <param name="Why">Why it works, and what it costs.</param>
 /// <param name="Change">
-/// The settings to change, in address form such as <c>w=2&amp;r=2</c>; empty where the change is outside the model.
+/// The settings to change, as a query string such as <c>w=2&amp;r=2</c>, or empty if the change isn't modeled.
 /// </param>
 /// <param name="Broken">
-/// Settings, in address form, in which an invariant breaks and with <paramref name="Change"/> every one holds; empty
-/// for the default settings.
+/// A query string of settings that violate an invariant, but satisfy all of them once <paramref name="Change"/> is
+/// applied. Empty for the default settings.
 /// </param>
 public sealed record Fix(string Name, string Why, string Change = "", string Broken = "");

@@ -4,10 +4,10 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Scenarios.ArrivalOrder;
 
-/// <summary>Events 1 to n of one entity, of which event i happens at second i, and a store that they reach.</summary>
+/// <summary>A store that receives events 1 to n of one entity. Event i happens at second i.</summary>
 internal sealed class ArrivalModel(Settings settings)
 {
-    /// <summary>So many draws cost a few milliseconds and come within two points of the share.</summary>
+    /// <summary>Enough samples to estimate the share within two points in a few milliseconds.</summary>
     private const int Trials = 5_000;
 
     private readonly decimal _skew = settings.Number(ArrivalOrderScenario.Skew);
@@ -20,14 +20,14 @@ internal sealed class ArrivalModel(Settings settings)
 
     public string Store { get; } = settings.Text(ArrivalOrderScenario.Store);
 
-    /// <summary>Every order in which the events can arrive, smallest numbers first.</summary>
+    /// <summary>Returns every possible arrival order, sorted lexicographically.</summary>
     public IEnumerable<ImmutableArray<int>> Orders()
     {
         var free = ImmutableList.CreateRange(Free);
         return Permutations(free).Select(order => IsOffline ? order.Add(Device) : order);
     }
 
-    /// <summary>What the store has in the end, and how many events it ever showed.</summary>
+    /// <summary>Delivers the events in the given order and returns the store's outcome.</summary>
     public ArrivalResult Play(ImmutableArray<int> order)
     {
         var (kept, applied) = (0, 0);
@@ -42,7 +42,7 @@ internal sealed class ArrivalModel(Settings settings)
         return new ArrivalResult(order, kept, applied);
     }
 
-    /// <summary>Whether an event takes the place of the one kept; 0 where none is kept yet.</summary>
+    /// <summary>Determines whether an arriving event replaces the stored event (0 if there is none).</summary>
     public bool Replaces(int arriving, int kept) => kept == 0 || Store switch
     {
         ArrivalOrderScenario.LastArrival => true,
@@ -50,7 +50,7 @@ internal sealed class ArrivalModel(Settings settings)
         _ => arriving > kept,
     };
 
-    /// <summary>The stamp of an event as a text: true time and, for the second device, its skew.</summary>
+    /// <summary>Formats an event's timestamp: its true time, plus the skew on the second device.</summary>
     public string StampOf(int number) => Clock(number).ToString("0.############ s", CultureInfo.InvariantCulture);
 
     public Estimate SampleRight(ulong seed)
@@ -76,8 +76,8 @@ internal sealed class ArrivalModel(Settings settings)
         : free.SelectMany(first => Permutations(free.Remove(first)).Select(rest => rest.Insert(0, first)));
 }
 
-/// <summary>One arrival order and what became of it.</summary>
-/// <param name="Order">The numbers of the events in the order of their arrival.</param>
-/// <param name="Final">The event that the store has in the end.</param>
-/// <param name="Applied">How many events the store has shown at some time.</param>
+/// <summary>An arrival order and its outcome.</summary>
+/// <param name="Order">The event numbers, in arrival order.</param>
+/// <param name="Final">The event that the store ends up with.</param>
+/// <param name="Applied">The number of events that the store applied.</param>
 internal sealed record ArrivalResult(ImmutableArray<int> Order, int Final, int Applied);

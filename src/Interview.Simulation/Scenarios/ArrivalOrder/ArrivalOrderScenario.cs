@@ -3,9 +3,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.ArrivalOrder;
 
-/// <summary>
-/// Which state a store ends with when the events of one entity arrive in another order than they happened.
-/// </summary>
+/// <summary>A scenario that shows what a store ends up with when an entity's events arrive out of order.</summary>
 public sealed class ArrivalOrderScenario : IPlayableScenario
 {
     internal const string Events = "events";

@@ -2,7 +2,7 @@ using Interview.Simulation.Formulas;
 
 namespace Interview.Simulation.Scenarios.ArrivalOrder;
 
-/// <summary>Says where the numbers of the scenario <c>arrival-order</c> come from.</summary>
+/// <summary>Explanations of the results of the <c>arrival-order</c> scenario.</summary>
 internal static class ArrivalReasons
 {
     public static FormulaStep Orders(ArrivalModel model, int orders) => model.IsOffline

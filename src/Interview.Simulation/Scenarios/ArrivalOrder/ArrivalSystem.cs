@@ -5,7 +5,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.ArrivalOrder;
 
-/// <summary>The scenario <c>arrival-order</c> step by step: the changes in flight arrive in any order.</summary>
+/// <summary>The <c>arrival-order</c> state machine: in-flight changes arrive in any order.</summary>
 internal sealed class ArrivalSystem(ArrivalModel model) : GuardedSystem<ArrivalState>(
     new Lane("phone", "client"), new Lane("tablet", "second device"), new Lane("store", "server"))
 {

@@ -2,7 +2,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.ArrivalOrder;
 
-/// <summary>Tells one arrival order as a run: every event leaves in its turn, and arrives in the given order.</summary>
+/// <summary>Builds the trace of events that are sent in sequence and arrive in a given order.</summary>
 internal static class ArrivalTrace
 {
     private const int Phone = 0;

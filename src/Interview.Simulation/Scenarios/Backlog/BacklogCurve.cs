@@ -3,23 +3,25 @@ using Interview.Simulation.Formulas.Queueing;
 
 namespace Interview.Simulation.Scenarios.Backlog;
 
-/// <summary>The queue of the scenario <c>backlog</c> over time, as a picture draws it.</summary>
-/// <param name="Fluid">The queue as a fluid.</param>
-/// <param name="TargetSeconds">How old a message may become, in seconds.</param>
+/// <summary>Chart data for the <c>backlog</c> scenario: the queue length over time.</summary>
+/// <param name="Fluid">The fluid model of the queue.</param>
+/// <param name="TargetSeconds">The maximum time that a message may wait, in seconds.</param>
 /// <param name="Seconds">
-/// The times, ascending, from the beginning of the burst: the backlog runs straight from each to the next.
+/// The sample times since the start of the burst, ascending. The backlog is linear between them.
 /// </param>
 public sealed record BacklogCurve(FluidBacklog Fluid, int TargetSeconds, ImmutableArray<double> Seconds)
 {
     private const double SecondsShownAfter = 60;
 
-    /// <summary>The messages that wait, at each of the times.</summary>
+    /// <summary>The number of waiting messages at each sample time.</summary>
     public ImmutableArray<double> Waiting => [.. Seconds.Select(Fluid.WaitingAt)];
 
-    /// <summary>How many seconds a message that arrives at each of the times waits before it is worked on.</summary>
+    /// <summary>The queueing delay, in seconds, of a message that arrives at each sample time.</summary>
     public ImmutableArray<double> WaitSeconds => [.. Waiting.Select(waiting => waiting / Fluid.Capacity)];
 
-    /// <summary>Computes the queue up to a while after it is empty, or after the burst where it never is.</summary>
+    /// <summary>
+    /// Computes the curve until shortly after the queue drains, or until some time after the burst if it never drains.
+    /// </summary>
     /// <param name="settings">Settings of the scenario <c>backlog</c>.</param>
     public static BacklogCurve Of(Settings settings)
     {

@@ -3,7 +3,7 @@ using Interview.Simulation.Formulas.Queueing;
 
 namespace Interview.Simulation.Scenarios.Backlog;
 
-/// <summary>The scenario's queue as a fluid, with its facts and its verdict.</summary>
+/// <summary>The fluid model of the <c>backlog</c> scenario's queue, with its facts and verdict.</summary>
 internal sealed class BacklogModel
 {
     public const string GrowsForEver = "grows forever";
@@ -16,7 +16,7 @@ internal sealed class BacklogModel
         IsShedding = settings.IsOn(BacklogScenario.Shedding);
         TargetSeconds = settings.Whole(BacklogScenario.Target);
 
-        // Shedding is a queue without a place to wait: nothing over the capacity is let in, then or later.
+        // Load shedding is a queue of size 0: excess load is rejected, during and after the burst.
         int? bound = IsShedding ? 0
             : settings.IsOn(BacklogScenario.Bounded) ? settings.Whole(BacklogScenario.Bound)
             : null;
@@ -34,10 +34,10 @@ internal sealed class BacklogModel
 
     public int TargetSeconds { get; }
 
-    /// <summary>The most messages that wait at one time; null if the backlog grows forever.</summary>
+    /// <summary>The maximum number of waiting messages, or null if the backlog grows forever.</summary>
     public long? Peak => Fluid.GrowsForEver ? Fluid.Bound : Fluid.AfterBurst.Value;
 
-    /// <summary>The longest wait: a message at the end of the peak backlog waits until that is worked off.</summary>
+    /// <summary>The longest wait, which is the time to process the peak backlog.</summary>
     public Fraction? OldestSeconds => Peak is { } peak ? Fraction.Of(peak, Fluid.Capacity) : null;
 
     public bool Holds => OldestSeconds is { } oldest && oldest.ToDouble() <= TargetSeconds;

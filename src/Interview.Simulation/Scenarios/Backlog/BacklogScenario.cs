@@ -3,7 +3,8 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios.Backlog;
 
 /// <summary>
-/// What a burst leaves in a queue, how long that takes to drain, and why waiting explodes near capacity.
+/// A scenario that shows the backlog that a burst leaves in a queue, how long it takes to drain, and why wait times
+/// soar near capacity.
 /// </summary>
 public sealed class BacklogScenario : IScenario
 {

@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.Backlog;
 
-/// <summary>Tells the burst and what follows it in a few stretches of time.</summary>
+/// <summary>Builds the trace of the burst and the recovery, summarized in a few time intervals.</summary>
 internal sealed class BacklogTrace
 {
     private const int Producers = 0;
@@ -11,7 +11,7 @@ internal sealed class BacklogTrace
     private const int Workers = 2;
     private const int Stretches = 4;
 
-    /// <summary>How long to show what never drains.</summary>
+    /// <summary>How long to show a backlog that never drains.</summary>
     private const double SecondsShownOfNever = 60;
 
     private readonly BacklogModel _model;
@@ -62,7 +62,10 @@ internal sealed class BacklogTrace
         }
     }
 
-    /// <summary>A time of what never drains in which a backlog that grows becomes too old.</summary>
+    /// <summary>
+    /// Returns how many seconds to show a backlog that never drains, so that a growing backlog exceeds the maximum
+    /// wait.
+    /// </summary>
     private double LongEnough()
     {
         var growth = _model.Fluid.LaterRate - _model.Fluid.Capacity;

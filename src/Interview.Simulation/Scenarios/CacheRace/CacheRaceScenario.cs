@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.CacheRace;
 
-/// <summary>A slow reader stores an old price after the writer has deleted it from the cache.</summary>
+/// <summary>A scenario in which a slow reader caches a stale price after the writer invalidates it.</summary>
 public sealed class CacheRaceScenario : IPlayableScenario
 {
     internal const string Readers = "readers";

@@ -5,8 +5,8 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.CacheRace;
 
-/// <summary>The scenario <c>cache-race</c> step by step: readers fill the cache while the price changes.</summary>
-/// <remarks>A price that reaches the cache after the writer did is as late as the settings say.</remarks>
+/// <summary>The <c>cache-race</c> state machine: readers fill the cache while the price changes.</summary>
+/// <remarks>A price that reaches the cache after the writer's update is late by the configured stall.</remarks>
 internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSystem<CacheRaceState>(
 [
     new("writer", "client"), new("cache", "cache"), new("database", "database"),
@@ -145,7 +145,7 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
     }
 }
 
-/// <summary>Where the readers and the writer are.</summary>
+/// <summary>The progress of the readers and the writer.</summary>
 /// <param name="Steps">How many of its three steps each reader has taken.</param>
 /// <param name="Prices">What each reader has read, or 0.</param>
 /// <param name="Canceled">A bit for each reader that began before the delete.</param>

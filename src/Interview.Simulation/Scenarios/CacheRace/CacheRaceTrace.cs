@@ -2,7 +2,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.CacheRace;
 
-/// <summary>Tells the order in which a slow reader stores its price after the delete.</summary>
+/// <summary>Builds the trace in which a slow reader stores its price after the delete.</summary>
 internal sealed class CacheRaceTrace
 {
     private const int Reader = 0;
@@ -85,7 +85,7 @@ internal sealed class CacheRaceTrace
         _trace.Deliver(Cache, Writer, "The cache confirms it.", "The writer is done.");
     }
 
-    /// <summary>What happens before the reader goes on.</summary>
+    /// <summary>Adds the events that occur while the reader is stalled.</summary>
     private void Stall()
     {
         if (_times.IsVersionForgotten)

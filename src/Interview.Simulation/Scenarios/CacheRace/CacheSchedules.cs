@@ -22,7 +22,7 @@ internal sealed class CacheSchedules
         _policy = policy;
     }
 
-    /// <summary>Counts the orders of all steps that keep the order of each client, and how they end.</summary>
+    /// <summary>Counts the interleavings that preserve each client's step order, by outcome.</summary>
     public static ScheduleEnds Count(Settings settings)
     {
         var schedules = new CacheSchedules(settings.Text(CacheRaceScenario.Policy));
@@ -93,25 +93,24 @@ internal sealed class CacheSchedules
     private static Moment With(Moment now, int index, Reader reader) =>
         now with { Readers = now.Readers.With(index, reader) };
 
-    /// <summary>Where a reader is.</summary>
+    /// <summary>The progress of one reader.</summary>
     /// <param name="Step">How many of its steps are done.</param>
     /// <param name="Price">The version of the price that it read; 0 for none.</param>
-    /// <param name="IsCanceled">Whether a delete has come since it missed.</param>
+    /// <param name="IsCanceled">Whether a delete has arrived since the reader's cache miss.</param>
     private sealed record Reader(int Step, int Price, bool IsCanceled)
     {
         public const int Hit = -1;
     }
 
-    /// <summary>Where everyone is.</summary>
-    /// <param name="Readers">The readers.</param>
+    /// <summary>The progress of the readers and the writer.</summary>
     /// <param name="WriterStep">How many steps of the writer are done.</param>
     /// <param name="Cached">The version of the price in the cache; 0 for none.</param>
     /// <param name="IsRejected">Whether the cache has rejected a price.</param>
     private sealed record Moment(Sequence<Reader> Readers, int WriterStep, int Cached, bool IsRejected);
 }
 
-/// <summary>How all possible orders end.</summary>
-/// <param name="Schedules">How many there are.</param>
+/// <summary>The number of interleavings, by outcome.</summary>
+/// <param name="Schedules">The total number of interleavings.</param>
 /// <param name="Stale">How many leave the old price in the cache.</param>
-/// <param name="Rejected">In how many the cache rejects a reader's price.</param>
+/// <param name="Rejected">How many make the cache reject a reader's price.</param>
 internal sealed record ScheduleEnds(int Schedules, int Stale, int Rejected);

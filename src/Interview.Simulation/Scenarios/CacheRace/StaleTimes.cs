@@ -2,13 +2,13 @@ using Interview.Simulation.Formulas;
 
 namespace Interview.Simulation.Scenarios.CacheRace;
 
-/// <summary>What happens in the order in which the slow reader stores its price after the delete.</summary>
+/// <summary>The timing of the interleaving in which the slow reader stores after the delete.</summary>
 /// <remarks>
 /// Second 0 is the time of the delete. At equal times, expiries and deletes come before the reader's store.
 /// </remarks>
 internal sealed class StaleTimes
 {
-    /// <summary>How long an old price may stay.</summary>
+    /// <summary>The maximum time that a stale price may stay in the cache.</summary>
     public const int MostSeconds = 60;
 
     public StaleTimes(Settings settings)
@@ -24,13 +24,13 @@ internal sealed class StaleTimes
     /// <summary>The second at which the reader stores its price.</summary>
     public int Stall { get; }
 
-    /// <summary>The second of the second delete, where there is one.</summary>
+    /// <summary>The time of the second delete, if the policy has one, in seconds.</summary>
     public int Again { get; }
 
-    /// <summary>How many seconds an entry lives; 0: it never expires.</summary>
+    /// <summary>An entry's lifetime in seconds, or 0 if entries never expire.</summary>
     public int Ttl { get; }
 
-    /// <summary>Whether the cache takes the reader's price.</summary>
+    /// <summary>Whether the cache accepts the reader's price.</summary>
     public bool IsStored => Policy switch
     {
         CacheRaceScenario.Lease => false,
@@ -45,7 +45,7 @@ internal sealed class StaleTimes
     public bool IsDeletedAgain =>
         Policy == CacheRaceScenario.DeleteTwice && Again > Stall && (Ttl == 0 || Again - Stall < Ttl);
 
-    /// <summary>How many seconds the old price is in the cache; null until the next change.</summary>
+    /// <summary>How long the stale price is cached, or null if it stays until the next change.</summary>
     public int? Seconds => this switch
     {
         { IsStored: false } => 0,

@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.CartMerge;
 
-/// <summary>What is in a shopping cart after two devices changed it without hearing of each other.</summary>
+/// <summary>A scenario that merges a shopping cart that two disconnected devices edited concurrently.</summary>
 public sealed class CartMergeScenario : IPlayableScenario
 {
     internal const string Merge = "merge";

@@ -2,7 +2,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.CartMerge;
 
-/// <summary>Tells the changes of both devices and their merge.</summary>
+/// <summary>Builds the trace of both devices' changes and the merge.</summary>
 internal static class CartMergeTrace
 {
     private const int Phone = 0;

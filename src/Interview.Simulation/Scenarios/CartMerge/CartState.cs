@@ -3,10 +3,10 @@ using Interview.Simulation.Kernel.Commands;
 
 namespace Interview.Simulation.Scenarios.CartMerge;
 
-/// <summary>What two devices have done to a cart while they were apart, and what they have told each other.</summary>
+/// <summary>The cart edits that two devices made while partitioned, and the progress of their sync.</summary>
 /// <param name="HasRemoved">Whether the phone has removed eggs.</param>
-/// <param name="Added">Which items the laptop has added, one bit for each of the model's.</param>
-/// <param name="IsApart">Whether the devices do not reach each other.</param>
+/// <param name="Added">A bitmask of the model's items that the laptop has added.</param>
+/// <param name="IsApart">Whether the devices are partitioned.</param>
 /// <param name="AtLaptop">Whether the phone's cart has reached the laptop.</param>
 /// <param name="AtPhone">Whether the laptop's cart has reached the phone.</param>
 /// <param name="Losses">How many messages may still be lost.</param>

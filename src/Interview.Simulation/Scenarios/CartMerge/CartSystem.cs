@@ -4,13 +4,9 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.CartMerge;
 
-/// <summary>
-/// The scenario <c>cart-merge</c> step by step: changes apart in any order, then both carts are exchanged.
-/// </summary>
-/// <param name="model">The carts, and what a merge makes of them.</param>
-/// <remarks>
-/// The devices meet when both have made all their changes, as the scenario says. One message may be lost.
-/// </remarks>
+/// <summary>The <c>cart-merge</c> state machine: offline edits in any order, then a sync.</summary>
+/// <param name="model">The carts and the result of merging them.</param>
+/// <remarks>The devices reconnect after both have made all their changes. One message may be lost.</remarks>
 internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState>(
     new Lane("phone", "device"), new Lane("laptop", "device"))
 {

@@ -3,21 +3,21 @@ using Interview.Simulation.Formulas.Resilience;
 
 namespace Interview.Simulation.Scenarios.CircuitBreaker;
 
-/// <summary>The run of the scenario <c>circuit-breaker</c>, as a picture draws it.</summary>
+/// <summary>Chart data for the <c>circuit-breaker</c> scenario: the breaker's phases over time.</summary>
 /// <param name="OutageSeconds">How long the dependency fails, from second 0.</param>
-/// <param name="Stays">The phases of the breaker in order; empty where there is no breaker.</param>
-/// <param name="Requests">The requests in the outage: so many fail without a breaker.</param>
-/// <param name="Failed">The calls that fail at the dependency.</param>
-/// <param name="Refused">The requests that the breaker refuses at once.</param>
+/// <param name="Stays">The breaker's phases in time order, or empty if there is no breaker.</param>
+/// <param name="Requests">The number of requests during the outage, all of which fail without a breaker.</param>
+/// <param name="Failed">The number of calls that reach the dependency and fail.</param>
+/// <param name="Refused">The number of requests that the breaker rejects immediately.</param>
 public sealed record BreakerTimeline(
     int OutageSeconds, ImmutableArray<BreakerStay> Stays, int Requests, int Failed, int Refused)
 {
     private const double Microseconds = 1_000_000;
 
-    /// <summary>Where the picture ends, in seconds: a tenth after the last that happens.</summary>
+    /// <summary>The end of the chart's time axis, in seconds: 10% past the last event.</summary>
     public double EndSeconds => Stays is [.., var last] ? last.ToSeconds : Math.Max(1, OutageSeconds * 1.1);
 
-    /// <summary>Computes the run.</summary>
+    /// <summary>Simulates the outage and returns the breaker's timeline.</summary>
     /// <param name="settings">Settings of the scenario <c>circuit-breaker</c>.</param>
     public static BreakerTimeline Of(Settings settings)
     {
@@ -27,7 +27,10 @@ public sealed record BreakerTimeline(
             model.Refused);
     }
 
-    /// <summary>It opens at a failure, is half-open from a probe on, and closes when enough probes succeed.</summary>
+    /// <summary>
+    /// Returns the breaker's phases: open when tripped, half-open from a probe on, and closed once enough probes
+    /// succeed.
+    /// </summary>
     private static IEnumerable<BreakerStay> StaysOf(CircuitBreakerModel model)
     {
         var (phase, since) = (BreakerPhase.Closed, 0.0);
@@ -51,8 +54,9 @@ public sealed record BreakerTimeline(
     }
 }
 
-/// <summary>A time in which the breaker stays in one phase.</summary>
-/// <param name="Phase">The phase.</param>
-/// <param name="FromSeconds">When it begins, in seconds.</param>
-/// <param name="ToSeconds">When it ends, in seconds; a probe that is answered at once takes no time.</param>
+/// <summary>A time interval during which the circuit breaker stays in one phase.</summary>
+/// <param name="FromSeconds">The start of the interval, in seconds.</param>
+/// <param name="ToSeconds">
+/// The end of the interval, in seconds. A probe that's answered immediately takes no time.
+/// </param>
 public sealed record BreakerStay(BreakerPhase Phase, double FromSeconds, double ToSeconds);

@@ -5,11 +5,11 @@ using Breaker = Interview.Simulation.Formulas.Resilience.CircuitBreaker;
 
 namespace Interview.Simulation.Scenarios.CircuitBreaker;
 
-/// <summary>Requests at an even rate against a dependency that fails at first, request by request.</summary>
+/// <summary>Simulates evenly spaced requests to a dependency that starts out in an outage.</summary>
 /// <remarks>
-/// Request i comes at i / rate seconds, i from 1, in whole microseconds. The dependency fails up to the end of the
-/// outage, that moment included, and answers at once; the run ends with the first success after it that leaves the way
-/// free.
+/// Request i (1-based) arrives at i / rate seconds, in whole microseconds. The dependency responds immediately, and
+/// fails through the end of the outage, inclusive. The run ends with the first success that leaves the breaker, if any,
+/// closed.
 /// </remarks>
 internal sealed class CircuitBreakerModel
 {
@@ -48,21 +48,19 @@ internal sealed class CircuitBreakerModel
 
     public int Probes { get; }
 
-    /// <summary>The failures, from the first request on, that open the breaker.</summary>
+    /// <summary>The number of initial failures that trips the breaker.</summary>
     public int OpeningCalls { get; }
 
     public bool HasBreaker { get; }
 
-    /// <summary>
-    /// The calls that reach the dependency; without a breaker at most the first and the last failure.
-    /// </summary>
+    /// <summary>The calls that reach the dependency. Without a breaker, repeat failures are omitted.</summary>
     public ImmutableArray<BreakerCall> Calls { get; }
 
     public int Failed { get; private set; }
 
     public int Refused { get; private set; }
 
-    /// <summary>The requests during the outage.</summary>
+    /// <summary>The number of requests during the outage.</summary>
     public int InOutage => OutageSeconds * Rate;
 
     public long? OpensAt { get; private set; }
@@ -71,7 +69,7 @@ internal sealed class CircuitBreakerModel
 
     public int FailedProbes { get; private set; }
 
-    /// <summary>The first success after the outage.</summary>
+    /// <summary>The time of the first success after the outage, in microseconds.</summary>
     public long SucceedsAt { get; private set; }
 
     public int Bound => OpeningCalls + ((OutageSeconds + OpenSeconds - 1) / OpenSeconds);
@@ -157,7 +155,7 @@ internal sealed class CircuitBreakerModel
 }
 
 /// <summary>A call that reaches the dependency.</summary>
-/// <param name="At">When, in microseconds.</param>
+/// <param name="At">The time of the call, in microseconds.</param>
 /// <param name="Succeeds">Whether it succeeds.</param>
 /// <param name="IsProbe">Whether it is a probe.</param>
 /// <param name="Opens">Whether its failure opens the breaker.</param>

@@ -4,7 +4,9 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Scenarios.CircuitBreaker;
 
-/// <summary>How few calls a circuit breaker lets fail in an outage, and how soon it notices the end.</summary>
+/// <summary>
+/// A scenario that shows how a circuit breaker limits failed calls in an outage, and how soon it detects recovery.
+/// </summary>
 public sealed class CircuitBreakerScenario : IScenario
 {
     internal const string Breaker = "breaker";

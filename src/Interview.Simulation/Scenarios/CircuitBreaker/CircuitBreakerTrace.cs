@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.CircuitBreaker;
 
-/// <summary>Tells the calls that reach the dependency, with what is refused between them.</summary>
+/// <summary>Builds the trace of the calls that reach the dependency and the breaker's reactions.</summary>
 internal sealed class CircuitBreakerTrace
 {
     private const int Caller = 0;

@@ -3,17 +3,19 @@ using Interview.Simulation.Formulas.Availability;
 
 namespace Interview.Simulation.Scenarios.ClusterSize;
 
-/// <summary>How often clusters of one to nine voters have a majority, as a picture of the scenario draws it.</summary>
-/// <param name="Sizes">The clusters, ascending.</param>
+/// <summary>Chart data for <c>cluster-size</c>: the availability of clusters of one to nine voters.</summary>
+/// <param name="Sizes">The clusters, in ascending order of size.</param>
 public sealed record ClusterSizeComparison(ImmutableArray<SizedCluster> Sizes)
 {
     private const int MostNodes = 9;
 
-    /// <summary>What floating point can tell from 1: more nines than that are not computed.</summary>
+    /// <summary>The smallest difference from 1 that floating point resolves. Caps the number of nines.</summary>
     private const double Smallest = 1e-15;
 
-    /// <summary>Compares the sizes.</summary>
-    /// <param name="settings">Settings of the scenario <c>cluster-size</c>; their number of voters is marked.</param>
+    /// <summary>Computes the availability of each cluster size.</summary>
+    /// <param name="settings">
+    /// Settings of the <c>cluster-size</c> scenario. The configured size is marked as chosen.
+    /// </param>
     public static ClusterSizeComparison Of(Settings settings)
     {
         var model = ClusterSizeModel.Of(settings);
@@ -29,9 +31,9 @@ public sealed record ClusterSizeComparison(ImmutableArray<SizedCluster> Sizes)
     }
 }
 
-/// <summary>A cluster of some size.</summary>
+/// <summary>The availability of a cluster with a given number of voters.</summary>
 /// <param name="Voters">How many nodes vote.</param>
 /// <param name="Availability">The chance, from 0 to 1, that a majority is up.</param>
-/// <param name="Nines">The same as -log10 of the chance that none is: 99.9 % has three nines.</param>
-/// <param name="IsChosen">Whether the settings have as many voters.</param>
+/// <param name="Nines">The availability in nines, -log10(1 - availability): 99.9% is three nines.</param>
+/// <param name="IsChosen">Whether this is the number of voters in the settings.</param>
 public sealed record SizedCluster(int Voters, double Availability, double Nines, bool IsChosen);

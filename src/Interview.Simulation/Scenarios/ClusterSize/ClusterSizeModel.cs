@@ -3,7 +3,7 @@ using Interview.Simulation.Formulas.Availability;
 
 namespace Interview.Simulation.Scenarios.ClusterSize;
 
-/// <summary>The numbers of the scenario <c>cluster-size</c> under some settings.</summary>
+/// <summary>The calculations of the <c>cluster-size</c> scenario for given settings.</summary>
 internal sealed record ClusterSizeModel(int Nodes, int Voters, int Down, double NodeAvailability)
 {
     public MajorityGroup Group => new(Voters);
@@ -14,7 +14,7 @@ internal sealed record ClusterSizeModel(int Nodes, int Voters, int Down, double 
 
     public double Availability => Group.Availability(NodeAvailability).Value;
 
-    /// <summary>The chance with one voter fewer; nothing works without voters.</summary>
+    /// <summary>The availability with one fewer voter, or 0 if that leaves no voters.</summary>
     public Explained<double> AvailabilityBelow => Voters == 1
         ? new(0, [new("Without voters nothing works.", "N - 1 = 0")])
         : new MajorityGroup(Voters - 1).Availability(NodeAvailability);

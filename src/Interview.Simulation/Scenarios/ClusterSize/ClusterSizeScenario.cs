@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.ClusterSize;
 
-/// <summary>How many nodes a group that works by majority should have.</summary>
+/// <summary>A scenario that shows how the number of nodes affects a majority-based cluster's availability.</summary>
 public sealed class ClusterSizeScenario : IPlayableScenario
 {
     internal const string Nodes = "n";

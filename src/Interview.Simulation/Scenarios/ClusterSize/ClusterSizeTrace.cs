@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.ClusterSize;
 
-/// <summary>Tells how nodes go down, a write that asks all voters, and what the last of them is good for.</summary>
+/// <summary>Builds the trace of node failures, a write to all voters, and the last voter's effect.</summary>
 internal static class ClusterSizeTrace
 {
     private const int Client = 0;
@@ -58,7 +58,7 @@ internal static class ClusterSizeTrace
         }
     }
 
-    /// <summary>A node without a vote gets the write as well, and no answer of it is awaited.</summary>
+    /// <summary>Sends the write to a non-voting replica without waiting for an acknowledgment.</summary>
     private static void Copy(TraceBuilder trace, int spare, bool isUp)
     {
         var sent = trace.Add(

@@ -7,8 +7,8 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.ClusterSize;
 
-/// <summary>The scenario <c>cluster-size</c> step by step: nodes go down and come back, and a client writes.</summary>
-/// <remarks>The settings say how many nodes may be down at the same time; which ones is a choice.</remarks>
+/// <summary>The <c>cluster-size</c> state machine: nodes crash and restart while a client writes.</summary>
+/// <remarks>The settings limit how many nodes may be down at the same time, but not which ones.</remarks>
 internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<MajorityState>(
 [
     new("client", "client"),
@@ -82,11 +82,11 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
     }
 }
 
-/// <summary>Who is down, and how the last write went.</summary>
+/// <summary>The nodes that are down, and the outcome of the last write.</summary>
 /// <param name="Down">A bit for each node that's down.</param>
-/// <param name="Restarts">How many more may restart.</param>
+/// <param name="Restarts">The number of restarts left.</param>
 /// <param name="Writes">How many writes the client has made.</param>
-/// <param name="Acknowledged">How many voters confirmed the last one.</param>
+/// <param name="Acknowledged">How many voters acknowledged the last write.</param>
 internal sealed record MajorityState(int Down, int Restarts, int Writes, int Acknowledged) : IDigested
 {
     public void AddTo(Fingerprint digest) => digest.Add(Down).Add(Restarts).Add(Writes).Add(Acknowledged);

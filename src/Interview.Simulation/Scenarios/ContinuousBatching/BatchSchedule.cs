@@ -4,8 +4,8 @@ namespace Interview.Simulation.Scenarios.ContinuousBatching;
 
 /// <summary>When each request runs, and in which slot. In one step, every running request gets one token.</summary>
 /// <remarks>
-/// G.-I. Yu and others, "Orca: A Distributed Serving System for Transformer-Based Generative Models", OSDI 2022. All
-/// requests wait from the start, and of as many as there are slots, the first has a long answer.
+/// G.-I. Yu et al., "Orca: A Distributed Serving System for Transformer-Based Generative Models", OSDI 2022. All
+/// requests are queued from the start, and the first in each batch has a long response.
 /// </remarks>
 internal sealed class BatchSchedule
 {
@@ -35,14 +35,14 @@ internal sealed class BatchSchedule
 
     public int Slots { get; }
 
-    /// <summary>In the order in which they came, which is the order in which they start.</summary>
+    /// <summary>The requests in arrival order, which is also their start order.</summary>
     public ImmutableArray<BatchedRequest> Requests { get; }
 
     public int Steps => Requests.Max(request => request.End);
 
     public int Tokens => Requests.Sum(request => request.Tokens);
 
-    /// <summary>The step in which the last request starts: until then, one is waiting.</summary>
+    /// <summary>The step in which the last request starts, which empties the queue.</summary>
     public int LastStart => Requests[^1].Start;
 
     /// <summary>The tokens that empty slots could have produced while a request was waiting.</summary>

@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.ContinuousBatching;
 
-/// <summary>What a batch of a language model's requests wastes when it waits for its longest answer.</summary>
+/// <summary>A scenario that shows the capacity wasted when an LLM batch waits for its longest response.</summary>
 internal sealed class ContinuousBatchingScenario : IScenario
 {
     internal const string Batching = "batching";

@@ -4,7 +4,7 @@ using Interview.Simulation.DataTypes;
 
 namespace Interview.Simulation.Scenarios.CounterMerge;
 
-/// <summary>Two replicas that count up without hearing of each other, and then merge in one of three ways.</summary>
+/// <summary>Two replicas that increment a counter independently, then merge in one of three ways.</summary>
 internal sealed class CounterMergeModel
 {
     private const int Base = 0; // The start is one entry that both replicas share, so that it counts once.

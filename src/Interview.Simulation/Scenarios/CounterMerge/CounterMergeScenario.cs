@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.CounterMerge;
 
-/// <summary>What becomes of two increments when the replicas that made them merge their states.</summary>
+/// <summary>A scenario that shows what happens to concurrent increments when two replicas merge.</summary>
 public sealed class CounterMergeScenario : IPlayableScenario
 {
     internal const string Start = "start";

@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.CounterMerge;
 
-/// <summary>Tells the increments and the merges of both replicas.</summary>
+/// <summary>Builds the trace of both replicas' increments and merges.</summary>
 internal static class CounterMergeTrace
 {
     private const int A = 0;

@@ -6,8 +6,8 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.CounterMerge;
 
-/// <summary>The scenario <c>counter-merge</c> step by step: each replica counts, sends its state, and merges.</summary>
-/// <remarks>The network delivers each state as often as the settings say.</remarks>
+/// <summary>The <c>counter-merge</c> state machine: each replica counts, sends its state, and merges.</summary>
+/// <remarks>The network delivers each state the configured number of times.</remarks>
 internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<CounterState>(
     new Lane("A", "replica"), new Lane("B", "replica"))
 {
@@ -74,8 +74,8 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Cou
     }
 }
 
-/// <summary>How far both replicas are.</summary>
-/// <param name="Merges">How often each has merged; -1 before it has counted its own likes.</param>
+/// <summary>The progress of both replicas.</summary>
+/// <param name="Merges">Each replica's number of merges, or -1 before it has counted its own likes.</param>
 /// <param name="HasLost">Whether a message was lost.</param>
 internal sealed record CounterState(Sequence<int> Merges, bool HasLost) : IDigested
 {

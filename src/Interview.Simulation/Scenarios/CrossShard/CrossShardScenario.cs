@@ -7,7 +7,7 @@ using Tail = Interview.Simulation.Formulas.Tails.FanOut;
 
 namespace Interview.Simulation.Scenarios.CrossShard;
 
-/// <summary>What transactions and queries over several shards do to capacity, tail and atomicity.</summary>
+/// <summary>A scenario that shows how cross-shard operations affect capacity, tail latency, and atomicity.</summary>
 public sealed class CrossShardScenario : IPlayableScenario
 {
     internal const string Shards = "shards";

@@ -2,7 +2,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.CrossShard;
 
-/// <summary>Tells a transfer while a shard crashes at the worst moment.</summary>
+/// <summary>Builds the trace of a transfer in which a shard crashes at the worst moment.</summary>
 internal static class CrossShardTrace
 {
     private const int Client = 0;

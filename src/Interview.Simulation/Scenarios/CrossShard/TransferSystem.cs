@@ -5,10 +5,12 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.CrossShard;
 
-/// <summary>The scenario <c>cross-shard</c> step by step: a transfer of $10, with two crashes and two losses.</summary>
+/// <summary>
+/// The <c>cross-shard</c> state machine: a $10 transfer, with up to two crashes and two lost requests.
+/// </summary>
 /// <remarks>
-/// The coordinator repeats a request that was lost. Only with two-phase commit does it have a log: without one, a crash
-/// makes it forget the transfer.
+/// The coordinator retries lost requests. It has a log only with two-phase commit. Otherwise, a crash makes it forget
+/// the transfer.
 /// </remarks>
 internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSystem<TransferState>(
 [
@@ -70,7 +72,7 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
 
     private static bool IsDown(TransferState state, int lane) => (state.Down & (1 << lane)) != 0;
 
-    /// <summary>What the coordinator has to ask of a shard now.</summary>
+    /// <summary>Returns the request that the coordinator must send to a shard next, if any.</summary>
     private int Owed(TransferState state, int shard) => (state.Phases[Coordinator], state.Phases[shard]) switch
     {
         _ when IsDown(state, Coordinator) => None,
@@ -131,7 +133,9 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
             isReady ? TraceEventKind.Local : TraceEventKind.Timer);
     }
 
-    /// <summary>A coordinator that crashes before it has logged a decision never commits.</summary>
+    /// <summary>
+    /// Crashes or restarts a node. A coordinator that crashes before logging a decision never commits.
+    /// </summary>
     private GuardedCommand<TransferState> Fault(TransferState state, int lane)
     {
         var who = lane == Coordinator ? $"the {Lanes[lane].Id}" : $"S{lane}";
@@ -144,11 +148,11 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
     }
 }
 
-/// <summary>How far a transfer has come.</summary>
+/// <summary>The progress of a transfer.</summary>
 /// <param name="Phases">By lane: what the coordinator has decided, and what each shard has done.</param>
 /// <param name="Flying">By lane: the request that's in flight to it.</param>
 /// <param name="Down">A bit for each lane that's down.</param>
-/// <param name="Crashes">How many more may crash.</param>
+/// <param name="Crashes">The number of crashes left.</param>
 /// <param name="Losses">How many more requests may be lost.</param>
 internal sealed record TransferState(Sequence<int> Phases, Sequence<int> Flying, int Down, int Crashes, int Losses)
     : IDigested

@@ -2,9 +2,7 @@ using Interview.Simulation.DataTypes;
 
 namespace Interview.Simulation.Scenarios.DocEditor;
 
-/// <summary>
-/// A inserts an X into "abcdef" and B deletes a character of it, each without having seen the other's edit.
-/// </summary>
+/// <summary>Two concurrent edits to "abcdef": A inserts an X, and B deletes a character.</summary>
 internal sealed class DocEditorModel
 {
     public const string Base = "abcdef";
@@ -48,7 +46,7 @@ internal sealed class DocEditorModel
 
     public string TextOfB { get; }
 
-    /// <summary>What A has before it hears of B, and the other way round.</summary>
+    /// <summary>A's text before it receives B's edit.</summary>
     public string DraftOfA => EditOfA.ApplyTo(Base);
 
     public string DraftOfB => EditOfB.ApplyTo(Base);
@@ -70,7 +68,7 @@ internal sealed class DocEditorModel
 
     public bool IsChecked => string.Equals(Mode, DocEditorScenario.VersionCheck, StringComparison.Ordinal);
 
-    /// <summary>Whether whole texts are saved, so that there is one text and no exchange of edits.</summary>
+    /// <summary>Whether authors save the whole document instead of exchanging edits.</summary>
     public bool IsSaved => IsChecked || string.Equals(Mode, DocEditorScenario.LastSave, StringComparison.Ordinal);
 
     public int Kept => (InsertionIsKept ? 1 : 0) + (DeletionIsKept ? 1 : 0);
@@ -102,7 +100,9 @@ internal sealed class DocEditorModel
         return (ofA.Merge(ofB).Text, ofB.Merge(ofA).Text);
     }
 
-    /// <summary>Whether X stands where A meant it: behind all that stood before it, and before the rest.</summary>
+    /// <summary>
+    /// Determines whether the X is at the position that A intended, relative to the other characters.
+    /// </summary>
     private bool HasInsertion(string text)
     {
         var place = text.IndexOf(Inserted, StringComparison.Ordinal);
@@ -111,7 +111,7 @@ internal sealed class DocEditorModel
             && text[(place + 1)..].All(character => Base[InsertAt..].Contains(character, StringComparison.Ordinal));
     }
 
-    /// <summary>Whether the character that B meant is missing, and no other.</summary>
+    /// <summary>Determines whether exactly the character that B meant to delete is missing.</summary>
     private bool HasDeletion(string text) => Base
         .Where(character => !text.Contains(character, StringComparison.Ordinal))
         .SequenceEqual([Base[DeleteAt]]);

@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.DocEditor;
 
-/// <summary>What becomes of two edits that were made at once to the same revision of a text.</summary>
+/// <summary>A scenario that shows what happens to two concurrent edits to the same document revision.</summary>
 public sealed class DocEditorScenario : IPlayableScenario
 {
     internal const string Mode = "mode";

@@ -2,7 +2,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.DocEditor;
 
-/// <summary>Tells how both edits are made, sent and combined.</summary>
+/// <summary>Builds the trace of both edits being made, sent, and combined.</summary>
 internal sealed class DocEditorTrace
 {
     private const int A = 0;

@@ -5,7 +5,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.DocEditor;
 
-/// <summary>The scenario <c>doc-editor</c> step by step: two edits, at the same time or one after the other.</summary>
+/// <summary>The <c>doc-editor</c> state machine: two edits, either concurrent or sequential.</summary>
 /// <remarks>An author who has seen the other's edit before making their own has no conflict to resolve.</remarks>
 internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
 [
@@ -17,7 +17,7 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
     private const int Flying = 1;
     private const int Arrived = 2;
 
-    /// <summary>What comes of a conflict, by the author whose edit arrives last.</summary>
+    /// <summary>The outcome of a conflict, indexed by the author whose edit arrives last.</summary>
     private readonly DocEditorModel[] _ends =
     [
         new(settings.With(DocEditorScenario.Last, "a").Settings),
@@ -125,7 +125,7 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
     }
 }
 
-/// <summary>How far both edits are.</summary>
+/// <summary>The progress of both edits.</summary>
 /// <param name="Edits">For each author: not made (0), in flight (1), or arrived (2).</param>
 /// <param name="Last">The author whose edit arrived last.</param>
 /// <param name="IsInTurn">Whether the second edit was made on top of the first.</param>

@@ -3,7 +3,7 @@ using Interview.Simulation.Histories.Transactions;
 
 namespace Interview.Simulation.Scenarios.Drills;
 
-/// <summary>Transactions over lists: which anomaly do they show?</summary>
+/// <summary>An exercise in identifying the isolation anomaly in a history of list-append transactions.</summary>
 public sealed class AnomalyDrill : HistoryDrill
 {
     private const string None = "none";
@@ -19,7 +19,7 @@ public sealed class AnomalyDrill : HistoryDrill
         (AnomalyKind.G2Item, new("write-skew", "Write skew (G2-item): each overlooks what the other writes")),
     ];
 
-    /// <summary>Makes a drill.</summary>
+    /// <summary>Initializes the drill by parsing a transaction history.</summary>
     /// <param name="history">The text form of transactions; see <see cref="TransactionText"/>.</param>
     /// <exception cref="FormatException">The text is malformed.</exception>
     public AnomalyDrill(string history)

@@ -3,8 +3,10 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Scenarios.Drills;
 
-/// <summary>A drill to break a promise: any run that the simulator confirms counts.</summary>
-/// <remarks>A <see cref="RunDrill"/> is steered by hand, a <see cref="SettingsDrill"/> is set.</remarks>
+/// <summary>An exercise in violating a guarantee. Any violating run that the simulator confirms counts.</summary>
+/// <remarks>
+/// The learner chooses the steps in a <see cref="RunDrill"/>, and the settings in a <see cref="SettingsDrill"/>.
+/// </remarks>
 public abstract class BreakDrill
 {
     private readonly Lazy<BreakSearch> _search;
@@ -15,26 +17,27 @@ public abstract class BreakDrill
         _search = new Lazy<BreakSearch>(Find);
     }
 
-    /// <summary>The scenario.</summary>
+    /// <summary>The scenario that the drill uses.</summary>
     public IScenario Scenario { get; }
 
-    /// <summary>The settings to begin with.</summary>
+    /// <summary>The initial settings.</summary>
     public Settings Settings { get; }
 
-    /// <summary>What is to be broken.</summary>
+    /// <summary>The guarantee to violate.</summary>
     public Promise Promise { get; }
 
-    /// <summary>What a run may use.</summary>
+    /// <summary>The limits on faults and steps in a submitted run.</summary>
     public DrillLimits Limits { get; }
 
     /// <summary>
-    /// Whether it can be done, and the shortest way; searched once, when it is first asked for, within a budget of
-    /// states or runs that is the same everywhere.
+    /// The result of searching for the shortest violation. Computed once, on first access, within a machine-independent
+    /// budget of states or runs.
     /// </summary>
     public BreakSearch Search => _search.Value;
 
-    /// <summary>Why a run is no answer to this drill, as a sentence; null if it is one, right or wrong.</summary>
-    /// <param name="run">Any run.</param>
+    /// <summary>
+    /// Returns a message that explains why a run isn't a valid submission, or null if it can be graded.
+    /// </summary>
     public string? Refuse(RunId run)
     {
         if (!string.Equals(run.Scenario, Scenario.Id, StringComparison.Ordinal))
@@ -51,9 +54,9 @@ public abstract class BreakDrill
         return notices.IsEmpty ? Refuse(run, settings) : $"This run cannot be set up. {notices[0]}";
     }
 
-    /// <summary>Judges a run.</summary>
-    /// <param name="run">A run that <see cref="Refuse(RunId)"/> does not refuse.</param>
-    /// <exception cref="ArgumentException">It is refused.</exception>
+    /// <summary>Grades a run on whether it violates the guarantee within the drill's limits.</summary>
+    /// <param name="run">A run for which <see cref="Refuse(RunId)"/> returns null.</param>
+    /// <exception cref="ArgumentException">The run isn't a valid submission.</exception>
     public BreakJudgement Judge(RunId run) => Refuse(run) is { } reason
         ? throw new ArgumentException(reason, nameof(run))
         : Judge(run, Settings.Read(Scenario, run.Parameters).Settings);
@@ -64,38 +67,40 @@ public abstract class BreakDrill
 
     private protected abstract BreakSearch Find();
 
-    /// <summary>The run of this scenario with some settings.</summary>
+    /// <summary>Returns the ID of this scenario's run with the given settings and choices.</summary>
     private protected RunId IdOf(Settings settings, params ReadOnlySpan<ushort> choices) =>
         new(Scenario.Id, Scenario.Version, settings.Query, Seed: 1, [.. choices]);
 }
 
-/// <summary>What a run that breaks a promise may use.</summary>
-/// <param name="Faults">The most faults of each sort; <see cref="FaultBudget.Any"/> where it does not matter.</param>
-/// <param name="Steps">The most steps of a steered run, at least 1; null where it does not matter.</param>
+/// <summary>The limits on the faults and steps that a run may use to violate a guarantee.</summary>
+/// <param name="Faults">
+/// The maximum number of faults of each kind, or <see cref="FaultBudget.Any"/> for no limit.
+/// </param>
+/// <param name="Steps">The maximum number of steps in a manual run (at least 1), or null for no limit.</param>
 public sealed record DrillLimits(FaultBudget Faults, int? Steps)
 {
     /// <summary>No limits.</summary>
     public static DrillLimits None { get; } = new(FaultBudget.Any, Steps: null);
 }
 
-/// <summary>What is found out about a run that was handed in.</summary>
-/// <param name="Breaks">Whether the promise is broken in it.</param>
-/// <param name="IsWithin">Whether it keeps to the limits.</param>
+/// <summary>The result of grading a run that was submitted to violate a guarantee.</summary>
+/// <param name="Breaks">Whether the run violates the guarantee.</param>
+/// <param name="IsWithin">Whether the run stays within the limits.</param>
 /// <param name="Length">
-/// The steps up to the moment at which the promise is broken, or of the whole run where it is not; of settings, how
-/// many were changed.
+/// The number of steps up to the violation, or in the whole run if there is none. For a settings drill, the number of
+/// changed settings.
 /// </param>
-/// <param name="Faults">The faults in it.</param>
-/// <param name="Reason">Why, as a sentence.</param>
+/// <param name="Faults">The faults that the run used.</param>
+/// <param name="Reason">A sentence that explains the result.</param>
 public sealed record BreakJudgement(bool Breaks, bool IsWithin, int Length, FaultBudget Faults, string Reason)
 {
-    /// <summary>Whether it is a right answer.</summary>
+    /// <summary>Whether the run is a correct answer: it violates the guarantee within the limits.</summary>
     public bool IsAccepted => Breaks && IsWithin;
 }
 
-/// <summary>What a search for the shortest right answer found.</summary>
-/// <param name="CanBreak">Whether there is one; null where the budget ended first.</param>
-/// <param name="Run">A right answer; null where none was found.</param>
-/// <param name="Least">The length of the shortest one; null where it is not known.</param>
-/// <param name="Tried">How many states, or settings, were looked at.</param>
+/// <summary>The result of searching for the shortest run that violates a guarantee.</summary>
+/// <param name="CanBreak">Whether such a run exists, or null if the search budget ran out.</param>
+/// <param name="Run">A violating run, or null if none was found.</param>
+/// <param name="Least">The length of the shortest violating run, or null if it's unknown.</param>
+/// <param name="Tried">The number of states or settings examined.</param>
 public sealed record BreakSearch(bool? CanBreak, RunId? Run, int? Least, long Tried);

@@ -1,15 +1,16 @@
 namespace Interview.Simulation.Scenarios.Drills;
 
-/// <summary>A claim that a promise holds: one believes it, or hands in what refutes it.</summary>
-/// <param name="refutation">What would refute it: a run of the model, or settings.</param>
+/// <summary>An exercise in which the learner accepts a claimed guarantee or submits a counterexample.</summary>
+/// <param name="refutation">
+/// The drill that grades a counterexample, which is a run of the model or a choice of settings.
+/// </param>
 public sealed class ClaimDrill(BreakDrill refutation)
 {
-    /// <summary>What would refute it.</summary>
+    /// <summary>The drill that grades a counterexample, which is a run of the model or a choice of settings.</summary>
     public BreakDrill Refutation { get; } = refutation;
 
     /// <summary>
-    /// Whether the claim is true: every run within the limits was looked at and keeps the promise. Null where the
-    /// budget of the search ended first.
+    /// Whether the guarantee holds in every run within the limits, or null if the search budget ran out.
     /// </summary>
     public bool? IsTrue => !Refutation.Search.CanBreak;
 }

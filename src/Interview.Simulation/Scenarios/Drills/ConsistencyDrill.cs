@@ -5,7 +5,7 @@ using Interview.Simulation.Histories.Models;
 
 namespace Interview.Simulation.Scenarios.Drills;
 
-/// <summary>A history of requests: is it linearizable, only sequentially consistent, or neither?</summary>
+/// <summary>An exercise in classifying a history as linearizable, only sequentially consistent, or neither.</summary>
 public sealed class ConsistencyDrill : HistoryDrill
 {
     internal const string Linearizable = "linearizable";
@@ -16,11 +16,11 @@ public sealed class ConsistencyDrill : HistoryDrill
     private readonly bool _asksSequential;
     private readonly ObjectKind _kind;
 
-    /// <summary>Makes a drill.</summary>
+    /// <summary>Initializes the drill by parsing an operation history.</summary>
     /// <param name="history">The text form of a history; see <see cref="HistoryText"/>.</param>
-    /// <param name="asksSequential">Whether sequential consistency is asked for too.</param>
+    /// <param name="asksSequential">Whether the drill also asks about sequential consistency.</param>
     /// <exception cref="FormatException">
-    /// The text is malformed, has no operation, or its requests are not all for objects of one kind.
+    /// The text is malformed, has no operations, or mixes kinds of objects.
     /// </exception>
     public ConsistencyDrill(string history, bool asksSequential)
     {
@@ -101,7 +101,7 @@ public sealed class ConsistencyDrill : HistoryDrill
         CultureInfo.InvariantCulture,
         $"{Said(one)} ({one.Call} to {(one.Return is { } end ? end : "an unknown time")})");
 
-    /// <summary>An operation in words, such as "B: read x, gets 1".</summary>
+    /// <summary>Formats an operation, such as "B: read x, gets 1".</summary>
     private static string Said(Operation<Request, string> one) => one switch
     {
         { End: OperationEnd.Returned, Result: { } result } when result != Request.Done =>

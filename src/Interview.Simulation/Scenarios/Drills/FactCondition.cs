@@ -2,7 +2,10 @@ using System.Globalization;
 
 namespace Interview.Simulation.Scenarios.Drills;
 
-/// <summary>What a fact must say, such as <c>works</c> is <c>both</c> or <c>goodput</c> is <c>&gt;= 80</c>.</summary>
+/// <summary>
+/// A condition on a value that a scenario computes, such as <c>works</c> is <c>both</c> or <c>goodput</c> is <c>&gt;=
+/// 80</c>.
+/// </summary>
 public sealed record FactCondition
 {
     private static readonly string[] Comparisons = [">=", "<=", ">", "<"];
@@ -15,7 +18,7 @@ public sealed record FactCondition
         (Fact, _comparison, _value) = (fact, comparison, value);
     }
 
-    /// <summary>The fact.</summary>
+    /// <summary>The fact that the condition tests.</summary>
     public FactDefinition Fact { get; }
 
     /// <summary>The condition in words, such as "Goodput: at least 80 %".</summary>
@@ -35,12 +38,13 @@ public sealed record FactCondition
         }
     }
 
-    /// <summary>Reads a condition.</summary>
-    /// <param name="fact">The fact that it is about.</param>
+    /// <summary>Parses a condition on a fact's value.</summary>
+    /// <param name="fact">The fact that the condition tests.</param>
     /// <param name="text">
-    /// A value as <see cref="FactValue.IsSaidBy"/> takes it, or one of <c>&gt;= &lt;= &gt; &lt;</c> and a number.
+    /// A value that <see cref="FactValue.IsSaidBy"/> accepts, or one of <c>&gt;= &lt;= &gt; &lt;</c> followed by a
+    /// number.
     /// </param>
-    /// <exception cref="FormatException">There is no value, or none that can be compared.</exception>
+    /// <exception cref="FormatException">The value is missing, or a comparison's operand isn't a number.</exception>
     public static FactCondition Read(FactDefinition fact, string text)
     {
         var trimmed = text.Trim();
@@ -53,11 +57,11 @@ public sealed record FactCondition
                 CultureInfo.InvariantCulture, $"\"{text}\" isn't a valid value or comparison."));
     }
 
-    /// <summary>Whether a run meets it; a fact that is no number cannot be compared.</summary>
+    /// <summary>Determines whether a run meets the condition. Non-numeric facts fail ordering comparisons.</summary>
     /// <param name="run">A run of the scenario.</param>
     public bool IsMetBy(ScenarioRun run) => Matches(run.Find(Fact.Name)!.Value);
 
-    /// <summary>Whether a value meets the condition.</summary>
+    /// <summary>Determines whether a value meets the condition.</summary>
     /// <param name="value">The value to check.</param>
     public bool Matches(FactValue value)
     {

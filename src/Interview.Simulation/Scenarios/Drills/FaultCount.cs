@@ -4,14 +4,13 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.Drills;
 
-/// <summary>Counts the faults that a run shows.</summary>
+/// <summary>Methods that count, compare, and format the faults in a run.</summary>
 public static class FaultCount
 {
-    /// <summary>The faults of a run.</summary>
-    /// <param name="trace">The run.</param>
+    /// <summary>Counts the faults in a trace, by kind.</summary>
     /// <returns>
-    /// How many messages were lost, how many arrived once more, how often a process crashed, links were cut and a
-    /// process was paused. What repairs a fault is not counted, and a trace does not show clocks that jump.
+    /// The numbers of lost messages, duplicate deliveries, crashes, partitions, and pauses. Recoveries aren't counted,
+    /// and clock jumps don't appear in a trace.
     /// </returns>
     public static FaultBudget Of(Trace trace) => new(
         Drop: Count(trace, TraceEventKind.Drop),
@@ -23,15 +22,15 @@ public static class FaultCount
         Partition: Count(trace, TraceEventKind.Partition),
         Pause: Count(trace, TraceEventKind.Pause));
 
-    /// <summary>Whether so many faults are allowed.</summary>
-    /// <param name="used">What a run shows.</param>
-    /// <param name="allowed">The most of each sort.</param>
+    /// <summary>Determines whether the number of faults of each kind is within a budget.</summary>
+    /// <param name="used">The faults that a run used.</param>
+    /// <param name="allowed">The maximum number of faults of each kind.</param>
     public static bool IsWithin(this FaultBudget used, FaultBudget allowed) =>
         used.Drop <= allowed.Drop && used.Duplicate <= allowed.Duplicate && used.Crash <= allowed.Crash
         && used.Partition <= allowed.Partition && used.Pause <= allowed.Pause;
 
-    /// <summary>Faults in words, such as "1 crash and 2 lost messages"; "no fault" for none.</summary>
-    /// <param name="faults">How many of each sort; sorts without a limit are left out.</param>
+    /// <summary>Formats fault counts, such as "1 crash and 2 lost messages" or "no fault".</summary>
+    /// <param name="faults">The count of each kind. Unlimited kinds are omitted.</param>
     public static string InWords(FaultBudget faults)
     {
         (int Number, string One, string Several)[] sorts =

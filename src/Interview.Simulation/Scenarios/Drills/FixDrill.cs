@@ -3,10 +3,12 @@ using System.Numerics;
 
 namespace Interview.Simulation.Scenarios.Drills;
 
-/// <summary>A drill to make promises hold with the fewest changes, while the work still gets done.</summary>
+/// <summary>
+/// An exercise in choosing the fewest mitigations that make invariants hold while the system still does its job.
+/// </summary>
 public sealed class FixDrill
 {
-    /// <summary>The most mitigations to choose from: all their sets are tried.</summary>
+    /// <summary>The maximum number of mitigations to offer. It's limited because every subset is tried.</summary>
     public const int MostOffered = 12;
 
     // Verdicts and facts are the same for every seed.
@@ -15,14 +17,13 @@ public sealed class FixDrill
     private readonly ImmutableArray<string> _keeps;
     private readonly Lazy<ImmutableArray<ImmutableArray<int>>> _fewest;
 
-    /// <summary>Makes a drill.</summary>
-    /// <param name="scenario">The scenario.</param>
-    /// <param name="settings">The settings to mend.</param>
-    /// <param name="offered">What can be switched on, each by itself a change of settings.</param>
+    /// <summary>Initializes a drill that offers mitigations for a failing configuration.</summary>
+    /// <param name="settings">The initial settings, which the learner must fix.</param>
+    /// <param name="offered">The mitigations to choose from. Each is a change of settings.</param>
     /// <param name="keeps">The names of the invariants that have to hold; empty for all.</param>
-    /// <param name="still">What has to be so besides.</param>
+    /// <param name="still">The conditions that a solution must meet in addition to the invariants.</param>
     /// <exception cref="ArgumentException">
-    /// There are too many or no mitigations, one cannot be set, or there is no such invariant.
+    /// There are too many mitigations or none, a mitigation is invalid, or an invariant doesn't exist.
     /// </exception>
     public FixDrill(
         IScenario scenario,
@@ -54,30 +55,30 @@ public sealed class FixDrill
         _fewest = new Lazy<ImmutableArray<ImmutableArray<int>>>(FindFewest);
     }
 
-    /// <summary>The scenario.</summary>
+    /// <summary>The scenario that the drill uses.</summary>
     public IScenario Scenario { get; }
 
-    /// <summary>The settings to mend.</summary>
+    /// <summary>The initial settings, which the learner must fix.</summary>
     public Settings Settings { get; }
 
-    /// <summary>What can be switched on.</summary>
+    /// <summary>The mitigations to choose from. Each is a change of settings.</summary>
     public ImmutableArray<Mitigation> Offered { get; }
 
     /// <summary>The invariants that have to hold.</summary>
     public ImmutableArray<Invariant> Keeps =>
         [.. Scenario.Invariants.Where(one => _keeps.Contains(one.Name, StringComparer.Ordinal))];
 
-    /// <summary>What has to be so besides.</summary>
+    /// <summary>The conditions that a solution must meet in addition to the invariants.</summary>
     public ImmutableArray<FactCondition> Still { get; }
 
     /// <summary>
-    /// Every right answer: the sets with the fewest mitigations, as ascending places in <see cref="Offered"/>; empty
-    /// where nothing helps. Computed when first asked for.
+    /// All smallest sets of mitigations that solve the drill, as ascending indexes into <see cref="Offered"/>, or empty
+    /// if there is no solution. Computed on first access.
     /// </summary>
     public ImmutableArray<ImmutableArray<int>> Fewest => _fewest.Value;
 
-    /// <summary>Why a set cannot be switched on, as a sentence; null if it can.</summary>
-    /// <param name="set">Places in <see cref="Offered"/>.</param>
+    /// <summary>Returns a message that explains why a set of mitigations can't be applied, or null if it can.</summary>
+    /// <param name="set">Indexes into <see cref="Offered"/>.</param>
     public string? Refuse(ImmutableArray<int> set)
     {
         var changes = Changes(set);
@@ -87,9 +88,9 @@ public sealed class FixDrill
             : $"Two of these conflict: both set {LabelOf(twice.Key)}.";
     }
 
-    /// <summary>Judges a set.</summary>
-    /// <param name="set">Places in <see cref="Offered"/> that <see cref="Refuse"/> does not refuse.</param>
-    /// <exception cref="ArgumentException">It is refused.</exception>
+    /// <summary>Grades a set of mitigations on whether it solves the drill and is as small as possible.</summary>
+    /// <param name="set">Indexes into <see cref="Offered"/> for which <see cref="Refuse"/> returns null.</param>
+    /// <exception cref="ArgumentException">The set can't be applied.</exception>
     public FixJudgement Judge(ImmutableArray<int> set)
     {
         var judged = Refuse(set) is { } reason ? throw new ArgumentException(reason, nameof(set)) : Outcome(set);
@@ -143,28 +144,28 @@ public sealed class FixDrill
     private static bool Same(string one, string other) => string.Equals(one, other, StringComparison.Ordinal);
 }
 
-/// <summary>Something that can be switched on.</summary>
-/// <param name="Change">The settings to change, in address form such as <c>fencing=on</c>.</param>
+/// <summary>A change of settings that the learner can apply to fix a scenario.</summary>
+/// <param name="Change">The settings to change, as a query string such as <c>fencing=on</c>.</param>
 public sealed record Mitigation(string Change)
 {
-    /// <summary>The names and values.</summary>
+    /// <summary>The names and values of the changed settings.</summary>
     internal IEnumerable<KeyValuePair<string, string>> Pairs => Change
         .Split('&', StringSplitOptions.RemoveEmptyEntries)
         .Select(pair => pair.Split('=', 2))
         .Select(pair => KeyValuePair.Create(pair[0], pair.Length > 1 ? pair[1] : string.Empty));
 }
 
-/// <summary>What is found out about a set of mitigations.</summary>
-/// <param name="Settings">The settings with all of them.</param>
-/// <param name="Broken">The invariants that do not hold, of those that have to.</param>
-/// <param name="Unmet">What is no longer so although it has to be, and what it is now.</param>
-/// <param name="IsFewest">Whether it solves, and no smaller set does.</param>
+/// <summary>The result of grading a set of mitigations.</summary>
+/// <param name="Settings">The settings with all chosen mitigations applied.</param>
+/// <param name="Broken">The required invariants that are violated.</param>
+/// <param name="Unmet">The conditions that aren't met, each with the fact's actual value.</param>
+/// <param name="IsFewest">Whether the set solves the drill, and no smaller set does.</param>
 public sealed record FixJudgement(
     Settings Settings,
     ImmutableArray<InvariantVerdict> Broken,
     ImmutableArray<(FactCondition Condition, FactValue Value)> Unmet,
     bool IsFewest)
 {
-    /// <summary>Whether everything holds and the work gets done.</summary>
+    /// <summary>Whether all required invariants hold and all additional conditions are met.</summary>
     public bool Solves => Broken.IsEmpty && Unmet.IsEmpty;
 }

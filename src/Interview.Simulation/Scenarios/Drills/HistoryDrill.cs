@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.Drills;
 
-/// <summary>A history to classify: the right word comes from a checker.</summary>
+/// <summary>An exercise in classifying a history. A consistency checker computes the correct answer.</summary>
 public abstract class HistoryDrill
 {
     private readonly Lazy<HistoryFinding> _finding;
@@ -12,23 +12,23 @@ public abstract class HistoryDrill
         _finding = new Lazy<HistoryFinding>(Check);
     }
 
-    /// <summary>The words to choose from, in the order in which to show them.</summary>
+    /// <summary>The answer choices, in display order.</summary>
     public abstract ImmutableArray<HistoryWord> Words { get; }
 
-    /// <summary>What the checker finds, when it is first asked for.</summary>
+    /// <summary>The checker's classification of the history, computed on first access.</summary>
     public HistoryFinding Finding => _finding.Value;
 
     private protected abstract HistoryFinding Check();
 }
 
-/// <summary>One class of histories.</summary>
+/// <summary>An answer choice that classifies a history, such as "write skew".</summary>
 /// <param name="Name">The name in responses, such as <c>write-skew</c>.</param>
-/// <param name="Label">What a learner reads.</param>
+/// <param name="Label">The display text.</param>
 public sealed record HistoryWord(string Name, string Label);
 
-/// <summary>What a checker says of a history.</summary>
-/// <param name="Right">
-/// The names of the words that are right, the best one first; empty where the budget of the checker ended first.
+/// <summary>A checker's classification of a history, with its explanation.</summary>
+/// <param name="Right">The names of the correct choices, best first, or empty if the checker's budget ran out.</param>
+/// <param name="Reasons">
+/// Sentences that give the evidence: a valid order, the contradicting operations, or a cycle.
 /// </param>
-/// <param name="Reasons">Why, in sentences: an order that explains it, the operations that contradict, a cycle.</param>
 public sealed record HistoryFinding(ImmutableArray<string> Right, ImmutableArray<string> Reasons);

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.Drills;
 
-/// <summary>A fact of a run to foretell from the settings.</summary>
+/// <summary>An exercise in predicting a value that a scenario computes from given settings.</summary>
 public sealed class PredictDrill
 {
     // The facts of a run are the same for every seed.
@@ -10,10 +10,8 @@ public sealed class PredictDrill
 
     private readonly Lazy<Fact> _answer;
 
-    /// <summary>Makes a drill.</summary>
-    /// <param name="scenario">The scenario.</param>
-    /// <param name="settings">Its settings.</param>
-    /// <param name="fact">The name of one of its facts.</param>
+    /// <summary>Initializes a drill that asks for one of a scenario's facts.</summary>
+    /// <param name="fact">The name of the fact to predict.</param>
     /// <exception cref="ArgumentException">The scenario has no such fact.</exception>
     public PredictDrill(IScenario scenario, Settings settings, string fact)
     {
@@ -26,22 +24,22 @@ public sealed class PredictDrill
         _answer = new Lazy<Fact>(() => Scenario.Run(Settings, Seed).Find(fact)!);
     }
 
-    /// <summary>The scenario.</summary>
+    /// <summary>The scenario that the drill uses.</summary>
     public IScenario Scenario { get; }
 
-    /// <summary>Its settings.</summary>
+    /// <summary>The settings that the prediction applies to.</summary>
     public Settings Settings { get; }
 
-    /// <summary>The fact that is asked for.</summary>
+    /// <summary>The definition of the fact to predict.</summary>
     public FactDefinition Asked { get; }
 
-    /// <summary>Every text that the fact can take, where the scenario lists them; empty where one is typed.</summary>
+    /// <summary>The possible answers if the scenario lists them, or empty if the learner types the answer.</summary>
     public ImmutableArray<string> Choices { get; }
 
-    /// <summary>The fact, computed when it is first asked for.</summary>
+    /// <summary>The correct answer, computed on first access.</summary>
     public Fact Answer => _answer.Value;
 
-    /// <summary>Whether a text says the fact.</summary>
-    /// <param name="said">The text; see <see cref="FactValue.IsSaidBy"/>.</param>
+    /// <summary>Determines whether the learner's answer matches the fact's value.</summary>
+    /// <param name="said">The learner's answer. See <see cref="FactValue.IsSaidBy"/>.</param>
     public bool IsRight(string said) => Answer.Value.IsSaidBy(said);
 }

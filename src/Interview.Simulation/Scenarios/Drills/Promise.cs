@@ -3,36 +3,34 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Scenarios.Drills;
 
-/// <summary>What a drill is about: an invariant of a scenario, or a property of its model.</summary>
-/// <param name="Name">The name in the bank.</param>
-/// <param name="Text">The promise as a sentence, or the name where there is none.</param>
+/// <summary>A guarantee that a drill tests: an invariant of a scenario, or a property of its model.</summary>
+/// <param name="Name">The name that question files use.</param>
+/// <param name="Text">A sentence that states the guarantee, or its name if it has no description.</param>
 public sealed record Promise(string Name, string Text)
 {
-    /// <summary>Whether it is an invariant, judged over every run.</summary>
+    /// <summary>Whether this guarantee is a scenario invariant, which is evaluated over all runs.</summary>
     public bool IsInvariant => Invariant is not null;
 
-    /// <summary>Whether a steered run shows it.</summary>
+    /// <summary>Whether this guarantee is a model property, which is checked in step-by-step runs.</summary>
     public bool IsSteered => Property is not null;
 
-    /// <summary>The place among the invariants of the scenario; null where it is no invariant.</summary>
+    /// <summary>The index among the scenario's invariants, or null if this isn't an invariant.</summary>
     internal int? Invariant { get; private init; }
 
-    /// <summary>The place among the properties of the model; null where a steered run does not show it.</summary>
+    /// <summary>The index among the model's properties, or null if the model doesn't check this.</summary>
     internal int? Property { get; private init; }
 
-    /// <summary>Finds a promise by its name.</summary>
-    /// <param name="scenario">Whose promise.</param>
+    /// <summary>Finds a scenario's invariant or model property by name.</summary>
     /// <param name="settings">Settings of the scenario; some models name their properties after them.</param>
     /// <param name="name">The name of an invariant of the scenario or of a property of its model.</param>
-    /// <returns>The promise, or null where there is none of that name.</returns>
-    /// <remarks>An invariant and a property are the same promise if they have the same name.</remarks>
+    /// <returns>The guarantee, or null if none has that name.</returns>
+    /// <remarks>An invariant and a property with the same name are the same guarantee.</remarks>
     public static Promise? Find(IScenario scenario, Settings settings, string name) =>
         All(scenario, settings).FirstOrDefault(promise => string.Equals(promise.Name, name, StringComparison.Ordinal));
 
-    /// <summary>Every promise of a scenario: its invariants, then the other properties of its model.</summary>
-    /// <param name="scenario">Whose promises.</param>
+    /// <summary>Returns a scenario's guarantees: its invariants, then its model's other properties.</summary>
     /// <param name="settings">Settings of the scenario.</param>
-    /// <remarks>What can be reached is no promise: no single run breaks it.</remarks>
+    /// <remarks>Reachability properties are excluded, because no single run can violate one.</remarks>
     public static ImmutableArray<Promise> All(IScenario scenario, Settings settings)
     {
         var properties = (scenario as IPlayableScenario)?.Model(settings).Properties ?? [];

@@ -6,10 +6,10 @@ using Interview.Simulation.Kernel.Search;
 
 namespace Interview.Simulation.Scenarios.Drills;
 
-/// <summary>A drill to break a promise by steering a run: its settings are fixed, its steps are chosen.</summary>
+/// <summary>An exercise in violating a guarantee by choosing a run's steps, with fixed settings.</summary>
 public sealed class RunDrill : BreakDrill
 {
-    /// <summary>The longest run that can be handed in, in steps.</summary>
+    /// <summary>The maximum number of steps in a submitted run.</summary>
     public const int MostSteps = 400;
 
     private const int MostStates = 60_000;
@@ -18,12 +18,10 @@ public sealed class RunDrill : BreakDrill
     private readonly int _property;
     private readonly Lazy<(BigInteger Total, BigInteger Broken)?> _runs;
 
-    /// <summary>Makes a drill.</summary>
-    /// <param name="scenario">The scenario.</param>
-    /// <param name="settings">Its settings.</param>
-    /// <param name="promise">A promise that a steered run shows.</param>
-    /// <param name="limits">What a run may use.</param>
-    /// <exception cref="ArgumentException">The model of the scenario does not show the promise.</exception>
+    /// <summary>Initializes a drill in which the learner chooses steps to violate a guarantee.</summary>
+    /// <param name="promise">A guarantee that the scenario's model checks.</param>
+    /// <param name="limits">The limits on faults and steps in a submitted run.</param>
+    /// <exception cref="ArgumentException">The scenario's model doesn't check the guarantee.</exception>
     public RunDrill(IPlayableScenario scenario, Settings settings, Promise promise, DrillLimits limits)
         : base(scenario, settings, promise, limits)
     {
@@ -34,17 +32,17 @@ public sealed class RunDrill : BreakDrill
     }
 
     /// <summary>
-    /// How many runs of the model there are and how many of them break the promise; null where the
-    /// budget ended first or the drill has limits, which a count does not know. Counted once, when first asked for.
+    /// The number of possible runs and the number that violate the guarantee, computed on first access. Null if the
+    /// state budget ran out, or if the drill has limits, which counting doesn't support.
     /// </summary>
     public (BigInteger Total, BigInteger Broken)? Runs => _runs.Value;
 
     private IModel Model => _scenario.Model(Settings);
 
-    /// <summary>Starts a run; nothing has happened yet.</summary>
+    /// <summary>Starts a step-by-step run in the model's initial state.</summary>
     public IPlayback Start() => Model.Start();
 
-    /// <summary>Whether the promise is broken at the moment at which a run of this drill stands.</summary>
+    /// <summary>Determines whether the drill's guarantee is violated at the run's current step.</summary>
     public bool IsBroken(IPlayback run) => run.Properties[_property].Standing == PropertyStanding.Broken;
 
     private protected override string? Refuse(RunId run, Settings settings)
@@ -77,7 +75,7 @@ public sealed class RunDrill : BreakDrill
         var breaks = IsBroken(playback);
         var length = breaks ? status.Step ?? playback.Length : playback.Length;
 
-        // What comes after the breach costs nothing.
+        // Steps and faults after the violation don't count toward the limits.
         playback.GoTo(length);
         var faults = FaultCount.Of(playback.Trace);
         var isWithin = faults.IsWithin(Limits.Faults) && (Limits.Steps is not { } most || length <= most);
@@ -95,7 +93,7 @@ public sealed class RunDrill : BreakDrill
         var shortest = found.Choices is { Length: > 0 } choices ? IdOf(Settings, choices.AsSpan()) : null;
         if (shortest is not null && Judge(shortest) is var judged && judged.Breaks)
         {
-            // No run is shorter, so where this one is too long all are. One with fewer faults may be longer.
+            // This is the shortest run: if it's too long, all are. But a longer run may need fewer faults.
             return judged.IsAccepted ? new BreakSearch(true, shortest, judged.Length, found.States)
                 : Limits.Steps < judged.Length ? new BreakSearch(false, null, null, found.States)
                 : Known(found.States);
@@ -106,7 +104,7 @@ public sealed class RunDrill : BreakDrill
             : Known(found.States);
     }
 
-    /// <summary>The run that the scenario shows by itself may be a way, though not the shortest.</summary>
+    /// <summary>Falls back to the scenario's default run, which may be a solution but not the shortest.</summary>
     private BreakSearch Known(long states)
     {
         var own = Scenario.Run(Settings, seed: 1).Id;

@@ -4,22 +4,21 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Scenarios.Drills;
 
-/// <summary>A drill to break a promise by setting parameters; what is set beside them stays.</summary>
+/// <summary>An exercise in violating an invariant by changing certain parameters while the rest stay fixed.</summary>
 public sealed class SettingsDrill : BreakDrill
 {
-    /// <summary>How many settings a search tries.</summary>
+    /// <summary>The maximum number of parameter combinations that the search for a solution tries.</summary>
     public const int MostTried = 500;
 
     private readonly int _invariant;
 
-    /// <summary>Makes a drill.</summary>
-    /// <param name="scenario">The scenario.</param>
-    /// <param name="settings">The settings to begin with.</param>
+    /// <summary>Initializes a drill in which the learner changes settings to violate an invariant.</summary>
+    /// <param name="settings">The initial settings.</param>
     /// <param name="promise">An invariant of the scenario.</param>
     /// <param name="maySet">The names of the parameters that may be set; at least one.</param>
-    /// <param name="faults">The most faults of each sort that the run shown may have.</param>
+    /// <param name="faults">The maximum number of faults of each kind in the resulting run.</param>
     /// <exception cref="ArgumentException">
-    /// The promise is no invariant of the scenario, or a name is none of its parameters.
+    /// The guarantee isn't an invariant of the scenario, or a parameter name is unknown.
     /// </exception>
     public SettingsDrill(
         IScenario scenario, Settings settings, Promise promise, ImmutableArray<string> maySet, FaultBudget faults)
@@ -35,7 +34,7 @@ public sealed class SettingsDrill : BreakDrill
                 $"{scenario.Id} has no parameter \"{unknown}\" to set.", nameof(maySet));
     }
 
-    /// <summary>The names of the parameters that may be set.</summary>
+    /// <summary>The names of the parameters that the learner may change.</summary>
     public ImmutableArray<string> MaySet { get; }
 
     private protected override string? Refuse(RunId run, Settings settings)

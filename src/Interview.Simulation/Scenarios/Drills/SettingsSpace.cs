@@ -3,21 +3,19 @@ using System.Globalization;
 
 namespace Interview.Simulation.Scenarios.Drills;
 
-/// <summary>All settings that differ from given ones in some parameters only.</summary>
+/// <summary>The search space of settings obtained by varying a given set of parameters.</summary>
 internal sealed class SettingsSpace
 {
-    /// <summary>A whole number with more values than this is tried at some of them.</summary>
+    /// <summary>An integer parameter with more values than this is sampled instead of enumerated.</summary>
     private const int MostValues = 200;
 
-    /// <summary>At so many places, evenly spread, a number with too many values is tried.</summary>
+    /// <summary>The number of equal intervals at which a large range is sampled.</summary>
     private const int Samples = 20;
 
     private readonly Settings _settings;
     private readonly ImmutableArray<(string Name, ImmutableArray<string> Values)> _others;
 
-    /// <summary>Makes the space.</summary>
-    /// <param name="scenario">Whose settings.</param>
-    /// <param name="settings">The settings to depart from.</param>
+    /// <param name="settings">The initial settings.</param>
     /// <param name="maySet">The names of the parameters that may have other values.</param>
     public SettingsSpace(IScenario scenario, Settings settings, ImmutableArray<string> maySet)
     {
@@ -27,10 +25,10 @@ internal sealed class SettingsSpace
         _others = [.. parameters.Select(one => (one.Name, Other(one, settings.Text(one.Name))))];
     }
 
-    /// <summary>Whether every value of every parameter is in it.</summary>
+    /// <summary>Whether the space includes every value of every parameter, with no sampling.</summary>
     public bool IsWhole { get; }
 
-    /// <summary>The settings with the number of changes, the fewest changes first.</summary>
+    /// <summary>Enumerates the valid settings with their number of changes, fewest first.</summary>
     public IEnumerable<(Settings Settings, int Changes)> ByChanges()
     {
         for (var changes = 0; changes <= _others.Length; changes++)
@@ -46,11 +44,11 @@ internal sealed class SettingsSpace
         }
     }
 
-    /// <summary>How many parameters have another value in other settings.</summary>
+    /// <summary>Counts the parameters whose values differ between two sets of settings.</summary>
     public static int Changes(IScenario scenario, Settings one, Settings other) => scenario.Parameters.Count(
         parameter => !string.Equals(one.Text(parameter.Name), other.Text(parameter.Name), StringComparison.Ordinal));
 
-    /// <summary>Every way to change so many parameters from a place on.</summary>
+    /// <summary>Enumerates the ways to change a given number of parameters, starting at an index.</summary>
     private IEnumerable<ImmutableArray<KeyValuePair<string, string>>> Change(int from, int changes)
     {
         if (changes == 0)

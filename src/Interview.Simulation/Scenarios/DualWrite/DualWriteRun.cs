@@ -5,8 +5,8 @@ namespace Interview.Simulation.Scenarios.DualWrite;
 
 /// <summary>A service that stores a row and publishes an event, with crashes, and a consumer of the event.</summary>
 /// <remarks>
-/// Outbox and change data capture hand publishing to a relay, which goes on after a crash of the service: it works from
-/// what is stored. Where the relay crashes after publishing and before it has noted that, it publishes once more.
+/// The outbox and change data capture delegate publishing to a relay, which works from stored data and so survives a
+/// service crash. If the relay crashes after publishing but before recording its progress, it publishes again.
 /// </remarks>
 internal sealed class DualWriteRun
 {
@@ -48,10 +48,10 @@ internal sealed class DualWriteRun
 
     public bool HasRow { get; private set; }
 
-    /// <summary>How often the event is delivered; 0 if it was never published.</summary>
+    /// <summary>The number of times the event is delivered, or 0 if it was never published.</summary>
     public int Deliveries { get; private set; }
 
-    /// <summary>How often the consumer applies its effect.</summary>
+    /// <summary>The number of times the consumer applied its effect.</summary>
     public int Effects { get; private set; }
 
     public bool IsPublished => Deliveries > 0;
@@ -119,7 +119,7 @@ internal sealed class DualWriteRun
         Exchange(Service, Database, ask, done);
     }
 
-    /// <summary>The relay publishes what is stored, and notes that it did.</summary>
+    /// <summary>Runs the relay, which publishes the stored event and records its progress.</summary>
     private void Pass(bool repeats)
     {
         var isOutbox = _order == DualWriteScenario.Outbox;

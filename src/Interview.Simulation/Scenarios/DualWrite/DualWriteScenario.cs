@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.DualWrite;
 
-/// <summary>A row in a database and an event in a broker that should stand or fall together.</summary>
+/// <summary>A scenario in which a database write and a published event must both happen, or neither.</summary>
 public sealed class DualWriteScenario : IPlayableScenario
 {
     internal const string Order = "order";

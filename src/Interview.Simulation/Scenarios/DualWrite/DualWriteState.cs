@@ -8,10 +8,10 @@ namespace Interview.Simulation.Scenarios.DualWrite;
 /// <param name="IsDown">Whether the service has crashed.</param>
 /// <param name="HasRow">Whether the row is stored.</param>
 /// <param name="Relay">What the relay does next.</param>
-/// <param name="RelayCrashes">How often the relay may still crash.</param>
-/// <param name="Published">How often the event stands in the broker's log.</param>
-/// <param name="Delivered">How many of them were delivered.</param>
-/// <param name="Effects">How often the consumer applied its effect.</param>
+/// <param name="RelayCrashes">The number of relay crashes left.</param>
+/// <param name="Published">The number of copies of the event in the broker's log.</param>
+/// <param name="Delivered">The number of copies delivered.</param>
+/// <param name="Effects">The number of times the consumer applied its effect.</param>
 internal sealed record DualWriteState(
     int Service, bool IsDown, bool HasRow, RelayStep Relay, int RelayCrashes, int Published, int Delivered, int Effects)
     : IDigested
@@ -24,18 +24,18 @@ internal sealed record DualWriteState(
 /// <summary>What a relay does next.</summary>
 internal enum RelayStep
 {
-    /// <summary>It looks for what is not published.</summary>
+    /// <summary>The relay looks for unpublished changes.</summary>
     Fetch,
 
-    /// <summary>It publishes what it has found.</summary>
+    /// <summary>The relay publishes the change that it fetched.</summary>
     Publish,
 
-    /// <summary>It notes that it has published.</summary>
+    /// <summary>The relay marks the change as published.</summary>
     Mark,
 
-    /// <summary>It is down.</summary>
+    /// <summary>The relay has crashed.</summary>
     Down,
 
-    /// <summary>It has nothing to do.</summary>
+    /// <summary>The relay has nothing left to do.</summary>
     Idle,
 }

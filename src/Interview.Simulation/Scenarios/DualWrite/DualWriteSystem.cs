@@ -4,10 +4,10 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.DualWrite;
 
-/// <summary>The scenario <c>dual-write</c> step by step, in any order of service, relay and broker.</summary>
+/// <summary>The <c>dual-write</c> state machine: service, relay, and broker steps in any order.</summary>
 /// <remarks>
-/// The service may crash at the point that the settings name, and need not unless that is before its first call; where
-/// the settings let the relay repeat itself it may crash once, after publishing. Everything else goes on to its end.
+/// The service may crash at the configured point, and must if that's before its first call. If relay duplicates are
+/// enabled, the relay may crash once, after publishing. Everything else runs to completion.
 /// </remarks>
 internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
 {

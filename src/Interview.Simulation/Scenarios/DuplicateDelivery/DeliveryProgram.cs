@@ -5,8 +5,8 @@ namespace Interview.Simulation.Scenarios.DuplicateDelivery;
 
 /// <summary>The same message delivered twice to one kind of consumer.</summary>
 /// <remarks>
-/// Where the first delivery crashes, there is exactly one more, and it runs alone. A crash rolls an open transaction
-/// back; an effect outside the store is not undone by that.
+/// If the first delivery crashes, exactly one redelivery follows, and it runs alone. A crash rolls back an open
+/// transaction, but doesn't undo external effects.
 /// </remarks>
 internal sealed class DeliveryProgram
 {
@@ -35,10 +35,10 @@ internal sealed class DeliveryProgram
 
     public int Steps => _steps.Length;
 
-    /// <summary>Both deliveries at the same time, in every order of their steps.</summary>
+    /// <summary>Creates a system in which the steps of both deliveries interleave in any order.</summary>
     public ProgramSystem Concurrent() => System(_ => string.Join('\n', _steps));
 
-    /// <summary>The second delivery after the first, which crashes after some of its steps, or not (null).</summary>
+    /// <summary>Runs the deliveries in sequence. The first crashes after the given number of steps, if any.</summary>
     public ProgramRun InSequence(int? crashAfter)
     {
         var done = Math.Min(crashAfter ?? Steps, Steps);
@@ -49,7 +49,7 @@ internal sealed class DeliveryProgram
             [.. Enumerable.Repeat(new Turn(0), done), .. Enumerable.Repeat(new Turn(1), Steps)]);
     }
 
-    /// <summary>Two deliveries, one after the other, of which one may crash after some steps.</summary>
+    /// <summary>Creates a system of two non-overlapping deliveries, one of which may crash partway.</summary>
     public ProgramSystem OneByOne(int? crashAfter) => new(ProgramText.Parse(
         $"mutex turn\n{_declarations}",
         2,
@@ -57,7 +57,7 @@ internal sealed class DeliveryProgram
             ? $"lock turn\n{string.Join('\n', _steps.Take(after))}; crash"
             : $"lock turn\n{string.Join('\n', _steps)}\nunlock turn"));
 
-    /// <summary>How often the effect has been applied.</summary>
+    /// <summary>Returns the number of times the effect has been applied.</summary>
     public static long Effects(ProgramState state) =>
         state.Counters.Count > 0 ? state.Counters[0] : state.Values[1];
 

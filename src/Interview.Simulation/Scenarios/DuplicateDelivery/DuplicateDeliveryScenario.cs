@@ -7,7 +7,7 @@ using Interview.Simulation.Programs;
 
 namespace Interview.Simulation.Scenarios.DuplicateDelivery;
 
-/// <summary>A consumer that gets the same message twice.</summary>
+/// <summary>A scenario in which a consumer receives the same message twice.</summary>
 public sealed class DuplicateDeliveryScenario : IPlayableScenario
 {
     internal const string Deliveries = "deliveries";
@@ -117,8 +117,8 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
 
     /// <inheritdoc/>
     /// <remarks>
-    /// The two deliveries run at the same time. With a crash, or in sequence, they come one by one: the one that
-    /// crashes may be the second as well.
+    /// The two deliveries run concurrently, unless the settings specify a crash or sequential delivery. Then they run
+    /// one at a time, and the crashing delivery may be first or second.
     /// </remarks>
     public IModel Model(Settings settings)
     {

@@ -2,11 +2,10 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.ErrorBudget;
 
-/// <summary>What is left of the budget of the scenario <c>error-budget</c>, as a picture draws it.</summary>
-/// <param name="Minutes">The times in minutes since the incident began; the budget falls straight between them.</param>
+/// <summary>Chart data for <c>error-budget</c>: the remaining error budget during an incident.</summary>
+/// <param name="Minutes">The sample times since the incident began. The budget is linear between them.</param>
 /// <param name="Left">
-/// The minutes of budget left at each, without those that the dependencies use; below 0 where more is used than there
-/// was.
+/// The minutes of budget left at each sample time, after deducting dependency downtime. Negative if overspent.
 /// </param>
 /// <param name="IncidentMinutes">How long the incident lasts.</param>
 public sealed record ErrorBudgetCurve(
@@ -14,13 +13,13 @@ public sealed record ErrorBudgetCurve(
 {
     private const int LeastShown = 10;
 
-    /// <summary>The whole budget, in minutes.</summary>
+    /// <summary>The total error budget, in minutes.</summary>
     public double Budget => Whole ?? Left[0];
 
-    /// <summary>The budget before dependencies have used any of it; null where none have.</summary>
+    /// <summary>The budget before deducting dependency downtime, or null if none was deducted.</summary>
     private double? Whole { get; init; }
 
-    /// <summary>Computes the budget.</summary>
+    /// <summary>Computes the remaining error budget over the course of the incident.</summary>
     /// <param name="settings">Settings of the scenario <c>error-budget</c>.</param>
     public static ErrorBudgetCurve Of(Settings settings)
     {

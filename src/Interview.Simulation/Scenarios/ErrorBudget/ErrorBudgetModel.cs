@@ -5,7 +5,7 @@ using Budget = Interview.Simulation.Formulas.Reliability.ErrorBudget;
 
 namespace Interview.Simulation.Scenarios.ErrorBudget;
 
-/// <summary>An objective, an incident and the dependencies of a service, in exact fractions.</summary>
+/// <summary>A service's SLO, an incident, and its dependencies, computed in exact fractions.</summary>
 internal sealed class ErrorBudgetModel
 {
     private const int Trials = 20_000;
@@ -41,13 +41,13 @@ internal sealed class ErrorBudgetModel
 
     public Explained<Fraction> Used { get; }
 
-    /// <summary>The minutes of budget that the dependencies use in the window, being down now and then.</summary>
+    /// <summary>The minutes of budget that dependency downtime consumes in the window.</summary>
     public Explained<Fraction> UsedByDependencies { get; }
 
-    /// <summary>The minutes that they leave for incidents; below 0 where they alone use more than there are.</summary>
+    /// <summary>The minutes of budget left for incidents. Negative if dependencies alone exceed it.</summary>
     public Fraction LeftByDependencies => Minus(Minutes.Value, UsedByDependencies.Value);
 
-    /// <summary>The minutes left when the incident is over, too.</summary>
+    /// <summary>The minutes of budget left after both dependency downtime and the incident.</summary>
     public Fraction Left => Minus(LeftByDependencies, Used.Value);
 
     public int WindowDays => _budget.WindowDays;
@@ -64,10 +64,10 @@ internal sealed class ErrorBudgetModel
     public bool DependenciesFit =>
         All.Value.Numerator * _budget.Objective.Denominator >= _budget.Objective.Numerator * All.Value.Denominator;
 
-    /// <summary>The share of the time in which all dependencies are up, as a sentence says it.</summary>
+    /// <summary>The combined availability of all dependencies, formatted as a percentage.</summary>
     public string UpTogether => SpokenFigure.RoundedPercent(All.Value.ToDouble(), _budget.Objective.ToDouble());
 
-    /// <summary>What the dependencies use, as a sentence says it beside the budget and the incident.</summary>
+    /// <summary>The dependency downtime, formatted for comparison with the budget and the incident.</summary>
     public string MinutesOfDependencies => SpokenFigure.Rounded(
         UsedByDependencies.Value.ToDouble(), Minutes.Value.ToDouble(), Minus(Minutes.Value, Used.Value).ToDouble());
 
@@ -129,7 +129,7 @@ internal sealed class ErrorBudgetModel
 
     public static string Percent(Fraction share) => SpokenFigure.Percent(share.ToDouble(), 6);
 
-    /// <summary>Minutes as a sentence says them.</summary>
+    /// <summary>Formats a number of minutes for use in a sentence.</summary>
     public static string Spoken(Fraction minutes) => SpokenFigure.Of(minutes.ToDouble(), 3);
 
     private static Fraction Minus(Fraction from, Fraction taken) => Fraction.Of(

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.ErrorBudget;
 
-/// <summary>What an objective allows, what incidents use of it, and what dependencies leave of it.</summary>
+/// <summary>A scenario that shows an SLO's error budget, and how incidents and dependencies consume it.</summary>
 public sealed class ErrorBudgetScenario : IScenario
 {
     internal const string Objective = "objective";

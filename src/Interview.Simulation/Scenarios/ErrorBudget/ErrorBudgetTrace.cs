@@ -3,9 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.ErrorBudget;
 
-/// <summary>
-/// Tells a request that meets a dependency that is down, then the incident minute by minute of budget.
-/// </summary>
+/// <summary>Builds the trace of a request to the dependencies, then of the incident burning the budget.</summary>
 internal sealed class ErrorBudgetTrace
 {
     private const int Users = 0;
@@ -110,7 +108,7 @@ internal sealed class ErrorBudgetTrace
         _trace.Add(Service, TraceEventKind.Local, "The incident is over.");
     }
 
-    /// <summary>Tells what the dependencies use, and returns the minutes that they leave.</summary>
+    /// <summary>Adds an event for dependency downtime and returns the minutes of budget left.</summary>
     private double LeaveByDependencies()
     {
         var left = Math.Max(0, _model.LeftByDependencies.ToDouble());

@@ -3,7 +3,7 @@ using Interview.Simulation.Formulas;
 
 namespace Interview.Simulation.Scenarios.EventTime;
 
-/// <summary>States the figures and the verdict of the scenario <c>event-time</c>.</summary>
+/// <summary>The facts and verdict of the <c>event-time</c> scenario.</summary>
 internal static class EventTimeFacts
 {
     public static void State(RunBuilder run, EventTimeModel model)

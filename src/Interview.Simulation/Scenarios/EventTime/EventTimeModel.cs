@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.EventTime;
 
-/// <summary>The minutes of the scenario <c>event-time</c>, and what the chart shows for them.</summary>
+/// <summary>The one-minute windows of the <c>event-time</c> scenario, and their charted counts.</summary>
 /// <remarks>All times are in seconds from 12:00:00.</remarks>
 internal sealed class EventTimeModel
 {
@@ -11,7 +11,7 @@ internal sealed class EventTimeModel
     /// <summary>When the train enters the tunnel.</summary>
     public const int Entry = 30;
 
-    /// <summary>The plays in a second on the train, and as many on the street.</summary>
+    /// <summary>The plays per second from each source: the train and the street.</summary>
     public const int Plays = 5;
 
     private const int PlaysPerMinute = 2 * Plays * Minute;
@@ -38,13 +38,13 @@ internal sealed class EventTimeModel
     /// <summary>All minutes with delayed plays, and always 12:00 and 12:01.</summary>
     public ImmutableArray<PlayedMinute> Minutes { get; }
 
-    /// <summary>Plays that count in another minute than the one in which they happened.</summary>
+    /// <summary>The number of plays counted in the wrong minute.</summary>
     public int Misplaced => DelayedThatAre(PlayFate.Misplaced);
 
-    /// <summary>Plays that count nowhere.</summary>
+    /// <summary>The number of plays that are never counted.</summary>
     public int Dropped => DelayedThatAre(PlayFate.Dropped);
 
-    /// <summary>Results that are sent again, for all minutes.</summary>
+    /// <summary>The number of corrected results sent, across all minutes.</summary>
     public int Corrections => DelayedThatAre(PlayFate.Corrections);
 
     /// <summary>Results sent for 12:00.</summary>
@@ -58,15 +58,15 @@ internal sealed class EventTimeModel
 
     public bool Holds => Misplaced == 0 && Dropped == 0 && !(_adds && Corrections > 0);
 
-    /// <summary>When the first result of a minute is sent.</summary>
+    /// <summary>Returns the time at which a minute's first result is sent.</summary>
     public int FirstResultAt(PlayedMinute minute) => minute.End + _wait;
 
-    /// <summary>The plays in the first result of a minute.</summary>
+    /// <summary>Returns the number of plays in a minute's first result.</summary>
     public int FirstResult(PlayedMinute minute) => CountsByArrival
         ? Arrivals(minute)
         : PlaysPerMinute - (minute.Fate == PlayFate.InTime ? 0 : minute.Delayed);
 
-    /// <summary>What the chart ends up with for a minute.</summary>
+    /// <summary>Returns the chart's final count for a minute.</summary>
     public int Shown(PlayedMinute minute)
     {
         var first = FirstResult(minute);
@@ -96,13 +96,13 @@ internal sealed class EventTimeModel
             : PlayFate.Dropped;
     }
 
-    /// <summary>The plays that arrive in a minute, whenever they happened.</summary>
+    /// <summary>Counts the plays that arrive during a minute, regardless of their event time.</summary>
     private int Arrivals(PlayedMinute minute)
     {
         var backlog = Exit >= minute.Start && Exit < minute.End ? Plays * (Exit - Entry) : 0;
         return PlaysPerMinute - (Plays * SecondsInTunnel(minute.Start)) + backlog;
     }
 
-    /// <summary>How many seconds of the minute that starts then the train is in the tunnel.</summary>
+    /// <summary>Returns the seconds that the train spends in the tunnel during the given minute.</summary>
     private int SecondsInTunnel(int start) => Math.Max(0, Math.Min(Exit, start + Minute) - Math.Max(Entry, start));
 }

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.EventTime;
 
-/// <summary>Which minute a play counts for that arrives late, and what that costs.</summary>
+/// <summary>A scenario that compares event-time and arrival-time windows for counting late song plays.</summary>
 public sealed class EventTimeScenario : IScenario
 {
     internal const string CountBy = "count-by";

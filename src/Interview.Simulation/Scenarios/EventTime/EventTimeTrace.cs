@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.EventTime;
 
-/// <summary>Tells the minutes 12:00 and 12:01, from one thing that changes to the next.</summary>
+/// <summary>Builds the trace of the 12:00 and 12:01 windows, skipping from one change to the next.</summary>
 internal sealed class EventTimeTrace
 {
     private const int Street = 0;
@@ -50,7 +50,7 @@ internal sealed class EventTimeTrace
         return run._trace.Build();
     }
 
-    /// <summary>The seconds in which something changes.</summary>
+    /// <summary>Returns the times at which something changes, in seconds.</summary>
     private IEnumerable<int> Cuts()
     {
         int[] tunnel = HasTunnel ? [EventTimeModel.Entry, _model.Exit] : [];
@@ -71,7 +71,7 @@ internal sealed class EventTimeTrace
 
     private void Change()
     {
-        // The result of a minute that ends now doesn't wait for plays that arrive now. A watermark does.
+        // An arrival-time window that ends now excludes plays that arrive now. A watermark waits for them.
         if (_model.CountsByArrival)
         {
             SendResults();

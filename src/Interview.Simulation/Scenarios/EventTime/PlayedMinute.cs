@@ -1,30 +1,30 @@
 namespace Interview.Simulation.Scenarios.EventTime;
 
-/// <summary>What becomes of the plays of one minute in the scenario <c>event-time</c>.</summary>
+/// <summary>A one-minute window in <c>event-time</c>, and the outcome of its delayed plays.</summary>
 /// <param name="Start">Its first second, counted from 12:00:00.</param>
 /// <param name="Delayed">How many of its plays arrive only after the tunnel.</param>
-/// <param name="Fate">What becomes of those.</param>
+/// <param name="Fate">The outcome of the delayed plays.</param>
 internal sealed record PlayedMinute(int Start, int Delayed, PlayFate Fate)
 {
     /// <summary>The first second of the next minute.</summary>
     public int End => Start + EventTimeModel.Minute;
 
-    /// <summary>The minute as a clock shows it.</summary>
+    /// <summary>The minute as a time of day, such as "12:01".</summary>
     public string Clock => $"12:0{Start / EventTimeModel.Minute}";
 }
 
-/// <summary>What can become of plays that arrive late.</summary>
+/// <summary>The possible outcomes of plays that arrive late.</summary>
 internal enum PlayFate
 {
-    /// <summary>They're counted before the minute has its first result.</summary>
+    /// <summary>The plays are included in the minute's first result.</summary>
     InTime,
 
-    /// <summary>Each of them corrects the result.</summary>
+    /// <summary>Each play triggers a corrected result.</summary>
     Corrections,
 
-    /// <summary>They count nowhere.</summary>
+    /// <summary>The plays are never counted.</summary>
     Dropped,
 
-    /// <summary>They count in the minute in which they arrive.</summary>
+    /// <summary>The plays are counted in the minute in which they arrive.</summary>
     Misplaced,
 }

@@ -2,14 +2,16 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.FailoverLoss;
 
-/// <summary>How far the leader and its replicas are in the log, as a picture of the scenario draws it.</summary>
+/// <summary>Chart data for <c>failover-loss</c>: the leader's and replicas' log positions over time.</summary>
 /// <remarks>The leader has run for two seconds more than the lag when it crashes.</remarks>
 /// <param name="Seconds">The times in seconds, ascending, up to the crash.</param>
-/// <param name="Leader">The writes that the leader has, at each time.</param>
-/// <param name="Near">Those of R1, for which the leader waits in every mode but the asynchronous one.</param>
-/// <param name="Far">Those of R2, for which it never waits.</param>
-/// <param name="Acknowledged">The writes acknowledged at the crash.</param>
-/// <param name="Survive">Those of them that the new leader has.</param>
+/// <param name="Leader">The leader's number of writes at each time.</param>
+/// <param name="Near">
+/// The number of writes on R1, which the leader waits for unless replication is asynchronous.
+/// </param>
+/// <param name="Far">The number of writes on R2, which the leader never waits for.</param>
+/// <param name="Acknowledged">The number of writes acknowledged before the crash.</param>
+/// <param name="Survive">The number of acknowledged writes that the new leader has.</param>
 public sealed record FailoverLossCurve(
     ImmutableArray<double> Seconds, ImmutableArray<double> Leader, ImmutableArray<double> Near,
     ImmutableArray<double> Far, double Acknowledged, double Survive)
@@ -19,10 +21,10 @@ public sealed record FailoverLossCurve(
     /// <summary>When the leader crashes, in seconds.</summary>
     public double CrashSeconds => Seconds[^1];
 
-    /// <summary>Whether R1 is the new leader.</summary>
+    /// <summary>Whether the near replica, R1, becomes the new leader.</summary>
     public bool NearLeads { get; init; }
 
-    /// <summary>Computes the positions.</summary>
+    /// <summary>Computes each node's log position up to the leader's crash.</summary>
     /// <param name="settings">Settings of the scenario <c>failover-loss</c>.</param>
     public static FailoverLossCurve Of(Settings settings)
     {

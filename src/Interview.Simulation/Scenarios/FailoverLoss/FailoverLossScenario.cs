@@ -5,7 +5,7 @@ using Losses = Interview.Simulation.Formulas.Replication.FailoverLoss;
 
 namespace Interview.Simulation.Scenarios.FailoverLoss;
 
-/// <summary>How many acknowledged writes a failover loses.</summary>
+/// <summary>A scenario that shows how many acknowledged writes a failover loses.</summary>
 public sealed class FailoverLossScenario : IPlayableScenario
 {
     internal const string Rate = "rate";
@@ -100,7 +100,7 @@ public sealed class FailoverLossScenario : IPlayableScenario
     public IModel Model(Settings settings) => new FailoverSystem(
         settings.Text(Mode), settings.Text(Promoted), settings.Number(Lag) > 0).ToModel();
 
-    /// <summary>Whether the new leader may lack acknowledged writes.</summary>
+    /// <summary>Determines whether the new leader may lack acknowledged writes.</summary>
     internal static bool IsBehind(string mode, string promoted) =>
         mode == "async" || (mode != "majority-log" && promoted == "other");
 

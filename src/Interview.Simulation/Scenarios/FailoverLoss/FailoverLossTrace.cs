@@ -5,9 +5,9 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Scenarios.FailoverLoss;
 
 /// <summary>
-/// Tells the last write that every replica has, the last acknowledged one, the crash and what is read.
+/// Builds the trace of the last fully replicated write, the last acknowledged write, the crash, and a read.
 /// </summary>
-/// <remarks>A write reaches a replica that the leader doesn't wait for as late as the lag says.</remarks>
+/// <remarks>A write reaches an asynchronous replica after the configured lag.</remarks>
 internal sealed class FailoverLossTrace
 {
     private const int Client = 0;
@@ -22,7 +22,7 @@ internal sealed class FailoverLossTrace
 
     private readonly string _mode;
 
-    /// <summary>The copies of the last write that are on their way.</summary>
+    /// <summary>The in-flight copies of the last write.</summary>
     private readonly List<(int Replica, int Sending)> _inFlight = [];
 
     private FailoverLossTrace(string mode)
@@ -99,7 +99,7 @@ internal sealed class FailoverLossTrace
         }
     }
 
-    /// <summary>Elects by votes of the two replicas, after R2 has tried in vain where that is asked for.</summary>
+    /// <summary>Elects R1 with both replicas' votes, optionally after a failed candidacy by R2.</summary>
     private int Elect(bool triesFar)
     {
         if (triesFar)

@@ -7,9 +7,9 @@ namespace Interview.Simulation.Scenarios.FailoverLoss;
 /// <param name="Sent">Writes that the client has sent, all of them stored by the leader.</param>
 /// <param name="Near">Writes that R1 has stored.</param>
 /// <param name="Far">Writes that R2 has stored.</param>
-/// <param name="Acknowledged">Writes that the client counts on.</param>
+/// <param name="Acknowledged">Writes acknowledged to the client.</param>
 /// <param name="IsDown">Whether the leader has died.</param>
-/// <param name="Leader">The replica that leads after it, 1 or 2; 0 for none.</param>
+/// <param name="Leader">The promoted replica (1 or 2), or 0 if there is none yet.</param>
 internal sealed record FailoverState(int Sent, int Near, int Far, int Acknowledged, bool IsDown, int Leader) : IDigested
 {
     public int Has(int replica) => replica == 1 ? Near : Far;

@@ -4,10 +4,10 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.FailoverLoss;
 
-/// <summary>The scenario <c>failover-loss</c> with two writes, in any order of their copies and the crash.</summary>
+/// <summary>The <c>failover-loss</c> state machine: two writes, replication, and a crash in any order.</summary>
 /// <remarks>
-/// Without times: it stands for every lag above 0, by which a copy may still be under way when the leader dies. With a
-/// lag of 0 a write is on both replicas as soon as on the leader. What is under way when the leader dies is lost.
+/// The model is untimed. With any positive lag, a copy may be in flight when the leader dies, and is then lost. With a
+/// lag of 0, a write reaches the leader and both replicas at the same time.
 /// </remarks>
 internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) : GuardedSystem<FailoverState>(
     new Lane("client", "client"), new Lane("L", "leader"), new Lane("R1", "replica"), new Lane("R2", "replica"))

@@ -3,19 +3,19 @@ using Request = Interview.Simulation.Formulas.Tails.FanOut;
 
 namespace Interview.Simulation.Scenarios.FanOut;
 
-/// <summary>The share of slow requests by width in the scenario <c>fan-out</c>, as a picture draws it.</summary>
-/// <param name="Widths">How many servers a request asks, ascending from 1.</param>
-/// <param name="Waiting">The share, from 0 to 1, if every answer is waited for.</param>
-/// <param name="Hedged">The same with a second copy of late calls; empty where that comes too late.</param>
-/// <param name="Sparing">The same if the answers that may be missing are not waited for; empty where none may.</param>
-/// <param name="Width">The width that is set.</param>
+/// <summary>Chart data for <c>fan-out</c>: the share of slow requests by the number of servers called.</summary>
+/// <param name="Widths">The numbers of servers that a request calls, ascending from 1.</param>
+/// <param name="Waiting">The share of slow requests, from 0 to 1, when waiting for every response.</param>
+/// <param name="Hedged">The share with hedged calls, or empty if the hedge would fire too late.</param>
+/// <param name="Sparing">The share when the slowest responses are skipped, or empty if none may be.</param>
+/// <param name="Width">The configured number of servers.</param>
 public sealed record FanOutCurve(
     ImmutableArray<int> Widths, ImmutableArray<double> Waiting, ImmutableArray<double> Hedged,
     ImmutableArray<double> Sparing, int Width)
 {
     private static readonly ImmutableArray<int> Usual = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
 
-    /// <summary>Computes the curves.</summary>
+    /// <summary>Computes the share of slow requests at each fan-out width, for each strategy.</summary>
     /// <param name="settings">Settings of the scenario <c>fan-out</c>.</param>
     public static FanOutCurve Of(Settings settings)
     {

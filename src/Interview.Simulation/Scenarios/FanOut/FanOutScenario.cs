@@ -5,7 +5,7 @@ using Request = Interview.Simulation.Formulas.Tails.FanOut;
 
 namespace Interview.Simulation.Scenarios.FanOut;
 
-/// <summary>How rare slowness of one server becomes common in a request that asks many.</summary>
+/// <summary>A scenario that shows how fanning a request out to many servers amplifies tail latency.</summary>
 public sealed class FanOutScenario : IScenario
 {
     internal const string Slow = "slow";
@@ -28,7 +28,7 @@ public sealed class FanOutScenario : IScenario
 
     private const double SlowAllowed = 0.01;
 
-    /// <summary>So many calls are drawn in a few milliseconds.</summary>
+    /// <summary>The number of calls that can be sampled in a few milliseconds.</summary>
     private const int DrawsOfSample = 200_000;
 
     /// <inheritdoc/>
@@ -107,7 +107,7 @@ public sealed class FanOutScenario : IScenario
         var width = settings.Whole(Width);
         var request = new Request(call.Value, width, Math.Min(settings.Whole(Spare), width - 1));
         var slow = request.SlowRequest;
-        // A share of 1 % in floating point may differ from 1 % in its last bits.
+        // Allow for floating-point error when the share is exactly 1%.
         var holds = slow.Value <= SlowAllowed + 1e-12;
         var random = new Xoshiro256(seed);
         var percentile = new FormulaStep(

@@ -6,7 +6,8 @@ using Request = Interview.Simulation.Formulas.Tails.FanOut;
 namespace Interview.Simulation.Scenarios.FanOut;
 
 /// <summary>
-/// Tells one request: a slow one where too many are slow. A fast call takes 10 ms, a slow one a second.
+/// Builds the trace of one request, which is slow if the invariant is violated. A fast call takes 10 ms, and a slow
+/// call 1 s.
 /// </summary>
 internal sealed class FanOutTrace
 {
@@ -35,7 +36,7 @@ internal sealed class FanOutTrace
 
     public static Trace Of(Request request, bool hedges, bool helps, bool holds, Xoshiro256 random)
     {
-        // Without a violation to show, a slow first copy still shows what a hedge in time is good for.
+        // Even without a violation, a slow first call shows the benefit of a timely hedge.
         var run = new FanOutTrace(request, isSlow: !holds || (hedges && helps && request.Slow > 0), random);
         run.Ask();
         var isRescued = hedges && helps && holds && run._slow > 0;

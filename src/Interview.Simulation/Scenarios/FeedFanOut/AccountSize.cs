@@ -7,6 +7,6 @@ namespace Interview.Simulation.Scenarios.FeedFanOut;
 /// <param name="IsPulled">Whether their posts are looked up; if not, they're copied into the feeds.</param>
 internal sealed record AccountSize(long Accounts, int Followers, decimal Posts, bool IsPulled)
 {
-    /// <summary>How many pairs there are of such an account and a follower.</summary>
+    /// <summary>The total number of follow relationships for accounts of this size.</summary>
     public long Follows => Accounts * Followers;
 }

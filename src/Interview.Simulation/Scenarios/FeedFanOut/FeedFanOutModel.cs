@@ -31,10 +31,10 @@ internal sealed class FeedFanOutModel
         Sizes = [.. SizesWith(settings.Number(FeedFanOutScenario.Growth), pulledFrom)];
     }
 
-    /// <summary>The accounts, the smallest first.</summary>
+    /// <summary>The account tiers, fewest followers first.</summary>
     public ImmutableArray<AccountSize> Sizes { get; }
 
-    /// <summary>What the feed store can do in a second.</summary>
+    /// <summary>The feed store's capacity, in operations per second.</summary>
     public int Capacity { get; }
 
     public decimal Inserts => PerSecond(Sizes.Where(size => !size.IsPulled).Sum(size => WorkPerDay(size)));
@@ -49,7 +49,7 @@ internal sealed class FeedFanOutModel
         $"Together, that's {SpokenFigure.Of(Operations, 1)} operations a second, and the feed store can do "
         + $"{SpokenFigure.Of(Capacity)}.";
 
-    /// <summary>The inserts or lookups in a second that accounts of a size cause.</summary>
+    /// <summary>Returns the inserts or lookups per second caused by accounts of a given size.</summary>
     public decimal OperationsOf(AccountSize size) => PerSecond(WorkPerDay(size));
 
     public void State(RunBuilder run)

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.FeedFanOut;
 
-/// <summary>Whether to copy each post into the feeds of all followers, or to look posts up in each feed.</summary>
+/// <summary>A scenario that compares fan-out on write with fan-out on read for a social feed.</summary>
 public sealed class FeedFanOutScenario : IScenario
 {
     internal const string Delivery = "delivery";

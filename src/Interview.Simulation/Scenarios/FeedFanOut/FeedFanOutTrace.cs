@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.FeedFanOut;
 
-/// <summary>Tells the work that accounts of each size cause, the smallest first, and adds it up.</summary>
+/// <summary>Builds the trace of each account tier's load, smallest first, with a running total.</summary>
 internal static class FeedFanOutTrace
 {
     private const int Feeds = 0;

@@ -3,10 +3,10 @@ using Interview.Simulation.Formulas;
 
 namespace Interview.Simulation.Scenarios.GeoSearch;
 
-/// <summary>States the figures and the verdict of the scenario <c>geo-search</c>.</summary>
+/// <summary>The facts and verdict of the <c>geo-search</c> scenario.</summary>
 internal static class GeoSearchFacts
 {
-    /// <summary>Less than one in a million counts as never, so that 0% is a right prediction.</summary>
+    /// <summary>Probabilities below one in a million count as 0, so that 0% is a correct prediction.</summary>
     private const double LeastShown = 1e-6;
 
     public static void State(RunBuilder run, GeoSearchModel model)

@@ -14,7 +14,7 @@ internal sealed class GeoSearchModel
     private const double MostMissed = 0.01;
     private const double Negligible = 1e-15;
 
-    /// <summary>In the run shown, the rider is so far from the nearest border, in tenths of a cell's width.</summary>
+    /// <summary>The rider's distance to the nearest border in the example run, in tenths of a cell width.</summary>
     private const int BorderTenths = 1;
 
     private readonly double _scale;
@@ -70,20 +70,19 @@ internal sealed class GeoSearchModel
 
     public bool Holds => Missed <= MostMissed;
 
-    /// <summary>Whether the search in the run shown is over after a ring.</summary>
+    /// <summary>Determines whether the example search stops after reading a ring.</summary>
     /// <param name="ring">The ring that was read last.</param>
     /// <param name="found">The nearest driver found, or null.</param>
     public bool IsOverAfter(int ring, FreeDriver? found) =>
         IsExact ? found?.Tenths <= (10 * ring) + BorderTenths : ring == LastRing;
 
-    /// <summary>The chance that the nearest driver is outside the cells read, along one axis.</summary>
+    /// <summary>Returns the probability that the nearest driver is outside the cells read, along one axis.</summary>
     /// <param name="ring">The last ring that is read.</param>
     public double MissedOnAxis(int ring) =>
         (ErrorFunction.ComplementIntegral(_scale * ring) - ErrorFunction.ComplementIntegral(_scale * (ring + 1)))
         / _scale;
 
-    /// <summary>The chance that a search ring by ring goes on after a ring.</summary>
-    /// <param name="ring">The ring.</param>
+    /// <summary>Returns the probability that a ring-by-ring search continues past the given ring.</summary>
     /// <remarks>
     /// The integral of 4 (1 - 2 b) exp(-pi d (ring + b)²) over b from 0 to 1/2, where b is the rider's distance to the
     /// nearest border.
@@ -96,7 +95,7 @@ internal sealed class GeoSearchModel
         return (2 * ((2 * ring) + 1) * Math.Sqrt(Math.PI) / _scale * even) - (4 / (_scale * _scale) * rising);
     }
 
-    /// <summary>The chance for both axes together, exact for small chances, too.</summary>
+    /// <summary>Returns the probability of a miss on either axis, without losing precision near 0.</summary>
     private static double Both(double axis) => axis * (2 - axis);
 
     private double CellsOfRings()

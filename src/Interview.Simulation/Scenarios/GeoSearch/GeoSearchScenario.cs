@@ -2,7 +2,9 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.GeoSearch;
 
-/// <summary>How often a search in a grid misses the nearest driver, and what it costs to find it.</summary>
+/// <summary>
+/// A scenario that shows how often a grid search misses the nearest driver, and what an exact search costs.
+/// </summary>
 public sealed class GeoSearchScenario : IScenario
 {
     internal const string Search = "search";

@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.GeoSearch;
 
-/// <summary>Tells one search, for a rider close to a border with the nearest driver behind it.</summary>
+/// <summary>Builds the trace of a search in which the nearest driver is just across a cell border.</summary>
 internal sealed class GeoSearchTrace
 {
     private const int Rider = 0;

@@ -3,19 +3,19 @@ using Interview.Simulation.Formulas.Detection;
 
 namespace Interview.Simulation.Scenarios.Gossip;
 
-/// <summary>How the rumour of the scenario <c>gossip</c> spreads, as a picture draws it.</summary>
-/// <param name="Expected">The mean number of nodes that know after each round; first, before any round, 1.</param>
-/// <param name="Rounds">For each round of the run who learnt from whom; node 0 knew at first.</param>
+/// <summary>Chart data for the <c>gossip</c> scenario: how a rumor spreads, round by round.</summary>
+/// <param name="Expected">The mean number of informed nodes after each round, starting with 1 at round 0.</param>
+/// <param name="Rounds">Which node informed which in each round. Node 0 starts with the rumor.</param>
 /// <param name="Nodes">How many nodes there are.</param>
 /// <param name="Deadline">The rounds allowed.</param>
 public sealed record GossipCurve(
     ImmutableArray<double> Expected, ImmutableArray<ImmutableArray<Learning>> Rounds, int Nodes, int Deadline)
 {
-    /// <summary>The number of nodes that know in this run after each round; first, before any round, 1.</summary>
+    /// <summary>The number of informed nodes after each round of this run, starting with 1 at round 0.</summary>
     public ImmutableArray<int> Known =>
         [.. Rounds.Aggregate(new List<int> { 1 }, (known, round) => [.. known, known[^1] + round.Length])];
 
-    /// <summary>The round in which each node learns the rumour, 0 for the first node; null where it does not.</summary>
+    /// <summary>The round in which each node learns the rumor: 0 for the source, or null if it never does.</summary>
     public ImmutableArray<int?> LearntIn
     {
         get
@@ -34,9 +34,9 @@ public sealed record GossipCurve(
         }
     }
 
-    /// <summary>Computes the expectation and the run that the scenario tells.</summary>
+    /// <summary>Computes the rumor's expected spread, and the sample run that the scenario shows.</summary>
     /// <param name="settings">Settings of the scenario <c>gossip</c>.</param>
-    /// <param name="seed">Draws the run.</param>
+    /// <param name="seed">The random seed for the sample run.</param>
     public static GossipCurve Of(Settings settings, ulong seed)
     {
         var (rumour, deadline) = (GossipScenario.RumourOf(settings), settings.Whole(GossipScenario.Deadline));

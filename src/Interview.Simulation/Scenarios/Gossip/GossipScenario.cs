@@ -5,7 +5,7 @@ using Rumour = Interview.Simulation.Formulas.Detection.Gossip;
 
 namespace Interview.Simulation.Scenarios.Gossip;
 
-/// <summary>In how many rounds a rumour that nodes pass on at random has reached all of them.</summary>
+/// <summary>A scenario that shows how many rounds random gossip takes to reach every node.</summary>
 public sealed class GossipScenario : IScenario
 {
     internal const string Nodes = "nodes";
@@ -25,7 +25,7 @@ public sealed class GossipScenario : IScenario
     internal const string InTime = "everybody-in-time";
     internal const string LoadConstant = "load-constant";
 
-    /// <summary>The chance at which a rumour counts as having reached everybody.</summary>
+    /// <summary>The probability at which a rumor counts as having reached every node.</summary>
     internal const double Sure = 0.99;
 
     private const int Trials = 1000;
@@ -139,7 +139,7 @@ public sealed class GossipScenario : IScenario
                 sure <= deadline));
     }
 
-    /// <summary>A chance in percent; one that is not certain is never rounded to 100%.</summary>
+    /// <summary>Formats a probability as a percentage, never rounding up to 100%.</summary>
     private static string Spoken(double chance) =>
         chance is > 0.9999 and < 1 ? "over 99.99%" : SpokenFigure.Percent(chance, 2);
 
@@ -151,7 +151,7 @@ public sealed class GossipScenario : IScenario
             settings.Text(Exchange) == PushPull);
     }
 
-    /// <summary>Where the estimate and the run shown draw from.</summary>
+    /// <summary>Creates separate random streams for the estimate and the example run.</summary>
     internal static (Xoshiro256 Estimate, Xoshiro256 Run) Streams(ulong seed)
     {
         var run = new Xoshiro256(seed);
@@ -160,12 +160,12 @@ public sealed class GossipScenario : IScenario
 
     private static Estimate Sample(Rumour rumour, int deadline, Xoshiro256 random)
     {
-        // Larger groups draw more for each trial; so many draws in all take a few milliseconds.
+        // Larger groups need more random draws per trial, so cap the total at a few milliseconds' work.
         var trials = Math.Clamp(150_000 / (rumour.Nodes * rumour.Targets * Math.Min(deadline, 20)), 50, Trials);
         return Draw.Share(trials, () => rumour.SpreadsWithin(deadline, random));
     }
 
-    /// <summary>One run; if the deadline is often missed, one that misses it is looked for.</summary>
+    /// <summary>Samples a run, preferring one that misses the deadline if the invariant is violated.</summary>
     internal static ImmutableArray<ImmutableArray<Formulas.Detection.Learning>> Spread(
         Rumour rumour, int deadline, bool holds, Xoshiro256 random)
     {

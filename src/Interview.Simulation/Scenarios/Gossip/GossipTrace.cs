@@ -6,12 +6,8 @@ using Rumour = Interview.Simulation.Formulas.Detection.Gossip;
 
 namespace Interview.Simulation.Scenarios.Gossip;
 
-/// <summary>
-/// Tells who learns from whom in one spread of a rumour; contacts that bring no news are counted after each round.
-/// </summary>
-/// <remarks>
-/// Of more than 16 nodes it shows 16: the first ones to know, and one that doesn't in the end if there is one.
-/// </remarks>
+/// <summary>Builds the trace of a rumor spreading. Redundant contacts appear only as a count per round.</summary>
+/// <remarks>Shows at most 16 nodes: the first to be informed, and one that's never informed, if any.</remarks>
 internal sealed class GossipTrace
 {
     private const int MostNodes = 16;
@@ -23,7 +19,7 @@ internal sealed class GossipTrace
     /// <summary>The nodes that are shown, in order.</summary>
     private readonly int[] _nodes;
 
-    /// <summary>A node that does not know in the end; null where all do.</summary>
+    /// <summary>A node that never learns the rumor, or null if all do.</summary>
     private readonly int? _missed;
 
     private readonly TraceBuilder _trace;

@@ -2,15 +2,15 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.HealthChecks;
 
-/// <summary>The errors that clients see in the scenario <c>health-checks</c>, as a picture draws them.</summary>
+/// <summary>Chart data for <c>health-checks</c>: client errors until a dead server is removed.</summary>
 /// <param name="DetectionSeconds">When the dead server is removed, in seconds since its crash.</param>
-/// <param name="ErrorShare">The share of requests, from 0 to 1, that fail for the client until then.</param>
-/// <param name="Failed">The requests that have failed for clients by then.</param>
-/// <param name="CheckSeconds">When a check of the dead server fails, up to its removal.</param>
+/// <param name="ErrorShare">The client error rate until the removal, from 0 to 1.</param>
+/// <param name="Failed">The number of errors that clients see before the removal.</param>
+/// <param name="CheckSeconds">The times of the failed health checks, up to the removal.</param>
 public sealed record HealthChecksCurve(
     double DetectionSeconds, double ErrorShare, double Failed, ImmutableArray<int> CheckSeconds)
 {
-    /// <summary>Computes the errors.</summary>
+    /// <summary>Computes the errors that clients see between a server's crash and its removal.</summary>
     /// <param name="settings">Settings of the scenario <c>health-checks</c>.</param>
     public static HealthChecksCurve Of(Settings settings)
     {

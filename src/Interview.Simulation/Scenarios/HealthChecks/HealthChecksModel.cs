@@ -5,13 +5,13 @@ using Checks = Interview.Simulation.Formulas.Detection.HealthChecks;
 
 namespace Interview.Simulation.Scenarios.HealthChecks;
 
-/// <summary>One server of several crashes right after a check; a request to it fails at once.</summary>
+/// <summary>A pool in which one server crashes right after a check. Requests to it fail immediately.</summary>
 internal sealed class HealthChecksModel
 {
     private const int SecondsAnHour = 3600;
     private const int Trials = 20_000;
 
-    /// <summary>A smaller share is not told digit by digit.</summary>
+    /// <summary>Smaller shares are displayed as "less than" this value.</summary>
     private const double Smallest = 0.000_01;
 
     private readonly Fraction _objective;
@@ -37,7 +37,7 @@ internal sealed class HealthChecksModel
         var byChecks = Times(_share.Value, (long)Rate * Checks.LongestSeconds.Value);
         var threshold = Fraction.Of(Checks.Threshold, 1);
 
-        // Passive checks remove it at the failure that is one too many, unless the checks are there before.
+        // Passive checks remove the server when failures reach the threshold, unless active checks do first.
         StopsByRequests = IsPassive && threshold.ToDouble() < byChecks.ToDouble();
         Failed = StopsByRequests ? threshold : byChecks;
         Detection = StopsByRequests
@@ -63,7 +63,7 @@ internal sealed class HealthChecksModel
     /// <summary>Requests sent to the dead server.</summary>
     public Fraction Failed { get; }
 
-    /// <summary>Seconds until it gets no request.</summary>
+    /// <summary>The seconds until the dead server stops receiving requests.</summary>
     public Fraction Detection { get; }
 
     public Fraction Visible => Retries ? Fraction.Of(0, 1) : Failed;
@@ -82,7 +82,7 @@ internal sealed class HealthChecksModel
         ? Percent(ErrorShare)
         : SpokenFigure.RoundedPercent(ErrorShare.ToDouble(), _objective.ToDouble());
 
-    /// <summary>A number with its noun, such as <c>6,000 requests</c>.</summary>
+    /// <summary>Formats a count with its noun, such as <c>6,000 requests</c>.</summary>
     public static string Counted(Fraction number, string noun) =>
         number.ToDouble() is > 0 and < 1
             ? $"less than one {noun}"

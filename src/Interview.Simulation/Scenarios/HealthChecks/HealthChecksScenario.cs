@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.HealthChecks;
 
-/// <summary>How many requests fail before a load balancer notices that a server is dead.</summary>
+/// <summary>A scenario that shows how many requests fail before a load balancer detects a dead server.</summary>
 public sealed class HealthChecksScenario : IScenario
 {
     internal const string Servers = "servers";

@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.HealthChecks;
 
-/// <summary>Tells the crash, the checks and some of the requests until the server is removed.</summary>
+/// <summary>Builds the trace of the crash, the checks, and sample requests until the server is removed.</summary>
 internal sealed class HealthChecksTrace
 {
     private const int Clients = 0;

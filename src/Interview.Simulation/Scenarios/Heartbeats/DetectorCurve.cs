@@ -3,27 +3,29 @@ using Interview.Simulation.Formulas.Detection;
 
 namespace Interview.Simulation.Scenarios.Heartbeats;
 
-/// <summary>The two detectors of the scenario <c>heartbeats</c>, as a picture draws them.</summary>
+/// <summary>Chart data for <c>heartbeats</c>: a missed-heartbeat detector and a phi accrual detector.</summary>
 /// <param name="IntervalSeconds">The time between heartbeats, which is also the mean that phi assumes.</param>
-/// <param name="Missed">The heartbeats in a row whose absence makes a counting detector suspect.</param>
-/// <param name="Threshold">Phi at which an accrual detector suspects.</param>
+/// <param name="Missed">
+/// The number of consecutive missed heartbeats at which the counting detector suspects a node.
+/// </param>
+/// <param name="Threshold">The phi value at which the accrual detector suspects a node.</param>
 /// <param name="PauseSeconds">How long a live node stops.</param>
 /// <param name="Loss">The chance that a heartbeat is lost, from 0 to 0.2.</param>
 public sealed record DetectorCurve(
     double IntervalSeconds, int Missed, int Threshold, double PauseSeconds, Fraction Loss)
 {
-    /// <summary>The most heartbeats that <see cref="BetweenAlarms"/> counts to.</summary>
+    /// <summary>The largest missed-heartbeat threshold that <see cref="BetweenAlarms"/> covers.</summary>
     public const int MostMissed = 10;
 
-    /// <summary>The silence after which the counting detector suspects, in seconds.</summary>
+    /// <summary>The seconds without a heartbeat after which the counting detector suspects a node.</summary>
     public double CountSeconds => IntervalSeconds * Missed;
 
     /// <summary>The silence after which phi reaches its threshold, in seconds.</summary>
     public double PhiSeconds => PhiAccrual.SilenceUntil(Threshold, IntervalSeconds).Value;
 
     /// <summary>
-    /// The mean number of heartbeats between false alarms of a counting detector, if 1, 2, ... 10 in a row raise one;
-    /// empty where none is lost.
+    /// The counting detector's mean number of heartbeats between false alarms, for thresholds of 1 to 10 consecutive
+    /// misses. Empty if no heartbeats are lost.
     /// </summary>
     public ImmutableArray<double> BetweenAlarms => Loss.Numerator.IsZero
         ? []
@@ -33,7 +35,7 @@ public sealed record DetectorCurve(
                 .Select(missed => FalseAlarms.MeanHeartbeats(Loss, missed).Value.ToDouble()),
         ];
 
-    /// <summary>Reads the detectors.</summary>
+    /// <summary>Creates the chart data for both failure detectors from the settings.</summary>
     /// <param name="settings">Settings of the scenario <c>heartbeats</c>.</param>
     public static DetectorCurve Of(Settings settings) => new(
         (double)settings.Number(HeartbeatsScenario.Interval),
@@ -42,7 +44,7 @@ public sealed record DetectorCurve(
         (double)settings.Number(HeartbeatsScenario.Pause),
         Number.Share(settings.Number(HeartbeatsScenario.Loss)));
 
-    /// <summary>Phi after a silence.</summary>
-    /// <param name="seconds">The time since the last heartbeat; from 0.</param>
+    /// <summary>Returns the suspicion level, phi, after the given time without a heartbeat.</summary>
+    /// <param name="seconds">The non-negative time since the last heartbeat.</param>
     public double PhiAt(double seconds) => PhiAccrual.Exponential(seconds, IntervalSeconds).Value;
 }

@@ -6,8 +6,8 @@ namespace Interview.Simulation.Scenarios.Heartbeats;
 
 /// <summary>A detector that watches a live, a paused and a dead node.</summary>
 /// <remarks>
-/// Phi takes the intervals as exponential with the interval as mean. The silence that it needs covers a whole number of
-/// heartbeats, all of which must be lost for a false alarm, so it compares with a count of that many.
+/// Phi assumes exponential gaps whose mean is the heartbeat interval. A false alarm requires losing every heartbeat
+/// within its timeout, so it behaves like a counting detector with that threshold.
 /// </remarks>
 internal sealed class HeartbeatsModel
 {
@@ -28,7 +28,7 @@ internal sealed class HeartbeatsModel
         Missed = settings.Whole(HeartbeatsScenario.Missed);
         PhiSilence = PhiAccrual.SilenceUntil(settings.Whole(HeartbeatsScenario.Threshold), Interval);
 
-        // In units of the interval, which is a decimal number: a product with it would not be exact.
+        // Count in intervals: the interval is a decimal, so multiplying by it as a double is inexact.
         LostForAlarm = IsPhi ? (int)Math.Floor(PhiSilence.Value / Interval) : Missed;
         Detection = IsPhi ? PhiSilence.Value : (double)(settings.Number(HeartbeatsScenario.Interval) * Missed);
         Between = _loss == 0 ? null : FalseAlarms.MeanHeartbeats(Number.Share(_loss), LostForAlarm);
@@ -49,16 +49,16 @@ internal sealed class HeartbeatsModel
 
     public Explained<double> PhiSilence { get; }
 
-    /// <summary>The heartbeats in a row whose loss makes the detector suspect a live node.</summary>
+    /// <summary>The number of consecutive lost heartbeats that causes a false alarm.</summary>
     public int LostForAlarm { get; }
 
-    /// <summary>The silence, in seconds, after which the detector suspects.</summary>
+    /// <summary>The seconds without a heartbeat after which the detector suspects a node.</summary>
     public double Detection { get; }
 
     /// <summary>The mean number of heartbeats between false alarms; null if none is lost.</summary>
     public Explained<Fraction>? Between { get; }
 
-    /// <summary>That silence as a sentence says it beside the time allowed and the pause.</summary>
+    /// <summary>The detection time, formatted for comparison with the time allowed and the pause.</summary>
     public string Waited => SpokenFigure.Rounded(Detection, Target, Pause);
 
     public bool SuspectsPause => Pause >= Detection;

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.Heartbeats;
 
-/// <summary>How soon a silent node is suspected, and how often one that lives.</summary>
+/// <summary>A scenario that shows a failure detector's trade-off between detection time and false alarms.</summary>
 public sealed class HeartbeatsScenario : IScenario
 {
     internal const string Interval = "interval";

@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Scenarios.Heartbeats;
 
 /// <summary>
-/// Tells how a watcher hears a live node, loses some of its heartbeats, and waits for a paused and a dead one.
+/// Builds the trace of a detector watching a live node on a lossy link, a paused node, and a dead node.
 /// </summary>
 internal sealed class HeartbeatsTrace
 {
@@ -41,7 +41,7 @@ internal sealed class HeartbeatsTrace
         run.PlanLosses();
         run.Plan(model.Detection, run.FindDead);
 
-        // OrderBy is stable: what was planned first at a time happens first.
+        // OrderBy is stable, so simultaneous events keep the order in which they were scheduled.
         foreach (var (seconds, tell) in run._later.OrderBy(one => one.Seconds))
         {
             run._trace.AtMicroseconds = (long)Math.Round(seconds * 1_000_000);
@@ -73,9 +73,7 @@ internal sealed class HeartbeatsTrace
         });
     }
 
-    /// <summary>
-    /// The losses that make a false alarm, if there are too many such alarms; else a single loss or none.
-    /// </summary>
+    /// <summary>Schedules enough losses for a false alarm if alarms are too frequent, or else at most one.</summary>
     private void PlanLosses()
     {
         var lost = _model.AlarmsTooOften ? _model.LostForAlarm : _model.Between is null ? 0 : 1;

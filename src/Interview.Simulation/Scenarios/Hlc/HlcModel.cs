@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.Hlc;
 
-/// <summary>The physical and the hybrid stamps of a script, held against its causes and effects.</summary>
+/// <summary>Checks a script's physical and hybrid timestamps against its causal order.</summary>
 internal sealed class HlcModel
 {
     private readonly EventScript _script;
@@ -36,10 +36,10 @@ internal sealed class HlcModel
 
     public ImmutableArray<(int Cause, int Effect)> Causes { get; }
 
-    /// <summary>The pairs that physical readings do not put in order.</summary>
+    /// <summary>The cause-effect pairs that physical timestamps fail to order.</summary>
     public ImmutableArray<(int Cause, int Effect)> Misplaced { get; }
 
-    /// <summary>The pairs that the chosen stamps do not put in order.</summary>
+    /// <summary>The cause-effect pairs that the selected timestamps fail to order.</summary>
     public ImmutableArray<(int Cause, int Effect)> Wrong { get; }
 
     public int FirstReceipt => _script.Execution.First(index => _script.Events[index].Receives is not null);
@@ -70,7 +70,7 @@ internal sealed class HlcModel
         $"{Name(Wrong[0].Effect)} is an effect of {Name(Wrong[0].Cause)}, and is stamped {Reading(Wrong[0].Effect)}, "
         + $"not later than {Reading(Wrong[0].Cause)}.";
 
-    /// <summary>How the hybrid stamp of an event comes about.</summary>
+    /// <summary>Returns the derivation of an event's hybrid timestamp.</summary>
     public FormulaStep Step(int index)
     {
         var happened = _script.Events[index];
@@ -88,7 +88,7 @@ internal sealed class HlcModel
                 $"l = max({before.Wall}, {reading}) = {result.Wall}, c = {result.Logical}");
     }
 
-    /// <summary>The run of the script; where the chosen stamps mislead it ends with one mistake.</summary>
+    /// <summary>Builds the script's trace, ending with a violation if the timestamps contradict causality.</summary>
     public Trace Trace()
     {
         var trace = EventScriptTrace.Begin(
@@ -102,7 +102,9 @@ internal sealed class HlcModel
         return trace.Build();
     }
 
-    /// <summary>The largest clock reading that an event can know of, its own and those from outside included.</summary>
+    /// <summary>
+    /// Returns the largest clock reading in an event's causal past, including its own and external ones.
+    /// </summary>
     private long LargestKnown(int index) => Indexes
         .Where(other => other == index || _order.Precedes(other, index))
         .Max(other => Math.Max(
