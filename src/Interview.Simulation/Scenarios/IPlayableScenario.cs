@@ -2,10 +2,10 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios;
 
-/// <summary>A scenario whose runs are choices: one can steer a run and search all of them.</summary>
+/// <summary>A scenario with a model that can be stepped through manually or searched exhaustively.</summary>
 public interface IPlayableScenario : IScenario
 {
-    /// <summary>The system to play under some settings.</summary>
-    /// <param name="settings">Values of this scenario's parameters, as <see cref="Settings"/> read them.</param>
+    /// <summary>Creates the scenario's step-by-step model for the given settings.</summary>
+    /// <param name="settings">The values of this scenario's parameters.</param>
     IModel Model(Settings settings);
 }

@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios;
 
 /// <summary>
-/// A model that one can set, foretell, run and break. This one declaration serves the scenario page, generated
-/// questions and the <c>check:</c> lines of the bank.
+/// A configurable simulation with computed results and invariants. One declaration drives the scenario page, generated
+/// questions, and the question bank's <c>check:</c> lines.
 /// </summary>
 /// <remarks>
 /// A scenario is a folder below <c>Scenarios</c> with a public parameterless implementation of this interface;
@@ -12,32 +12,34 @@ namespace Interview.Simulation.Scenarios;
 /// </remarks>
 public interface IScenario
 {
-    /// <summary>The slug in addresses and in the bank, such as <c>quorum</c>; never changes.</summary>
+    /// <summary>The stable slug used in URLs and question files, such as <c>quorum</c>.</summary>
     string Id { get; }
 
-    /// <summary>The version of the rules; raised when equal settings and seed give another result.</summary>
+    /// <summary>
+    /// The version of the rules, incremented when the same settings and seed give a different result.
+    /// </summary>
     int Version { get; }
 
     /// <summary>The name that a learner sees.</summary>
     string Title { get; }
 
-    /// <summary>What can be set, in the order in which to show it.</summary>
+    /// <summary>The configurable parameters, in display order.</summary>
     ImmutableArray<Parameter> Parameters { get; }
 
-    /// <summary>What should hold in every run.</summary>
+    /// <summary>The properties that should hold in every run.</summary>
     ImmutableArray<Invariant> Invariants { get; }
 
-    /// <summary>What can be changed so that the invariants hold, and why that works.</summary>
+    /// <summary>The changes that make the invariants hold, each with an explanation.</summary>
     ImmutableArray<Fix> Fixes { get; }
 
-    /// <summary>The named results that <see cref="Run"/> computes, in the order in which to show them.</summary>
+    /// <summary>The named results that <see cref="Run"/> computes, in display order.</summary>
     ImmutableArray<FactDefinition> Facts { get; }
 
-    /// <summary>The questions to ask before a run; the answer of each is one of the <see cref="Facts"/>.</summary>
+    /// <summary>The questions to ask before a run. Each is answered by one of the <see cref="Facts"/>.</summary>
     ImmutableArray<Prediction> Predictions { get; }
 
-    /// <summary>Computes every fact, judges every invariant and gives one run, a wrong one if one exists.</summary>
-    /// <param name="settings">Values of this scenario's parameters, as <see cref="Settings"/> read them.</param>
-    /// <param name="seed">Seed of everything that is drawn.</param>
+    /// <summary>Computes all facts, checks all invariants, and traces one run: a failing run, if any exists.</summary>
+    /// <param name="settings">The values of this scenario's parameters.</param>
+    /// <param name="seed">The seed for all random choices.</param>
     ScenarioRun Run(Settings settings, ulong seed);
 }

@@ -3,20 +3,19 @@ using System.Globalization;
 
 namespace Interview.Simulation.Scenarios;
 
-/// <summary>Another value that a parameter can have.</summary>
-/// <param name="Text">The value as it stands in an address.</param>
-/// <param name="Distance">How far it is from the present value, in parts of the range; 1 for another word.</param>
+/// <summary>An alternative value for a parameter, and its distance from the current value.</summary>
+/// <param name="Text">The value in query string form.</param>
+/// <param name="Distance">The distance as a fraction of the parameter's range, or 1 for a non-numeric value.</param>
 internal sealed record NearValue(string Text, decimal Distance)
 {
-    /// <summary>A range of at most so many steps is tried whole.</summary>
+    /// <summary>The maximum number of steps in a range. Larger ranges are sampled.</summary>
     private const int MostSteps = 60;
 
-    /// <summary>So many values on either side of the present one are always tried.</summary>
+    /// <summary>The number of values on each side of the current value that are always tried.</summary>
     private const int CloseBy = 5;
 
-    /// <summary>Values to try, the nearest first; of two equally near numbers the smaller one.</summary>
-    /// <param name="parameter">The parameter.</param>
-    /// <param name="present">Its value as it stands in an address.</param>
+    /// <summary>Returns the values to try, nearest first. Ties go to the smaller number.</summary>
+    /// <param name="present">The current value, in query string form.</param>
     public static ImmutableArray<NearValue> Of(Parameter parameter, string present) => parameter switch
     {
         WholeNumber whole => Numbers(whole.Min, whole.Max, present, isWhole: true),
@@ -50,7 +49,10 @@ internal sealed record NearValue(string Text, decimal Distance)
         ];
     }
 
-    /// <summary>The smallest of 1, 2 and 5 times a power of ten that goes into a range at most so many times.</summary>
+    /// <summary>
+    /// Returns the smallest step (1, 2, or 5 times a power of ten) that covers a range in at most
+    /// <see cref="MostSteps"/> steps.
+    /// </summary>
     private static decimal RoundStep(decimal range)
     {
         var step = 0.000_001m;

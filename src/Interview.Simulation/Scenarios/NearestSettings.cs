@@ -2,31 +2,33 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios;
 
-/// <summary>The settings nearest to others under which a fact is what somebody said.</summary>
-/// <param name="Settings">The settings, or null where none were found among those tried.</param>
-/// <param name="Changes">Which parameters they change, in the order of declaration; one or two, or none.</param>
+/// <summary>The result of searching for the closest settings that would make a learner's answer correct.</summary>
+/// <param name="Settings">The settings, or null if none were found.</param>
+/// <param name="Changes">The changed parameters (at most two), in declaration order.</param>
 /// <param name="Tried">How many settings were tried.</param>
 public sealed record NearestSettings(Settings? Settings, ImmutableArray<SettingChange> Changes, int Tried)
 {
-    /// <summary>The usual budget of runs.</summary>
+    /// <summary>The default maximum number of scenario runs in a search.</summary>
     public const int UsualBudget = 400;
 
     /// <summary>Any seed will do: no fact depends on it.</summary>
     private const ulong Seed = 1;
 
-    /// <summary>Tries settings, those that change one parameter first, then two; the smallest change first.</summary>
-    /// <param name="scenario">The scenario.</param>
-    /// <param name="settings">Where to start; itself not tried.</param>
-    /// <param name="fact">The name of one of its facts.</param>
-    /// <param name="said">What the fact is to be, as <see cref="FactValue.IsSaidBy"/> reads it.</param>
-    /// <param name="cancel">Ends the trying; what was found by then is none.</param>
-    /// <param name="mostRuns">The budget, at least 0 runs.</param>
-    /// <returns>The nearest settings found; the same for equal arguments.</returns>
+    /// <summary>
+    /// Finds the closest settings under which a fact has a given value. Tries changing one parameter, then two,
+    /// smallest changes first.
+    /// </summary>
+    /// <param name="settings">The starting settings, which aren't tried themselves.</param>
+    /// <param name="fact">The name of one of the scenario's facts.</param>
+    /// <param name="said">The target value, in a form that <see cref="FactValue.IsSaidBy"/> accepts.</param>
+    /// <param name="cancel">Stops the search, which then reports no match.</param>
+    /// <param name="mostRuns">The maximum number of runs, at least 0.</param>
+    /// <returns>The nearest settings found. The result is deterministic.</returns>
     /// <exception cref="ArgumentException">There is no such fact, or the budget is out of range.</exception>
     /// <remarks>
-    /// The size of a change is its part of the parameter's range; another word or the other position of a switch is a
-    /// whole range. Of a long range the values close by and round ones are tried. Settings under which there is only a
-    /// reason why the fact has no number are passed over: there the question does not arise.
+    /// A change is measured as a fraction of the parameter's range. Changing an option or a switch counts as the whole
+    /// range. For large ranges, only nearby and round values are tried. Settings are skipped if the fact's value only
+    /// explains why there is no number, because the question doesn't apply.
     /// </remarks>
     public static NearestSettings Find(
         IScenario scenario,
@@ -62,7 +64,7 @@ public sealed record NearestSettings(Settings? Settings, ImmutableArray<SettingC
         return new(Settings: null, [], tried);
     }
 
-    /// <summary>The words that answer a question; any other word is a reason why there is no number.</summary>
+    /// <summary>Returns a fact's valid textual answers. Any other text explains why there is no number.</summary>
     private static HashSet<string> WordsOf(IScenario scenario, string fact) =>
         scenario.Predictions
             .Where(prediction => string.Equals(prediction.Fact, fact, StringComparison.Ordinal))
@@ -70,8 +72,7 @@ public sealed record NearestSettings(Settings? Settings, ImmutableArray<SettingC
             .ToHashSet(StringComparer.Ordinal);
 }
 
-/// <summary>Another value for a parameter.</summary>
-/// <param name="Parameter">The parameter.</param>
-/// <param name="From">Its value before, as it stands in an address.</param>
-/// <param name="To">Its value after.</param>
+/// <summary>A change to one parameter's value.</summary>
+/// <param name="From">The old value, in query string form.</param>
+/// <param name="To">The new value.</param>
 public sealed record SettingChange(Parameter Parameter, string From, string To);

@@ -2,10 +2,10 @@ using System.Numerics;
 
 namespace Interview.Simulation.Scenarios;
 
-/// <summary>Numbers on their way from settings to facts.</summary>
+/// <summary>Numeric conversions between settings, fractions, and fact values.</summary>
 internal static class Number
 {
-    /// <summary>A setting with decimals, exactly.</summary>
+    /// <summary>Converts a decimal to an exact fraction.</summary>
     public static Fraction Exactly(decimal number)
     {
         Span<int> parts = stackalloc int[4];
@@ -14,22 +14,20 @@ internal static class Number
         return Fraction.Of(parts[3] < 0 ? -digits : digits, BigInteger.Pow(10, (parts[3] >> 16) & 0x7F));
     }
 
-    /// <summary>A setting in percent as a share.</summary>
+    /// <summary>Converts a percentage to an exact fraction of 1.</summary>
     public static Fraction Share(decimal percent) => Exactly(percent / 100);
 
-    /// <summary>An exact number as a learner reads it: whole where it is whole, else with some decimals.</summary>
-    /// <param name="number">The number.</param>
-    /// <param name="digits">How many decimals to show where it is not whole.</param>
+    /// <summary>Converts a fraction to a fact value: an integer if possible, otherwise a decimal.</summary>
+    /// <param name="digits">The number of decimals to show for a non-integer.</param>
     public static FactValue Shown(Fraction number, int digits) =>
         !number.IsWhole ? new DecimalValue(number.ToDouble(), digits)
         : BigInteger.Abs(number.Numerator) <= int.MaxValue ? new WholeValue((int)number.Numerator)
         : new FractionValue(number);
 
-    /// <summary>A computed number as a learner reads it, without the last bits of the machine.</summary>
-    /// <param name="number">The number.</param>
-    /// <param name="digits">How many decimals to show where it is not whole.</param>
+    /// <summary>Converts a double to a fact value, rounding away floating-point error.</summary>
+    /// <param name="digits">The number of decimals to show for a non-integer.</param>
     public static FactValue Shown(double number, int digits) => Shown(Fraction.Near(number, 12), digits);
 
-    /// <summary>A count as a learner reads it.</summary>
+    /// <summary>Converts a count to a fact value.</summary>
     public static FactValue Shown(long number) => Shown(Fraction.Of(number, 1), 0);
 }

@@ -5,14 +5,13 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios;
 
-/// <summary>Turns what a scenario shows into runs that one can walk through or steer.</summary>
+/// <summary>Extension methods that create step-by-step playbacks of scenarios.</summary>
 public static class Playing
 {
-    /// <summary>The run that a scenario shows by itself, at its end; each event is a step.</summary>
-    /// <param name="run">The run.</param>
+    /// <summary>Creates a playback of a completed run, with one step per event, positioned at the end.</summary>
     /// <returns>
-    /// A run in which nothing can be chosen. Its properties are the invariants; a broken one is broken from the first
-    /// violation on, or from the end where the run shows none.
+    /// A playback that offers no choices. Its properties are the invariants. A failed invariant is marked as broken
+    /// from the first violation on, or at the end if the trace shows none.
     /// </returns>
     public static IPlayback Recorded(this ScenarioRun run)
     {
@@ -30,12 +29,10 @@ public static class Playing
         return playback;
     }
 
-    /// <summary>A run of a scenario's model, steered by choices; at its end.</summary>
-    /// <param name="scenario">The scenario.</param>
-    /// <param name="settings">Its settings.</param>
-    /// <param name="choices">The index chosen at each step; empty for a run in which nothing has happened.</param>
+    /// <summary>Replays choices on a scenario's model and returns the playback, positioned at the end.</summary>
+    /// <param name="choices">The index of the action chosen at each step, or empty for the initial state.</param>
     /// <exception cref="ArgumentOutOfRangeException">
-    /// A choice is not possible; the message says at which step, counted from 1, and what is.
+    /// A choice is invalid. The message gives the 1-based step and the valid choices.
     /// </exception>
     public static IPlayback Steered(
         this IPlayableScenario scenario, Settings settings, ImmutableArray<ushort> choices) =>

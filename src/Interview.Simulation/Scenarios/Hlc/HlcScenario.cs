@@ -2,7 +2,9 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.Hlc;
 
-/// <summary>What stamps of physical clocks get wrong about cause and effect, and how hybrid clocks repair it.</summary>
+/// <summary>
+/// A scenario that shows how physical timestamps violate causality, and how hybrid logical clocks fix that.
+/// </summary>
 public sealed class HlcScenario : IScenario
 {
     internal const string Script = "script";

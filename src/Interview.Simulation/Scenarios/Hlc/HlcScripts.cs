@@ -6,21 +6,21 @@ namespace Interview.Simulation.Scenarios.Hlc;
 /// <summary>The event scripts of the scenario <c>hlc</c>, with the readings of the physical clocks.</summary>
 public static class HlcScripts
 {
-    /// <summary>The names that can be set, the default first.</summary>
+    /// <summary>The names of the built-in scripts, with the default first.</summary>
     public static ImmutableArray<string> Names { get; } = ["fast-sender", "even-clocks", "three-processes"];
 
-    /// <summary>A script by its name.</summary>
+    /// <summary>Parses the named built-in script, with the given clock offsets applied.</summary>
     /// <param name="name">One of <see cref="Names"/>; any other gives the default script.</param>
-    /// <param name="a">By how much the clock of A is moved forward.</param>
-    /// <param name="b">The same for B.</param>
-    /// <param name="c">The same for C, where there is one.</param>
+    /// <param name="a">The offset added to A's clock.</param>
+    /// <param name="b">The offset added to B's clock.</param>
+    /// <param name="c">The offset added to C's clock, if the script includes C.</param>
     public static EventScript Read(string name, int a, int b, int c) => EventScript.Parse(Text(name, a, b, c));
 
-    /// <summary>A script as it is written; each event has what the clock of its process shows.</summary>
+    /// <summary>Returns the text of the named script, with each event's physical clock reading.</summary>
     /// <param name="name">One of <see cref="Names"/>; any other gives the default script.</param>
-    /// <param name="a">By how much the clock of A is moved forward.</param>
-    /// <param name="b">The same for B.</param>
-    /// <param name="c">The same for C, where there is one.</param>
+    /// <param name="a">The offset added to A's clock.</param>
+    /// <param name="b">The offset added to B's clock.</param>
+    /// <param name="c">The offset added to C's clock, if the script includes C.</param>
     public static string Text(string name, int a, int b, int c) => name switch
     {
         "even-clocks" =>

@@ -4,16 +4,16 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Scenarios.HotKey;
 
 /// <summary>The load of shards under the settings of the scenario <c>hot-key</c>.</summary>
-/// <param name="Law">How popular the keys are.</param>
-/// <param name="Remedy">What is done about the most popular one.</param>
-/// <param name="Shards">The shards that there are with the remedy.</param>
-/// <param name="Parts">The sub-keys of the most popular key; 1 where it is not split.</param>
+/// <param name="Law">The distribution of key popularity.</param>
+/// <param name="Remedy">The mitigation for the hot key.</param>
+/// <param name="Shards">The number of shards after the mitigation.</param>
+/// <param name="Parts">The number of sub-keys for the hot key, or 1 if it isn't split.</param>
 /// <param name="Absorbed">The share of its requests that reach no shard; from 0 to 1.</param>
 /// <param name="Capacity">The share of all requests that a shard can serve.</param>
 internal sealed record HotKeyModel(
     ZipfLaw Law, string Remedy, int Shards, int Parts, double Absorbed, double Capacity)
 {
-    /// <summary>How many shards there are for each one before, where more shards are the remedy.</summary>
+    /// <summary>The factor by which the <c>more-shards</c> mitigation multiplies the shard count.</summary>
     public const int MoreShards = 10;
 
     public const int Trials = 20_000;
@@ -33,7 +33,7 @@ internal sealed record HotKeyModel(
             (double)settings.Number(HotKeyScenario.Headroom) / shards);
     }
 
-    /// <summary>What each shard gets.</summary>
+    /// <summary>The load on each shard.</summary>
     public ShardLoads Loads { get; } = new(Law, Shards, Parts, Absorbed);
 
     /// <summary>Whether no shard gets more than it can serve.</summary>

@@ -3,7 +3,7 @@ using Interview.Simulation.Formulas;
 
 namespace Interview.Simulation.Scenarios.HotKey;
 
-/// <summary>What one popular key does to the shard that has it, and what helps.</summary>
+/// <summary>A scenario that shows how one popular key overloads its shard, and which mitigations help.</summary>
 public sealed class HotKeyScenario : IScenario
 {
     internal const string Keys = "keys";

@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.HotKey;
 
-/// <summary>Tells where some requests go that the seed draws.</summary>
+/// <summary>Builds the trace of a few random requests being routed to shards.</summary>
 internal static class HotKeyTrace
 {
     private const int Requests = 14;

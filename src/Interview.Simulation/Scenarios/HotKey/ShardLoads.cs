@@ -4,21 +4,20 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Scenarios.HotKey;
 
-/// <summary>What each shard gets when every key has its own share of the requests and its own shard.</summary>
+/// <summary>The load on each shard, given each key's share of requests and its placement.</summary>
 /// <remarks>
-/// The key of rank i lies on shard mix(i) modulo S, where mix is <see cref="SplitMix64.Mix"/>: on the same one in every
-/// run. Shards are counted from the one that has the most popular key. If that key is split, its sub-keys lie on the
-/// shards that the other keys load least.
+/// The key of rank i is on shard mix(i) modulo S in every run, where mix is <see cref="SplitMix64.Mix"/>. Shards are
+/// numbered starting from the hot key's shard. If the hot key is split, its sub-keys go to the least loaded shards.
 /// </remarks>
 internal sealed class ShardLoads
 {
     private readonly ZipfLaw _law;
     private readonly double _absorbed;
 
-    /// <summary>What each shard gets of all keys but the most popular one.</summary>
+    /// <summary>Each shard's share of requests, excluding the hot key.</summary>
     private readonly double[] _others;
 
-    /// <summary>The shard of each sub-key; of the most popular key itself where it is not split.</summary>
+    /// <summary>The shard of each sub-key, or of the hot key itself if it isn't split.</summary>
     private readonly int[] _subKeys;
 
     public ShardLoads(ZipfLaw law, int shards, int parts, double absorbed)
@@ -34,7 +33,7 @@ internal sealed class ShardLoads
         Hottest = Enumerable.Range(0, shards).MaxBy(shard => _others[shard] + OfHotKey(shard));
     }
 
-    /// <summary>The shard that gets most, from 0.</summary>
+    /// <summary>The zero-based index of the busiest shard.</summary>
     public int Hottest { get; }
 
     /// <summary>The share of all requests, from 0 to 1, that the hottest shard gets.</summary>
@@ -57,7 +56,7 @@ internal sealed class ShardLoads
         }
     }
 
-    /// <summary>The shard of a key, from 0.</summary>
+    /// <summary>Returns the zero-based shard of a key.</summary>
     /// <param name="rank">The key's rank, from 1.</param>
     public int ShardOf(int rank)
     {
@@ -65,11 +64,11 @@ internal sealed class ShardLoads
         return (int)(((SplitMix64.Mix((ulong)rank) % shards) + shards - (SplitMix64.Mix(1) % shards)) % shards);
     }
 
-    /// <summary>The shard of a sub-key of the most popular key, from 0.</summary>
+    /// <summary>Returns the zero-based shard of one of the hot key's sub-keys.</summary>
     /// <param name="part">Which sub-key, from 0.</param>
     public int ShardOfPart(int part) => _subKeys[part];
 
-    /// <summary>The share of the hottest shard, found by drawing requests.</summary>
+    /// <summary>Estimates the hottest shard's share by sampling requests.</summary>
     public Estimate Sample(int trials, Xoshiro256 random) => Draw.Share(trials, () =>
     {
         var rank = _law.Draw(random);
@@ -78,10 +77,10 @@ internal sealed class ShardLoads
             : !random.Happens(_absorbed) && ShardOfPart(random.Below(_subKeys.Length)) == Hottest;
     });
 
-    /// <summary>What a shard gets of all other keys.</summary>
+    /// <summary>Returns the share of all requests that a shard receives for keys other than the hot key.</summary>
     public double OfOthers(int shard) => _others[shard];
 
-    /// <summary>What a shard gets of the most popular key.</summary>
+    /// <summary>Returns the share of all requests that a shard receives for the hot key.</summary>
     public double OfHotKey(int shard) =>
         _law.ShareOf(1) * (1 - _absorbed) * _subKeys.Count(one => one == shard) / _subKeys.Length;
 }

@@ -1,15 +1,15 @@
 namespace Interview.Simulation.Scenarios.KvCache;
 
-/// <summary>Requests that all wait from the start, and grow by one token in each step while they run.</summary>
+/// <summary>Simulates LLM requests that are all queued at the start, and grow one token per running step.</summary>
 /// <remarks>
-/// When the next step doesn't fit, the request that started last is preempted, as in vLLM: its tokens are dropped, and
-/// it's first in line again. Whenever a request is done, those in line start if they fit.
+/// When the next step doesn't fit, the most recently started request is preempted, as in vLLM: its tokens are dropped,
+/// and it returns to the front of the queue. Whenever a request finishes, queued requests start if they fit.
 /// </remarks>
 internal sealed class KvCacheModel
 {
     public const double SecondsPerStep = 0.02;
 
-    /// <summary>The most tokens that a request may have, which is what a reservation takes.</summary>
+    /// <summary>The maximum number of tokens in a request, and so the size of a reservation.</summary>
     public const int Longest = 8000;
 
     private readonly List<Request> _running = [];
@@ -38,7 +38,7 @@ internal sealed class KvCacheModel
 
     public int Memory { get; }
 
-    /// <summary>The cache before and after each change; between two of them, it grows evenly.</summary>
+    /// <summary>The cache before and after each change. It grows linearly between changes.</summary>
     public List<CacheState> States { get; } = [];
 
     public int Steps { get; private set; }
@@ -49,12 +49,12 @@ internal sealed class KvCacheModel
     /// <summary>The tokens that are dropped, and have to be computed again.</summary>
     public long Recomputed { get; private set; }
 
-    /// <summary>The most steps for which an answer stands still.</summary>
+    /// <summary>The longest stall of any response, in steps.</summary>
     public int LongestPause { get; private set; }
 
     private int Held => _running.Sum(request => request.Tokens);
 
-    /// <summary>Runs until a request is done or the next step doesn't fit, and deals with that.</summary>
+    /// <summary>Runs until a request finishes or the cache fills, then admits or preempts requests.</summary>
     private void Advance()
     {
         var steps = Math.Min(_running.Min(request => _whole - request.Tokens), (Memory - Held) / _running.Count);
@@ -100,7 +100,7 @@ internal sealed class KvCacheModel
     {
         public int Tokens { get; set; } = tokens;
 
-        /// <summary>The step in which it was last preempted.</summary>
+        /// <summary>The step in which the request was last preempted, or null if it never was.</summary>
         public int? PausedAt { get; set; }
     }
 }

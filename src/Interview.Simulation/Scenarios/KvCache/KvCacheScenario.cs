@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.KvCache;
 
-/// <summary>How a language model's server runs out of memory while its answers grow.</summary>
+/// <summary>A scenario in which an LLM server runs out of KV cache memory as responses grow.</summary>
 internal sealed class KvCacheScenario : IScenario
 {
     internal const string Admission = "admission";

@@ -28,10 +28,10 @@ internal static class LastItemProgram
 
     public static long Sold(ProgramState state) => state.Values[1];
 
-    /// <summary>How often the one order of buyer A was served.</summary>
+    /// <summary>Returns how many times buyer A's single order was fulfilled.</summary>
     public static long First(ProgramState state) => state.Values[2];
 
-    /// <summary>Whether buyer A has an item and is told by its second attempt that there is none.</summary>
+    /// <summary>Determines whether buyer A got an item, but its retry was told that the item is sold out.</summary>
     public static bool IsToldWrong(ProgramState state) =>
         First(state) == 1 && state.Threads[0].End == ThreadEnd.NoRow && state.Values[3] == 0;
 

@@ -7,7 +7,7 @@ using Interview.Simulation.Programs;
 
 namespace Interview.Simulation.Scenarios.LastItem;
 
-/// <summary>Buyers that check a stock and then take from it.</summary>
+/// <summary>A scenario in which concurrent buyers check and then decrement stock, and can oversell it.</summary>
 public sealed class LastItemScenario : IPlayableScenario
 {
     internal const string Stock = "stock";
@@ -159,7 +159,7 @@ public sealed class LastItemScenario : IPlayableScenario
         return builder.Build(run.Trace, run.Choices);
     }
 
-    /// <summary>The end of the run in which buyer A takes both its steps first.</summary>
+    /// <summary>Returns the final state of the run in which buyer A takes both its steps first.</summary>
     private static ProgramState AloneFirst(ProgramSystem system) => ProgramRun.Of(
         system,
         Enumerable.Range(0, system.Program.Threads.Length)

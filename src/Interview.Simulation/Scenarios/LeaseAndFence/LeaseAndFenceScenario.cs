@@ -4,7 +4,10 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.LeaseAndFence;
 
-/// <summary>A holder that pauses past the end of its lease, and a storage that can tell.</summary>
+/// <summary>
+/// A scenario in which a leaseholder pauses past its lease's expiry, and fencing tokens let storage reject its late
+/// write.
+/// </summary>
 public sealed class LeaseAndFenceScenario : IPlayableScenario
 {
     internal const string Ttl = "ttl";

@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.LeaseAndFence;
 
-/// <summary>Tells a story of two holders in the order of time.</summary>
+/// <summary>Builds the chronological trace of two leaseholders.</summary>
 internal sealed class LeaseAndFenceTrace
 {
     private const int Locks = 0;
@@ -33,7 +33,7 @@ internal sealed class LeaseAndFenceTrace
         return run._trace.Build();
     }
 
-    /// <summary>What happens besides requests to the storage, merged with them by time; ties in this order.</summary>
+    /// <summary>Merges lease and pause events with storage requests by time. Ties keep the order below.</summary>
     private void Tell()
     {
         List<(long AtMs, Action Tell)> told = [];

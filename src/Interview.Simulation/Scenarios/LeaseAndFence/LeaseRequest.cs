@@ -2,9 +2,9 @@ using Interview.Simulation.Kernel.Commands;
 
 namespace Interview.Simulation.Scenarios.LeaseAndFence;
 
-/// <summary>A request on its way to the storage: it arrives or is lost.</summary>
+/// <summary>An in-flight request to storage, which either arrives or is lost.</summary>
 /// <param name="IsOfA">Whether A sent it; otherwise B did.</param>
-/// <param name="Kind">What it asks for.</param>
+/// <param name="Kind">The type of request.</param>
 internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
 {
     private const int B = 2;
@@ -21,7 +21,7 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
         _ => $"the write of {Name}",
     };
 
-    /// <summary>The request under way in a state, or null.</summary>
+    /// <summary>Returns the in-flight request, or null if there is none.</summary>
     public static LeaseRequest? Of(LeaseState state) => (state.A, state.B) switch
     {
         (HolderStep.Written, _) => new(IsOfA: true, StorageStepKind.Write),
@@ -31,7 +31,7 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
         _ => null,
     };
 
-    /// <summary>What can happen to it.</summary>
+    /// <summary>Returns the commands that deliver or drop the request.</summary>
     public GuardedCommand<LeaseState>[] Commands(LeaseState state)
     {
         var lost = $"{Words} is lost on its way to storage";

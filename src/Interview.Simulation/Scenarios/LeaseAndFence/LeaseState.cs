@@ -4,15 +4,14 @@ using Interview.Simulation.Kernel.Commands;
 
 namespace Interview.Simulation.Scenarios.LeaseAndFence;
 
-/// <summary>Where two holders of a lease and the storage are.</summary>
+/// <summary>The state of two leaseholders and the storage.</summary>
 /// <param name="AtMs">The time of the last event, in milliseconds.</param>
 /// <param name="A">What A is about to do.</param>
 /// <param name="Renewals">How often A has renewed its lease.</param>
 /// <param name="B">What B is about to do.</param>
 /// <param name="Known">The value that B has read; null for none.</param>
-/// <param name="Storage">The storage.</param>
-/// <param name="IsOutOfOrder">Whether it has applied a smaller token after a larger one.</param>
-/// <param name="Lost">Whose applied write was overwritten by a client that had not read it; null for nobody's.</param>
+/// <param name="IsOutOfOrder">Whether storage has applied a lower token after a higher one.</param>
+/// <param name="Lost">The client whose applied write was overwritten without being read, or null if none was.</param>
 /// <param name="Faults">How many crashes and losses may still happen.</param>
 internal sealed record LeaseState(
     long AtMs,
@@ -30,42 +29,42 @@ internal sealed record LeaseState(
         .Add(Storage.HighestToken ?? 0).Add(IsOutOfOrder ? 1 : 0).Add(Lost ?? string.Empty).Add(Faults);
 }
 
-/// <summary>What a holder does next, or which of its requests is under way.</summary>
+/// <summary>A leaseholder's next action or in-flight request.</summary>
 internal enum HolderStep
 {
     /// <summary>B waits for the lease.</summary>
     Waits,
 
-    /// <summary>It shows its token.</summary>
+    /// <summary>The client is about to announce its token to storage.</summary>
     Announces,
 
-    /// <summary>Its token is on its way to the storage.</summary>
+    /// <summary>The client's token announcement is in flight.</summary>
     Announced,
 
-    /// <summary>It reads.</summary>
+    /// <summary>The client is about to read.</summary>
     Reads,
 
-    /// <summary>Its question is on its way to the storage.</summary>
+    /// <summary>The client's read is in flight.</summary>
     Asked,
 
-    /// <summary>It works, and will write.</summary>
+    /// <summary>The client is working, and will write next.</summary>
     Works,
 
-    /// <summary>It stands still.</summary>
+    /// <summary>The client is paused.</summary>
     Paused,
 
-    /// <summary>It runs again after a pause, and writes.</summary>
+    /// <summary>The client has resumed after a pause, and is about to write.</summary>
     Resumed,
 
-    /// <summary>Its write is on its way to the storage.</summary>
+    /// <summary>The client's write is in flight.</summary>
     Written,
 
-    /// <summary>It does nothing any more.</summary>
+    /// <summary>The client has finished.</summary>
     Done,
 
-    /// <summary>It waits for an answer that does not come.</summary>
+    /// <summary>The client is waiting for a response that will never arrive.</summary>
     Stuck,
 
-    /// <summary>It has crashed.</summary>
+    /// <summary>The client has crashed.</summary>
     Crashed,
 }

@@ -3,18 +3,18 @@ using Interview.Simulation.Formulas.Leases;
 
 namespace Interview.Simulation.Scenarios.LeaseAndFence;
 
-/// <summary>What two holders of a lease do to a storage, in milliseconds.</summary>
+/// <summary>The timeline of two successive leaseholders, A and B, writing to shared storage, in milliseconds.</summary>
 /// <remarks>
-/// A gets the lease at 0 with token 33 and writes when its pause is over, without looking at the lease again. B waits,
-/// is granted the lease with token 34 when that of A ends, reads the storage at once, and writes 2 s later. At equal
-/// times the grant comes first, then what A does, then what B does.
+/// A acquires the lease at 0 with token 33, and writes after its pause without rechecking the lease. When A's lease
+/// expires, B acquires it with token 34, reads immediately, and writes 2 s later. At equal times, B's grant and read
+/// come first, then A's write, then B's write.
 /// </remarks>
 public sealed class LeaseStory
 {
-    /// <summary>The fencing token of A.</summary>
+    /// <summary>The fencing token of client A, the first leaseholder.</summary>
     public const long TokenOfA = 33;
 
-    /// <summary>The fencing token of B.</summary>
+    /// <summary>The fencing token of client B, the second leaseholder.</summary>
     public const long TokenOfB = 34;
 
     private LeaseStory(Settings settings, long minHorizonMs)
@@ -28,58 +28,57 @@ public sealed class LeaseStory
         Announces = settings.IsOn(LeaseAndFenceScenario.Announce);
     }
 
-    /// <summary>The lease of A as it was granted at 0.</summary>
+    /// <summary>Client A's original lease, granted at time 0.</summary>
     public Lease Granted { get; }
 
-    /// <summary>The lease of A as it was last granted or renewed.</summary>
+    /// <summary>Client A's lease after its last renewal, or the original if it was never renewed.</summary>
     public Lease Last { get; }
 
-    /// <summary>How often A renews its lease.</summary>
+    /// <summary>The number of times client A renews its lease.</summary>
     public int Renewals =>
         Enumerable.Range(1, int.MaxValue).TakeWhile(k => Granted.RenewalAt(k) <= Last.GrantedAtMs).Count();
 
-    /// <summary>When A stops running.</summary>
+    /// <summary>The time at which client A pauses.</summary>
     public long PausedAtMs { get; }
 
-    /// <summary>When A runs again and writes.</summary>
+    /// <summary>The time at which client A resumes and writes.</summary>
     public long WriteOfAMs { get; }
 
-    /// <summary>When B is granted the lease.</summary>
+    /// <summary>The time at which client B acquires the lease.</summary>
     public long GrantOfBMs => Last.EndsAtMs;
 
-    /// <summary>When B writes.</summary>
+    /// <summary>The time at which client B writes.</summary>
     public long WriteOfBMs => GrantOfBMs + 2000;
 
     /// <summary>When the run ends.</summary>
     public long HorizonMs { get; }
 
-    /// <summary>Whether the storage compares tokens.</summary>
+    /// <summary>Whether storage checks fencing tokens and rejects stale ones.</summary>
     public bool Fences { get; }
 
-    /// <summary>Whether B shows its token to the storage before it reads.</summary>
+    /// <summary>Whether client B registers its fencing token with storage before it reads.</summary>
     public bool Announces { get; }
 
-    /// <summary>What happens at the storage, in order, up to the horizon.</summary>
+    /// <summary>The requests that storage handles before the run ends, in order.</summary>
     public ImmutableArray<StorageStep> Steps { get; private set; } = [];
 
-    /// <summary>Whose value the storage has at the end.</summary>
+    /// <summary>The name of the client whose value is in storage at the end.</summary>
     public string Stored => Steps.Last(step => step.Kind == StorageStepKind.Write).After.Value ?? "nothing";
 
-    /// <summary>The write of A.</summary>
+    /// <summary>Client A's write request and its outcome.</summary>
     public StorageStep StepOfA => Steps.Single(step => step is { Kind: StorageStepKind.Write, Token: TokenOfA });
 
-    /// <summary>Whose applied write was overwritten by a client that had not read it; null for none.</summary>
+    /// <summary>The client whose applied write was overwritten without being read, or null if none was.</summary>
     public string? Lost => Steps.Select(step => step.Loses).FirstOrDefault(lost => lost is not null);
 
-    /// <summary>Whether the storage carries out a write although it has seen a larger token.</summary>
+    /// <summary>Whether storage applies a write after it has seen a higher fencing token.</summary>
     public bool AppliesSmallerAfterLarger => Steps.Any(step => step.IsOutOfOrder);
 
-    /// <summary>The story under some settings of the scenario <c>lease-and-fence</c>.</summary>
-    /// <param name="settings">The settings.</param>
+    /// <summary>Computes the timeline for the given settings of the <c>lease-and-fence</c> scenario.</summary>
     public static LeaseStory Of(Settings settings) => Create(settings, minHorizonMs: 20_000);
 
-    /// <summary>What the storage does with requests that arrive in some order.</summary>
-    /// <param name="requests">When each arrives in milliseconds, the token of its sender, and what it asks for.</param>
+    /// <summary>Applies requests to empty storage in the given order, and returns the outcome of each.</summary>
+    /// <param name="requests">Each request's arrival time in milliseconds, fencing token, and type.</param>
     public ImmutableArray<StorageStep> Answers(IEnumerable<(long AtMs, long Token, StorageStepKind Kind)> requests)
     {
         var storage = Fences ? FencedStorage.Fenced : FencedStorage.Open;
@@ -105,11 +104,11 @@ public sealed class LeaseStory
         return steps.ToImmutable();
     }
 
-    /// <summary>Who holds a token.</summary>
+    /// <summary>Returns the name of the client that holds a fencing token: "A" or "B".</summary>
     /// <param name="token">33 or 34.</param>
     public static string NameOf(long token) => token == TokenOfA ? "A" : "B";
 
-    /// <summary>The same story, continued to at least the given time.</summary>
+    /// <summary>Computes the timeline up to at least the given time.</summary>
     internal static LeaseStory Create(Settings settings, long minHorizonMs)
     {
         var story = new LeaseStory(settings, minHorizonMs);
@@ -139,28 +138,28 @@ public sealed class LeaseStory
     }
 }
 
-/// <summary>One request at the storage.</summary>
-/// <param name="AtMs">When, in milliseconds.</param>
-/// <param name="Token">The token of the holder that asks.</param>
-/// <param name="Kind">What it asks for.</param>
-/// <param name="Before">The storage before it.</param>
-/// <param name="After">The storage after it.</param>
-/// <param name="Applied">Whether it is a write that was carried out.</param>
-/// <param name="IsOutOfOrder">Whether it was carried out although a larger token had been seen.</param>
-/// <param name="Loses">Whose write it overwrote without having read it, or null.</param>
+/// <summary>A leaseholder's request to storage, and its outcome.</summary>
+/// <param name="AtMs">The arrival time, in milliseconds.</param>
+/// <param name="Token">The sender's fencing token.</param>
+/// <param name="Kind">The type of request.</param>
+/// <param name="Before">The storage state before the request.</param>
+/// <param name="After">The storage state after the request.</param>
+/// <param name="Applied">Whether the request is a write that was applied.</param>
+/// <param name="IsOutOfOrder">Whether the write was applied after a higher token had been seen.</param>
+/// <param name="Loses">The client whose unread write this request overwrote, or null if none.</param>
 public sealed record StorageStep(
     long AtMs, long Token, StorageStepKind Kind, FencedStorage Before, FencedStorage After, bool Applied,
     bool IsOutOfOrder, string? Loses);
 
-/// <summary>What a holder can ask the storage for.</summary>
+/// <summary>The types of request that a leaseholder can send to storage.</summary>
 public enum StorageStepKind
 {
-    /// <summary>To note its token.</summary>
+    /// <summary>Registers the leaseholder's fencing token.</summary>
     Announce,
 
-    /// <summary>To show the value.</summary>
+    /// <summary>Reads the stored value.</summary>
     Read,
 
-    /// <summary>To store a value.</summary>
+    /// <summary>Writes a value.</summary>
     Write,
 }

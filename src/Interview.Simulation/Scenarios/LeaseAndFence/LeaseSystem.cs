@@ -5,13 +5,13 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.LeaseAndFence;
 
-/// <summary>The scenario <c>lease-and-fence</c> event by event, at the times of its story.</summary>
-/// <param name="story">When A pauses and goes on, how long its lease lasts, and what the storage compares.</param>
+/// <summary>The <c>lease-and-fence</c> state machine, timed by a <see cref="LeaseStory"/>.</summary>
+/// <param name="story">The times of A's pause and lease, and whether storage checks tokens.</param>
 /// <remarks>
-/// Time goes to what is due next: a request arrives at once, and a holder acts at its time. What can be chosen is
-/// whether A is paused at all, and one fault: the loss of a request or the crash of a holder. A that is not paused
-/// looks at its lease and writes only while it lasts; A that was paused has looked before, and so has one with a pause
-/// of 0 s. At equal times the lease ends and B reads first, then A acts, then B writes.
+/// Time jumps to the next due event, and requests arrive instantly. The choices are whether A pauses, and one fault: a
+/// lost request or a crashed holder. If A doesn't pause, it writes only while its lease is valid. If it pauses, even
+/// for 0 s, it checked the lease before the pause. At equal times, the lease expires and B reads first, then A acts,
+/// then B writes.
 /// </remarks>
 internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
     new Lane("locks", "lock service"), new Lane("A", "client"), new Lane("B", "client"), new Lane("storage", "storage"))
@@ -106,7 +106,7 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
         }
     }
 
-    /// <summary>A is about to write: now, or after its pause.</summary>
+    /// <summary>Returns A's options when it's ready to write: pause first, or write now.</summary>
     private IEnumerable<GuardedCommand<LeaseState>> Decide(LeaseState now)
     {
         const string Looks = "A looks at its lease and writes";

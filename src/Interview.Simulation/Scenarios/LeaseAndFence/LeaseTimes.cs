@@ -1,14 +1,14 @@
 namespace Interview.Simulation.Scenarios.LeaseAndFence;
 
-/// <summary>When the holders of a story act, in milliseconds.</summary>
+/// <summary>The times at which the leaseholders act, in milliseconds.</summary>
 internal sealed class LeaseTimes(LeaseStory story)
 {
-    /// <summary>When the lease of A ends, as often as A has renewed it.</summary>
+    /// <summary>Returns when A's lease expires, given its renewals so far.</summary>
     public long EndOfLease(LeaseState state) => state.Renewals == 0
         ? story.Granted.EndsAtMs
         : story.Granted.RenewalAt(state.Renewals) + story.Granted.EndsAtMs;
 
-    /// <summary>When A acts next; never where it does not.</summary>
+    /// <summary>Returns the time of A's next action, or <c>long.MaxValue</c> if it has none.</summary>
     public long DueA(LeaseState state) => state.A switch
     {
         HolderStep.Works when state.Renewals < story.Renewals => story.Granted.RenewalAt(state.Renewals + 1),
@@ -18,7 +18,7 @@ internal sealed class LeaseTimes(LeaseStory story)
         _ => long.MaxValue,
     };
 
-    /// <summary>When B acts next; never where it does not.</summary>
+    /// <summary>Returns the time of B's next action, or <c>long.MaxValue</c> if it has none.</summary>
     public long DueB(LeaseState state) => state.B switch
     {
         HolderStep.Waits => EndOfLease(state),

@@ -2,7 +2,7 @@ using Interview.Simulation.Kernel.Commands;
 
 namespace Interview.Simulation.Scenarios.LeaseAndFence;
 
-/// <summary>Says what the holders of <see cref="LeaseSystem"/> do, and why they do nothing else.</summary>
+/// <summary>Display text for the states and disabled commands of <see cref="LeaseSystem"/>.</summary>
 internal static class LeaseWords
 {
     public static string Of(HolderStep step) => step switch
@@ -15,7 +15,7 @@ internal static class LeaseWords
         _ => "runs",
     };
 
-    /// <summary>What a read finds, by the client that wrote it.</summary>
+    /// <summary>Describes a stored value by naming the client that wrote it.</summary>
     public static string ValueOf(string? writer) => writer is null ? "no value yet" : $"the value of {writer}";
 
     public static string Time(long atMs) => $"{LeaseAndFenceScenario.Text(atMs)} s";

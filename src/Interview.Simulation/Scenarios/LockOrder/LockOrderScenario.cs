@@ -4,11 +4,10 @@ using Interview.Simulation.Programs;
 
 namespace Interview.Simulation.Scenarios.LockOrder;
 
-/// <summary>Two transactions that take two locks, in the same order or not.</summary>
+/// <summary>A scenario in which two transactions can deadlock by taking two locks in different orders.</summary>
 /// <remarks>
-/// Executions are counted: a request that cannot be granted is no step, and an execution ends when no step is possible.
-/// Counting the waiting request as a step gives 8 executions and 4 deadlocks for AB against BA, and 6 and 0 for AB
-/// against AB.
+/// When counting executions, a blocked lock request isn't a step, and an execution ends when no step is possible.
+/// Counting blocked requests as steps would give 8 executions and 4 deadlocks for AB vs. BA, and 6 and 0 for AB vs. AB.
 /// </remarks>
 public sealed class LockOrderScenario : IPlayableScenario
 {
@@ -90,7 +89,7 @@ public sealed class LockOrderScenario : IPlayableScenario
         var aborts = space.CountWhere(state => state.Threads.Any(thread => thread.Restarts > 0));
         var share = Fraction.Of(deadlocks, space.Total);
 
-        // In the run shown, asking is a step of its own: one sees who waits for whom.
+        // In the example run, a lock request is its own step, to show who waits for whom.
         var run = ProgramRun.InTurn(SystemOf(settings, Counting.Requests));
         return new RunBuilder(this, settings, seed)
             .Fact("executions", new WholeValue((int)space.Total), Counted("executions", $"{space.Total}"))

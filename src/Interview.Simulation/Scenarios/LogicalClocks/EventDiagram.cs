@@ -16,7 +16,7 @@ internal sealed record EventDiagram(ImmutableArray<DiagramEvent> Events, Immutab
 
     public static ImmutableArray<string> Processes { get; } = ["P1", "P2", "P3"];
 
-    /// <summary>The diagram that the <c>script</c> setting names or spells out.</summary>
+    /// <summary>Returns the built-in or custom diagram that the <c>script</c> setting specifies.</summary>
     public static EventDiagram FromSettings(Settings settings) => TryParse(
         settings.Text(LogicalClocksScenario.Script) switch
         {
@@ -29,7 +29,7 @@ internal sealed record EventDiagram(ImmutableArray<DiagramEvent> Events, Immutab
 
     public static bool IsValid(string text) => TryParse(text) is not null;
 
-    /// <summary>The causal structure that remains when some messages are lost.</summary>
+    /// <summary>Converts the diagram to an event script, omitting lost messages.</summary>
     public EventScript ToScript(Func<DiagramMessage, bool> isLost) => new(
         [.. Processes.Select(name => new ScriptProcess(name, default))],
         [.. Events.Select(item => new ScriptEvent(item.Name, item.Process, Reading: null))],
@@ -98,6 +98,6 @@ internal sealed record DiagramMessage(int Index, int From, int To)
 {
     public string Name => $"m{Index + 1}";
 
-    /// <summary>Whether the settings drop it. Only the first messages have a switch.</summary>
+    /// <summary>Determines whether the settings drop this message. Only the first few have a switch.</summary>
     public bool IsSwitchedOff(Settings settings) => Index < LogicalScripts.Messages.Length && !settings.IsOn(Name);
 }

@@ -5,7 +5,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.LogicalClocks;
 
-/// <summary>The stamps of a script, and the pairs of its events as causality and as an observer sees them.</summary>
+/// <summary>A script's timestamps, and the true and inferred order of each pair of events.</summary>
 internal sealed class LogicalClocksModel
 {
     private readonly ImmutableArray<long> _lamport;
@@ -16,7 +16,7 @@ internal sealed class LogicalClocksModel
     {
     }
 
-    /// <summary>The same script with other messages lost than the settings say.</summary>
+    /// <summary>Initializes the model, overriding which messages the settings drop.</summary>
     public LogicalClocksModel(Settings settings, Func<DiagramMessage, bool> isLost)
     {
         Diagram = EventDiagram.FromSettings(settings);
@@ -49,10 +49,10 @@ internal sealed class LogicalClocksModel
 
     public ImmutableArray<EventPair> Concurrent { get; }
 
-    /// <summary>The concurrent pairs of which Lamport's numbers put one event first.</summary>
+    /// <summary>The concurrent pairs that have different Lamport timestamps.</summary>
     public ImmutableArray<EventPair> Misleading { get; }
 
-    /// <summary>The concurrent pairs of which the observer puts one event first.</summary>
+    /// <summary>The concurrent pairs that the observer incorrectly considers ordered.</summary>
     public ImmutableArray<EventPair> Wrong { get; }
 
     public bool EffectsAreLarger => Pairs.All(pair => pair.Order switch
@@ -78,7 +78,7 @@ internal sealed class LogicalClocksModel
         : $"{Wrong.Length} of the {Concurrent.Length} concurrent pairs "
             + $"{(Wrong.Length == 1 ? "is" : "are")} taken for a cause and its effect. {Mistake(Wrong[0])}";
 
-    /// <summary>Why a concurrent pair is taken for a cause and its effect, and is none.</summary>
+    /// <summary>Explains why a concurrent pair looks causally ordered but isn't.</summary>
     public string Mistake(EventPair pair)
     {
         var isInOrder = _lamport[pair.First] < _lamport[pair.Second];
@@ -88,7 +88,7 @@ internal sealed class LogicalClocksModel
             + $"{_vectors[second]} cannot be compared.";
     }
 
-    /// <summary>The run of the script; where the observer is wrong it ends with one mistake.</summary>
+    /// <summary>Builds the script's trace, ending with a violation if the observer infers a wrong order.</summary>
     public Trace Trace()
     {
         var telling = new Telling(Lanes);
@@ -122,7 +122,7 @@ internal sealed class LogicalClocksModel
         }
     }
 
-    /// <summary>The first thing that an event does, such as "b: P1 sends m1".</summary>
+    /// <summary>Describes an event's first action, such as "b: P1 sends m1".</summary>
     public string Describe(int index) => (FindReceived(index), Diagram.ListOutgoing(index).FirstOrDefault()) switch
     {
         ({ } received, _) => $"{FormatActor(index)} receives {received.Name}",
@@ -135,10 +135,10 @@ internal sealed class LogicalClocksModel
 
     public long GetLamport(int index) => _lamport[index];
 
-    /// <summary>The timestamp that the observer compares.</summary>
+    /// <summary>Formats the timestamp that the observer compares.</summary>
     public string FormatStamp(int index) => ComparesVectors ? $"{_vectors[index]}" : $"{_lamport[index]}";
 
-    /// <summary>Both stamps of an event.</summary>
+    /// <summary>Returns an event's Lamport and vector timestamps.</summary>
     public ImmutableArray<StateChange> Stamps(int index) =>
         [new StateChange("L", $"{_lamport[index]}"), new StateChange("V", $"{_vectors[index]}")];
 

@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.LogicalClocks;
 
-/// <summary>What Lamport's numbers and vector clocks say about cause and effect in a script of events.</summary>
+/// <summary>A scenario that compares what Lamport timestamps and vector clocks reveal about causality.</summary>
 public sealed class LogicalClocksScenario : IPlayableScenario
 {
     internal const string Script = "script";

@@ -6,20 +6,20 @@ namespace Interview.Simulation.Scenarios.LogicalClocks;
 /// <summary>The event scripts of the scenario <c>logical-clocks</c>: three processes with three events each.</summary>
 public static class LogicalScripts
 {
-    /// <summary>The names that can be set, the default first.</summary>
+    /// <summary>The names of the built-in scripts, with the default first.</summary>
     public static ImmutableArray<string> Names { get; } = ["ring", "fan-out", "relay", "crossing"];
 
-    /// <summary>The messages of every script; a message that is lost has a sending and no receipt.</summary>
+    /// <summary>The message names that every script uses. A lost message is sent but never received.</summary>
     public static ImmutableArray<string> Messages { get; } = ["m1", "m2", "m3"];
 
-    /// <summary>A script by its name, without the receipts of some messages.</summary>
+    /// <summary>Parses the named built-in script, omitting the delivery of lost messages.</summary>
     /// <param name="name">One of <see cref="Names"/>; any other gives the default script.</param>
-    /// <param name="lost">Those of <see cref="Messages"/> that do not arrive.</param>
+    /// <param name="lost">The <see cref="Messages"/> that never arrive.</param>
     public static EventScript Read(string name, IEnumerable<string> lost) => EventScript.Parse(lost.Aggregate(
         Text(name),
         (text, message) => text.Replace($"(receive {message})", string.Empty, StringComparison.Ordinal)));
 
-    /// <summary>A script as it is written.</summary>
+    /// <summary>Returns the text of the named built-in script.</summary>
     /// <param name="name">One of <see cref="Names"/>; any other gives the default script.</param>
     public static string Text(string name) => name switch
     {

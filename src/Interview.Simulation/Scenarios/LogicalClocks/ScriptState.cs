@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel.Commands;
 
 namespace Interview.Simulation.Scenarios.LogicalClocks;
 
-/// <summary>How far the processes of a script have come.</summary>
+/// <summary>The progress of each process in a script.</summary>
 /// <param name="Done">How many events of each process have happened.</param>
 /// <param name="Lost">The messages that do not arrive, one bit each.</param>
 internal sealed record ScriptState(Sequence<int> Done, int Lost) : IDigested

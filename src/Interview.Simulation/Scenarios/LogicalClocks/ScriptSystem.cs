@@ -5,8 +5,8 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.LogicalClocks;
 
-/// <summary>The scenario <c>logical-clocks</c> event by event, in any order that keeps causes before effects.</summary>
-/// <remarks>A message that is under way may be lost; its receiver goes on without it.</remarks>
+/// <summary>The <c>logical-clocks</c> state machine: events occur in any causally valid order.</summary>
+/// <remarks>An in-flight message may be lost. Its receiver continues without it.</remarks>
 internal sealed class ScriptSystem : GuardedSystem<ScriptState>
 {
     private readonly Settings _settings;

@@ -4,8 +4,8 @@ namespace Interview.Simulation.Scenarios.LostUpdate;
 
 /// <summary>Clients that each add 1 to a counter, in one of several ways.</summary>
 /// <remarks>
-/// H. Berenson et al., "A Critique of ANSI SQL Isolation Levels", SIGMOD 1995, section 4.1 (P4). Every way has as many
-/// steps as the plain one, so that all have the same schedules.
+/// H. Berenson et al., "A Critique of ANSI SQL Isolation Levels", SIGMOD 1995, section 4.1 (P4). Every write style has
+/// the same number of steps, so that all have the same schedules.
 /// </remarks>
 internal static class LostUpdateProgram
 {
@@ -28,7 +28,7 @@ internal static class LostUpdateProgram
         return new ProgramSystem(program, broken: Broken);
     }
 
-    /// <summary>The acknowledged increments that are not in the counter at the end.</summary>
+    /// <summary>Returns the number of acknowledged increments missing from the final counter.</summary>
     public static long Lost(ProgramState state) => state.Counters[0] - state.Values[0];
 
     private static string Broken(ProgramState state) => FormattableString.Invariant(

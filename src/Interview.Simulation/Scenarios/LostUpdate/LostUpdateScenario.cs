@@ -6,7 +6,9 @@ using Interview.Simulation.Programs;
 
 namespace Interview.Simulation.Scenarios.LostUpdate;
 
-/// <summary>Clients that read a counter, add 1 and write it back.</summary>
+/// <summary>
+/// A scenario in which concurrent clients read, increment, and write a counter, and can lose updates.
+/// </summary>
 public sealed class LostUpdateScenario : IPlayableScenario
 {
     internal const string Clients = "clients";

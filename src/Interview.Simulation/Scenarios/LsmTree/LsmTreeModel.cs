@@ -3,7 +3,7 @@ using Interview.Simulation.Formulas;
 
 namespace Interview.Simulation.Scenarios.LsmTree;
 
-/// <summary>What the tree costs in its steady state, in closed form.</summary>
+/// <summary>The steady-state costs of an LSM tree, in closed form.</summary>
 /// <remarks>
 /// N. Dayan, M. Athanassoulis, S. Idreos, "Monkey: Optimal Navigable Key-Value Store", SIGMOD 2017, section 2. Sizes
 /// are in files as large as the table in memory. The service updates all keys in turn, so the data doesn't grow.
@@ -28,16 +28,16 @@ internal sealed class LsmTreeModel
 
     public int Ratio { get; }
 
-    /// <summary>What the service writes, in MB/s.</summary>
+    /// <summary>The service's write rate, in MB/s.</summary>
     public int Rate { get; }
 
-    /// <summary>What the disk can write, in MB/s.</summary>
+    /// <summary>The disk's write bandwidth, in MB/s.</summary>
     public int Disk { get; }
 
-    /// <summary>How much merging can wait, in GB.</summary>
+    /// <summary>The maximum compaction debt, in GB.</summary>
     public int Debt { get; }
 
-    /// <summary>Whole or a half, so that a double holds it exactly.</summary>
+    /// <summary>The bytes written to disk per byte of input. A multiple of 0.5, so exact as a double.</summary>
     public double WriteAmplification => WrittenDownTo(Levels);
 
     public double Needed => Rate * WriteAmplification;
@@ -46,7 +46,7 @@ internal sealed class LsmTreeModel
 
     public bool KeepsUp => Needed <= Disk;
 
-    /// <summary>When the writers are slowed down; null for never.</summary>
+    /// <summary>The time until writers are throttled, or null if they never are.</summary>
     public double? StallSeconds => KeepsUp ? null : Debt * MegabytesInGigabyte / (Needed - Disk);
 
     public string Reason
@@ -64,11 +64,11 @@ internal sealed class LsmTreeModel
 
     private int Runs => IsTiered ? (Levels + 1) * (Ratio - 1) : Levels;
 
-    /// <summary>What merges into a level write for each flush, in files.</summary>
+    /// <summary>Returns the number of files written per flush by compactions into a level.</summary>
     /// <param name="level">The level, from 1.</param>
     public double WrittenTo(int level) => IsTiered ? 1 : level < Levels ? (Ratio + 1) / 2.0 : Ratio - 1;
 
-    /// <summary>What a flush and the merges into all levels down to this one write for each flush, in files.</summary>
+    /// <summary>Returns the number of files written per flush, including compactions down to a level.</summary>
     /// <param name="level">The level; 0 for the flush alone.</param>
     public double WrittenDownTo(int level) => 1 + Enumerable.Range(1, level).Sum(merged => WrittenTo(merged));
 

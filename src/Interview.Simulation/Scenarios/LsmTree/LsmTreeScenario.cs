@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.LsmTree;
 
-/// <summary>What compaction makes the disk write, and when a store slows its writers down.</summary>
+/// <summary>A scenario that shows an LSM tree's write amplification, and when compaction stalls writers.</summary>
 public sealed class LsmTreeScenario : IScenario
 {
     internal const string Compaction = "compaction";

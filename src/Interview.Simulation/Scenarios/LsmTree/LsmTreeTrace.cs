@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.LsmTree;
 
-/// <summary>Tells the way of a write from memory down to the last level, and what it adds up to.</summary>
+/// <summary>Builds the trace of data moving from the memtable to the last level, with total disk writes.</summary>
 internal static class LsmTreeTrace
 {
     private const int Writers = 0;

@@ -6,14 +6,14 @@ namespace Interview.Simulation.Scenarios.LwwSkew;
 
 /// <summary>Two writes of one key, A's at true time 0 and B's a while later, and a merge that keeps one.</summary>
 /// <remarks>
-/// Times are counted in 10^-12 s, the finest that settings can say, so that no comparison is rounded. A wall time or a
-/// version number stands as a hybrid stamp without logical part: the register is the same for all three.
+/// Times are in units of 10^-12 s, the settings' finest precision, so comparisons are exact. Wall times and version
+/// numbers are stored as hybrid timestamps with no logical part, so all three modes share one register.
 /// </remarks>
 internal sealed class LwwSkewModel
 {
     private const long TicksASecond = 1_000_000_000_000;
 
-    /// <summary>The hybrid clocks were last used long before, so that no reading here is behind them.</summary>
+    /// <summary>The hybrid clocks' initial value, earlier than any reading in the scenario.</summary>
     private static readonly HybridTime LongAgo = new(-3600 * TicksASecond, 0);
 
     private readonly HybridTime _stampA;
@@ -57,7 +57,7 @@ internal sealed class LwwSkewModel
 
     public bool AreEqual => _stampA == _stampB;
 
-    /// <summary>Whether only the readings of the two clocks decide.</summary>
+    /// <summary>Whether the physical clocks alone decide which write wins.</summary>
     public bool IsByClocks => Kind switch
     {
         LwwSkewScenario.OneOwner => false,
@@ -65,7 +65,7 @@ internal sealed class LwwSkewModel
         _ => true,
     };
 
-    /// <summary>For how many seconds after A's write a write of B is lost.</summary>
+    /// <summary>The number of seconds after A's write during which a write by B is lost.</summary>
     public decimal LossWindow => IsByClocks ? Math.Max(0, Skew) : 0;
 
     public string StampA => Shown(_stampA);

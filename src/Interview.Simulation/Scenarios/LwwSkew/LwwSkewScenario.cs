@@ -3,7 +3,9 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.LwwSkew;
 
-/// <summary>Which of two writes survives "last write wins" when the clock of the first writer is wrong.</summary>
+/// <summary>
+/// A scenario that shows which write survives last write wins when the first writer's clock is skewed.
+/// </summary>
 public sealed class LwwSkewScenario : IPlayableScenario
 {
     internal const string Skew = "skew";

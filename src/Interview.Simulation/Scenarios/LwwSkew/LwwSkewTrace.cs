@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.LwwSkew;
 
-/// <summary>Tells the two writes, each numbered by the owner of the key if it has one, and the merge.</summary>
+/// <summary>Builds the trace of the two writes, versioned by the key's owner if any, and the merge.</summary>
 internal static class LwwSkewTrace
 {
     private const int A = 0;
@@ -11,7 +11,7 @@ internal static class LwwSkewTrace
     private const int Owner = 2;
     private const long MicrosecondsASecond = 1_000_000;
 
-    /// <summary>The two replicas, and the owner of the key if it has one.</summary>
+    /// <summary>Returns the lanes for the two replicas and the key's owner, if any.</summary>
     public static ImmutableArray<Lane> LanesOf(LwwSkewModel model) =>
     [
         new("A", "replica"), new("B", "replica"),
@@ -37,7 +37,7 @@ internal static class LwwSkewTrace
         return trace.Build();
     }
 
-    /// <summary>A write that the own clock stamps, or the owner of the key numbers.</summary>
+    /// <summary>Adds a write, timestamped by the local clock or versioned by the key's owner.</summary>
     private static void Write(TraceBuilder trace, LwwSkewModel model, int node, string byClock)
     {
         var (name, stamp) = node == A ? ("A", model.StampA) : ("B", model.StampB);

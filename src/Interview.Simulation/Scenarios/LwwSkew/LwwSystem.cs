@@ -4,11 +4,11 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.LwwSkew;
 
-/// <summary>The scenario <c>lww-skew</c> step by step: the writes come in their order, the messages in any.</summary>
+/// <summary>The <c>lww-skew</c> state machine: writes occur in a fixed order, and messages in any order.</summary>
 /// <param name="model">The stamps of both writes, and which one a merge keeps.</param>
 /// <remarks>
-/// The clocks and the time between the writes are those of the settings. A message that is lost is sent again, as
-/// replicas compare what they have from time to time.
+/// The settings determine the clocks and the time between writes. A lost message is resent, because replicas
+/// periodically compare their data.
 /// </remarks>
 internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(LwwSkewTrace.LanesOf(model))
 {
@@ -88,7 +88,7 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
         };
     }
 
-    /// <summary>Tells a write that the own clock stamps, or the owner of the key numbers.</summary>
+    /// <summary>Adds a write, timestamped by the local clock or versioned by the key's owner.</summary>
     private void Tell(Telling telling, int node, string byClock)
     {
         if (!model.HasOwner)

@@ -1,14 +1,14 @@
 namespace Interview.Simulation.Scenarios.LwwSkew;
 
-/// <summary>Where a write is on its way to the other replica.</summary>
+/// <summary>The status of replicating a write to the other replica.</summary>
 internal enum LwwTransfer
 {
-    /// <summary>It was not sent, or it was lost and will be sent again.</summary>
+    /// <summary>The write hasn't been sent, or was lost and will be resent.</summary>
     Unsent,
 
-    /// <summary>It is under way.</summary>
+    /// <summary>The write is in flight.</summary>
     Sent,
 
-    /// <summary>It has arrived.</summary>
+    /// <summary>The write has arrived.</summary>
     Arrived,
 }

@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel.Commands;
 
 namespace Interview.Simulation.Scenarios.MonotonicReads;
 
-/// <summary>How far a client has come with its reads.</summary>
+/// <summary>The progress of a client's reads.</summary>
 /// <param name="Read">The number of the next read, from 0.</param>
 /// <param name="Highest">The highest count that it has seen.</param>
 /// <param name="Seen">The count that it saw last.</param>

@@ -4,11 +4,11 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.MonotonicReads;
 
-/// <summary>The scenario <c>monotonic-reads</c> read by read, at the times of its settings.</summary>
+/// <summary>The <c>monotonic-reads</c> state machine: one read per step, at the configured times.</summary>
 /// <param name="model">The lags, the time between reads, and the routing.</param>
 /// <remarks>
-/// The client chooses the replica where the routing does not, one answer may be lost, and with failover A may fail
-/// before any read and not only after the sixth.
+/// The client picks the replica unless the routing fixes it, and one response may be lost. With failover, A may fail
+/// before any read, not only after the sixth.
 /// </remarks>
 internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem<CountReadState>(
     new Lane("client", "client"), new Lane("A", "replica"), new Lane("B", "replica"))
@@ -69,7 +69,7 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
 
     private int SecondOf(int read) => MonotonicReadsModel.Start + (read * model.Every);
 
-    /// <summary>Where the routing sends a read that is not free to choose.</summary>
+    /// <summary>Returns the replica for the next read under a fixed routing policy.</summary>
     private int RouteOf(CountReadState state) => model.Routing switch
     {
         MonotonicReadsScenario.Sticky => 0,

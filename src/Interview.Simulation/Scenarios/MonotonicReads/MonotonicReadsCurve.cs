@@ -2,15 +2,15 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.MonotonicReads;
 
-/// <summary>The counts of the scenario <c>monotonic-reads</c> at each read, as a picture draws them.</summary>
+/// <summary>Chart data for <c>monotonic-reads</c>: the count that each read returns.</summary>
 /// <param name="Reads">The reads of the run, in order.</param>
-/// <param name="LagOfA">How old the count is that A shows, in seconds.</param>
-/// <param name="LagOfB">How old the count is that B shows, in seconds.</param>
+/// <param name="LagOfA">Replica A's lag, in seconds.</param>
+/// <param name="LagOfB">Replica B's lag, in seconds.</param>
 public sealed record MonotonicReadsCurve(ImmutableArray<CountRead> Reads, int LagOfA, int LagOfB)
 {
-    /// <summary>Computes the reads.</summary>
+    /// <summary>Simulates the client's reads from the two lagging replicas.</summary>
     /// <param name="settings">Settings of the scenario <c>monotonic-reads</c>.</param>
-    /// <param name="seed">Draws the replicas where reads are routed at random.</param>
+    /// <param name="seed">The seed for random routing.</param>
     public static MonotonicReadsCurve Of(Settings settings, ulong seed)
     {
         var model = new MonotonicReadsModel(settings, seed);
@@ -18,9 +18,9 @@ public sealed record MonotonicReadsCurve(ImmutableArray<CountRead> Reads, int La
     }
 }
 
-/// <summary>One read.</summary>
-/// <param name="Second">When; the count written by then is as large.</param>
+/// <summary>A client's read of a growing counter from one of two replicas.</summary>
+/// <param name="Second">The time of the read, which also equals the counter's true value.</param>
 /// <param name="Asked">The replica asked: 0 for A, 1 for B.</param>
-/// <param name="Answers">The replica that answers; another one where the read was passed on.</param>
-/// <param name="Value">The count that it shows.</param>
+/// <param name="Answers">The replica that responds, which differs if the read was forwarded.</param>
+/// <param name="Value">The count that the read returns.</param>
 public sealed record CountRead(int Second, int Asked, int Answers, int Value);

@@ -6,8 +6,8 @@ namespace Interview.Simulation.Scenarios.MonotonicReads;
 
 /// <summary>Ten reads of a count that grows by 1 a second, the first of them at second 10.</summary>
 /// <remarks>
-/// At second t a replica with lag d shows t - d. A drop is a read that shows less than the one just before. When reads
-/// are routed at random and can go back, the run drawn is one that does.
+/// At second t, a replica with lag d returns t - d. A drop is a read that returns less than the previous read. With
+/// random routing, the sampled run always has a drop if one is possible.
 /// </remarks>
 internal sealed class MonotonicReadsModel
 {
@@ -38,31 +38,31 @@ internal sealed class MonotonicReadsModel
     /// <summary>The time between two reads, in seconds.</summary>
     public int Every { get; }
 
-    /// <summary>How reads find their replica.</summary>
+    /// <summary>The policy that routes reads to replicas.</summary>
     public string Routing { get; }
 
-    /// <summary>Whether the replica of each read is drawn.</summary>
+    /// <summary>Whether each read goes to a random replica.</summary>
     public bool IsRandom => Routing == MonotonicReadsScenario.Random;
 
     /// <summary>The reads of this run.</summary>
     public ImmutableArray<CountRead> Shown { get; }
 
-    /// <summary>The verdict of the session on monotonic reads.</summary>
+    /// <summary>The result of checking the session for monotonic reads.</summary>
     public SessionVerdict Verdict { get; }
 
     /// <summary>The counts that the reads show, such as "10, 6, 12".</summary>
     public string Values => string.Join(", ", Shown.Select(read => read.Value));
 
-    /// <summary>How many reads of this run show less than the one just before.</summary>
+    /// <summary>The number of reads in this run that return less than the previous read.</summary>
     public int Drops => Shown.Zip(Shown.Skip(1)).Count(pair => pair.Second.Value < pair.First.Value);
 
-    /// <summary>By how much the lags differ, in seconds.</summary>
+    /// <summary>The difference between the replicas' lags, in seconds.</summary>
     public int Apart => Math.Abs(_lags[0] - _lags[1]);
 
-    /// <summary>Whether a read of the slower replica right after one of the faster shows less.</summary>
+    /// <summary>Whether reading the staler replica right after the fresher one returns a lower count.</summary>
     public bool CanPairDrop => Apart > Every;
 
-    /// <summary>The lag of a replica, in seconds.</summary>
+    /// <summary>Returns a replica's lag, in seconds.</summary>
     public int LagOf(int replica) => _lags[replica];
 
     private IEnumerable<CountRead> Route(Xoshiro256 random)

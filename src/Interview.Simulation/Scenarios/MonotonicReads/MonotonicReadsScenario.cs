@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.MonotonicReads;
 
-/// <summary>A client reads a growing count from two replicas, one of which lags more than the other.</summary>
+/// <summary>A scenario in which a counter seems to go backward when read from replicas with different lags.</summary>
 public sealed class MonotonicReadsScenario : IPlayableScenario
 {
     internal const string LagOfA = "lag-a";

@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.MonotonicReads;
 
-/// <summary>Tells the ten reads, and where the client goes back.</summary>
+/// <summary>Builds the trace of the ten reads, marking those that go backward.</summary>
 internal static class MonotonicReadsTrace
 {
     private const int Client = 0;

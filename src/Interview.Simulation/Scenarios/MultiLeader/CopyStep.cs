@@ -1,14 +1,14 @@
 namespace Interview.Simulation.Scenarios.MultiLeader;
 
-/// <summary>Where a write is.</summary>
+/// <summary>The replication status of a write.</summary>
 internal enum CopyStep
 {
-    /// <summary>It was not made.</summary>
+    /// <summary>The write hasn't been made.</summary>
     None,
 
-    /// <summary>It is acknowledged, and on its way to the other region.</summary>
+    /// <summary>The write is acknowledged, and in flight to the other region.</summary>
     UnderWay,
 
-    /// <summary>Both regions have it.</summary>
+    /// <summary>Both regions have the write.</summary>
     Everywhere,
 }

@@ -6,7 +6,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.MultiLeader;
 
-/// <summary>How often two regions that both take writes conflict, and what becomes of the writes.</summary>
+/// <summary>A scenario that shows how often writes in two active regions conflict, and which are lost.</summary>
 public sealed class MultiLeaderScenario : IPlayableScenario
 {
     internal const string Rate = "rate";

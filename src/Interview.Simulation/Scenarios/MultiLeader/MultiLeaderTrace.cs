@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.MultiLeader;
 
-/// <summary>Tells two writes that are less than the delay apart.</summary>
+/// <summary>Builds the trace of two writes that occur within one replication delay of each other.</summary>
 internal sealed class MultiLeaderTrace
 {
     private const int ClientWest = 0;

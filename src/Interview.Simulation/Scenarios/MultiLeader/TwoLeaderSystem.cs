@@ -4,13 +4,11 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.MultiLeader;
 
-/// <summary>
-/// The scenario <c>multi-leader</c> with one write in each region, in any order of writes and copies.
-/// </summary>
-/// <param name="policy">What is done about conflicts.</param>
+/// <summary>The <c>multi-leader</c> state machine: one write per region, made and replicated in any order.</summary>
+/// <param name="policy">The conflict resolution policy.</param>
 /// <remarks>
-/// Without times: it stands for every rate and delay, as any two writes may come within a delay of each other. The
-/// link may be cut once; what is under way waits. With a home region, the west orders every write.
+/// The model is untimed, because two writes can overlap at any rate and delay. The link may be cut once, which holds up
+/// in-flight messages. With a home region, the west orders every write.
 /// </remarks>
 internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderState>(
     new Lane("C1", "client in the west"), new Lane("west", "region"), new Lane("east", "region"),
@@ -88,7 +86,7 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
             });
     }
 
-    /// <summary>The east is not the home of the key: it passes the write on, and acknowledges it afterwards.</summary>
+    /// <summary>Forwards the east's write to the key's home region before acknowledging it.</summary>
     private static GuardedCommand<TwoLeaderState> WriteAtHome(TwoLeaderState state, string name)
     {
         if (state.IsCut)

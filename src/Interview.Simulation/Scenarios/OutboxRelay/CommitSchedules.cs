@@ -1,13 +1,13 @@
 namespace Interview.Simulation.Scenarios.OutboxRelay;
 
-/// <summary>Runs transactions and the first look of a relay in every possible order.</summary>
+/// <summary>Runs every interleaving of the transactions and the relay's first poll.</summary>
 /// <remarks>
-/// A transaction inserts an event, which gets the next number, and commits. The relay looks once at any time, and once
-/// more when all is committed.
+/// A transaction inserts an event, which gets the next number, and commits. The relay polls once at any point, and
+/// again after all commits.
 /// </remarks>
 internal static class CommitSchedules
 {
-    /// <summary>Counts the orders of all steps, and how they end.</summary>
+    /// <summary>Counts all interleavings, by outcome.</summary>
     /// <param name="relay">How the relay finds events.</param>
     /// <param name="transactions">How many transactions there are; each inserts one event.</param>
     public static CommittedOrders Count(string relay, int transactions) =>
@@ -52,7 +52,7 @@ internal static class CommitSchedules
             };
     }
 
-    /// <summary>The relay reads, publishes, and remembers.</summary>
+    /// <summary>Runs one poll, in which the relay reads events, publishes them, and records its progress.</summary>
     private static Moment Look(Moment now, string relay)
     {
         var highest = now.Published.DefaultIfEmpty().Max();
@@ -66,13 +66,13 @@ internal static class CommitSchedules
         return now with { Published = [.. now.Published, .. found] };
     }
 
-    /// <summary>Where everyone is.</summary>
+    /// <summary>The progress of the transactions and the relay.</summary>
     /// <param name="Numbers">For each transaction, the number of its event; 0 before it has inserted one.</param>
     /// <param name="Inserted">How many events have been inserted.</param>
     /// <param name="Committed">The numbers of the committed events, in the order of their commits.</param>
     /// <param name="Published">The numbers of the published events.</param>
-    /// <param name="HasLooked">Whether the relay has looked for the first time.</param>
-    /// <param name="IsHeldBack">Whether that look left a committed event for later.</param>
+    /// <param name="HasLooked">Whether the relay has made its first poll.</param>
+    /// <param name="IsHeldBack">Whether that poll deferred a committed event.</param>
     private sealed record Moment(
         Sequence<int> Numbers,
         int Inserted,
@@ -85,13 +85,13 @@ internal static class CommitSchedules
     }
 }
 
-/// <summary>How the steps of the transactions and the relay can end.</summary>
-/// <param name="Orders">All possible orders.</param>
-/// <param name="Skipped">Those in which an event is never published.</param>
-/// <param name="HeldBack">Those in which the first look leaves a committed event for later.</param>
+/// <summary>The number of interleavings of the transactions and the relay, by outcome.</summary>
+/// <param name="Orders">The total number of interleavings.</param>
+/// <param name="Skipped">How many never publish some event.</param>
+/// <param name="HeldBack">How many defer a committed event at the first poll.</param>
 internal sealed record CommittedOrders(int Orders, int Skipped, int HeldBack)
 {
-    /// <summary>These and others.</summary>
+    /// <summary>Returns the sum of two sets of counts.</summary>
     public CommittedOrders Plus(CommittedOrders other) =>
         new(Orders + other.Orders, Skipped + other.Skipped, HeldBack + other.HeldBack);
 }

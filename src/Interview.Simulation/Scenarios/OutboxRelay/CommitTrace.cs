@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.OutboxRelay;
 
-/// <summary>Tells how a relay looks for events while transactions are open: the last one commits first.</summary>
+/// <summary>Builds the trace of a relay that polls while transactions commit out of order, last first.</summary>
 internal sealed class CommitTrace
 {
     private readonly string _relay;
@@ -12,7 +12,7 @@ internal sealed class CommitTrace
     private readonly List<string> _arrived = [];
     private bool _crashes;
 
-    /// <summary>Starts before any transaction has inserted an event.</summary>
+    /// <summary>Initializes the trace, before any transaction has inserted an event.</summary>
     /// <param name="relay">How the relay finds events.</param>
     /// <param name="transactions">How many transactions there are.</param>
     /// <param name="hasCrash">Whether the relay crashes after it has published for the first time.</param>

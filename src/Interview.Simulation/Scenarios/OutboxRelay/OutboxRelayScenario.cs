@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.OutboxRelay;
 
-/// <summary>How relays get events from an outbox to a broker: in which order, and whether all of them.</summary>
+/// <summary>A scenario that shows whether outbox relays deliver every event to the broker, and in order.</summary>
 public sealed class OutboxRelayScenario : IPlayableScenario
 {
     internal const string Relay = "relay";

@@ -2,7 +2,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.OutboxRelay;
 
-/// <summary>Tells a run in which the relays go wrong, if they can.</summary>
+/// <summary>Builds the trace of a failing run of the relays, if one exists.</summary>
 internal static class OutboxRelayTrace
 {
     public static Trace Of(Settings settings)

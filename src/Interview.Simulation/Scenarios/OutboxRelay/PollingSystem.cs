@@ -5,7 +5,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.OutboxRelay;
 
-/// <summary>The scenario <c>outbox-relay</c> step by step, where one relay reads while transactions commit.</summary>
+/// <summary>The <c>outbox-relay</c> state machine for one relay that polls while transactions commit.</summary>
 /// <remarks>An event gets its number when it's inserted, and can be seen once it's committed.</remarks>
 internal sealed class PollingSystem(string relay, int transactions) : GuardedSystem<PollingState>(
 [
@@ -82,7 +82,7 @@ internal sealed class PollingSystem(string relay, int transactions) : GuardedSys
     }
 }
 
-/// <summary>Which events there are, and how far each has come.</summary>
+/// <summary>The events that have been inserted, committed, and published.</summary>
 /// <param name="Numbers">The number of each transaction's event; 0 before it's inserted.</param>
 /// <param name="Committed">The events in the order of their commits.</param>
 /// <param name="Published">The events that the broker got, in order.</param>

@@ -5,7 +5,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.OutboxRelay;
 
-/// <summary>The scenario <c>outbox-relay</c> step by step, where several relays publish one payment's events.</summary>
+/// <summary>The <c>outbox-relay</c> state machine for several relays publishing one payment's events.</summary>
 /// <remarks>A relay takes the oldest free row, publishes it, and marks it. Its crash frees the row.</remarks>
 internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash) : GuardedSystem<PublishingState>(
 [

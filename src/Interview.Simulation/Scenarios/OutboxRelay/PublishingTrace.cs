@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.OutboxRelay;
 
-/// <summary>Tells how relays publish the events of one payment.</summary>
+/// <summary>Builds the trace of relays publishing one payment's events.</summary>
 internal sealed class PublishingTrace
 {
     private const int Outbox = 0;
@@ -18,7 +18,7 @@ internal sealed class PublishingTrace
     private readonly List<string> _left;
     private readonly List<string> _arrived = [];
 
-    /// <summary>Starts before any relay has taken a row.</summary>
+    /// <summary>Initializes the trace, before any relay has claimed a row.</summary>
     /// <param name="relay">How events get to the broker.</param>
     /// <param name="relays">How many relays and events there are.</param>
     /// <param name="hasCrash">Whether relay A crashes after publishing.</param>
@@ -58,7 +58,7 @@ internal sealed class PublishingTrace
     private static string Quoted(IReadOnlyCollection<string> events) =>
         string.Join(", ", events.Select(one => $"\"{one}\""));
 
-    /// <summary>Each relay takes one event, and the last one publishes first.</summary>
+    /// <summary>Adds a run in which each relay claims one event, and the last relay publishes first.</summary>
     private void Overtake()
     {
         for (var relay = 0; relay < _relays; relay++)
@@ -76,7 +76,7 @@ internal sealed class PublishingTrace
             $"\"{Events[_relays - 1]}\" has arrived before \"{Events[0]}\", which happened first.");
     }
 
-    /// <summary>The payment belongs to relay A.</summary>
+    /// <summary>Adds a run in which relay A owns the payment and publishes all its events.</summary>
     private void TakeAll()
     {
         ImmutableArray<string> events = [.. Events.Take(_relays)];

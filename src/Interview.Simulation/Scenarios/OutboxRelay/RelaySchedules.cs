@@ -7,7 +7,7 @@ namespace Interview.Simulation.Scenarios.OutboxRelay;
 /// </remarks>
 internal static class RelaySchedules
 {
-    /// <summary>Counts the orders of all steps, and those in which events arrive in the wrong order.</summary>
+    /// <summary>Counts all interleavings, and those that deliver events out of order.</summary>
     /// <param name="relay">How events get to the broker.</param>
     /// <param name="relays">How many relays and events there are.</param>
     public static PublishedOrders Count(string relay, int relays)
@@ -46,7 +46,7 @@ internal static class RelaySchedules
             : published;
     }
 
-    /// <summary>Where the relays are.</summary>
+    /// <summary>The progress of the relays.</summary>
     /// <param name="Taken">For each relay, the event that it has taken; 0 for none yet.</param>
     /// <param name="Next">How many events have been taken.</param>
     /// <param name="Latest">The latest event that has been published.</param>
@@ -57,7 +57,7 @@ internal static class RelaySchedules
     }
 }
 
-/// <summary>How the relays' steps can end.</summary>
-/// <param name="Orders">All possible orders.</param>
-/// <param name="Wrong">Those in which an event overtakes an earlier one.</param>
+/// <summary>The number of interleavings of the relays' steps, by outcome.</summary>
+/// <param name="Orders">The total number of interleavings.</param>
+/// <param name="Wrong">How many deliver an event before an earlier one.</param>
 internal sealed record PublishedOrders(int Orders, int Wrong);

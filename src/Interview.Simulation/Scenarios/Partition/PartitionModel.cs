@@ -6,7 +6,7 @@ namespace Interview.Simulation.Scenarios.Partition;
 /// <summary>A store whose network is split, under the settings of the scenario <c>partition</c>.</summary>
 /// <param name="Sides">How many nodes are on each side; none is empty.</param>
 /// <param name="OnlyMajority">Whether only a side with a majority answers.</param>
-/// <param name="Keys">Among how many keys the clients' writes go round.</param>
+/// <param name="Keys">The number of keys, which are assigned to clients round-robin.</param>
 /// <param name="Seconds">How long the split lasts.</param>
 /// <param name="HasWitness">Whether side A has one more vote.</param>
 /// <remarks>
@@ -22,15 +22,15 @@ internal sealed record PartitionModel(
 
     public int Majority => RaftRules.Majority(Votes);
 
-    /// <summary>The clients, by number from 0, that get answers.</summary>
+    /// <summary>The zero-based indexes of the clients that get responses.</summary>
     public ImmutableArray<int> Served => [.. Enumerable.Range(0, Nodes).Where(client => Answers(SideOf(client)))];
 
-    /// <summary>The sides, by number from 0, that answer.</summary>
+    /// <summary>The zero-based indexes of the sides that serve requests.</summary>
     public ImmutableArray<int> Writers => [.. Enumerable.Range(0, Sides.Length).Where(Answers)];
 
     public bool Progresses => !Writers.IsEmpty;
 
-    /// <summary>The keys, by number from 0, with acknowledged writes on more than one side.</summary>
+    /// <summary>The zero-based indexes of keys with acknowledged writes on more than one side.</summary>
     public ImmutableArray<int> ConflictingKeys =>
         [.. Enumerable.Range(0, Keys).Where(key => WritersOf(key).Select(SideOf).Distinct().Count() > 1)];
 
@@ -38,7 +38,7 @@ internal sealed record PartitionModel(
     public ImmutableArray<int> StaleReaders =>
         [.. Served.Where(client => SideOf(WritersOf(KeyOf(client))[^1]) != SideOf(client))];
 
-    /// <summary>What a split makes of the network: <c>sides of 3 and 2</c>.</summary>
+    /// <summary>A description of the partition, such as <c>sides of 3 and 2</c>.</summary>
     public string Sizes => $"sides of {string.Join(" and ", Sides)}";
 
     public string WhyOneTruth => ConflictingKeys.IsEmpty
@@ -85,7 +85,7 @@ internal sealed record PartitionModel(
         return side;
     }
 
-    /// <summary>The clients whose writes of a key are acknowledged, in the order of writing.</summary>
+    /// <summary>Returns the clients whose writes to a key are acknowledged, in write order.</summary>
     private ImmutableArray<int> WritersOf(int key) => [.. Served.Where(client => KeyOf(client) == key)];
 
     private static string Counted(int number, string noun) => number == 1 ? $"1 {noun} is" : $"{number} {noun}s are";

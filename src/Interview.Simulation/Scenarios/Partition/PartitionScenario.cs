@@ -3,7 +3,9 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.Partition;
 
-/// <summary>What a replicated store can answer while its network is split.</summary>
+/// <summary>
+/// A scenario that shows a replicated store's consistency and availability during a network partition.
+/// </summary>
 public sealed class PartitionScenario : IPlayableScenario
 {
     internal const string Nodes = "n";

@@ -3,9 +3,9 @@ using Interview.Simulation.Kernel.Commands;
 
 namespace Interview.Simulation.Scenarios.Partition;
 
-/// <summary>A network, and what its sides know of one key each client writes.</summary>
-/// <param name="Link">Whether the network is whole, split, or whole again.</param>
-/// <param name="Values">For each side and key, side by side, the client whose value it holds; -1 for none.</param>
+/// <summary>The state of the network, and each side's view of the keys that clients write.</summary>
+/// <param name="Link">Whether the network is connected, partitioned, or healed.</param>
+/// <param name="Values">The client whose value is stored, or -1 for none, indexed by side and then by key.</param>
 /// <param name="Newest">For each key the client whose write was acknowledged last; -1 for none.</param>
 /// <param name="WroteOn">
 /// For each key the sides on which a write was acknowledged during the split, one bit each.
@@ -40,12 +40,12 @@ internal sealed record PartitionState(
 /// <summary>The state of a network.</summary>
 internal enum LinkState
 {
-    /// <summary>Everybody reaches everybody.</summary>
+    /// <summary>All nodes can reach each other.</summary>
     Whole,
 
-    /// <summary>The sides do not reach each other.</summary>
+    /// <summary>The sides can't reach each other.</summary>
     Split,
 
-    /// <summary>The split is over.</summary>
+    /// <summary>The partition has healed.</summary>
     Healed,
 }

@@ -4,16 +4,16 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.Partition;
 
-/// <summary>The scenario <c>partition</c> operation by operation: cut, write, read and heal in any order.</summary>
+/// <summary>The <c>partition</c> state machine: partition, write, read, and heal in any order.</summary>
 /// <remarks>
-/// One client of each side speaks for all of it; each writes its key once and reads it once. A write reaches every
-/// node of its side at once, and after the split every node has the newest value.
+/// One client represents each side, and writes and reads its key once. A write reaches all nodes on its side
+/// immediately. After the partition heals, every node has the latest value.
 /// </remarks>
 internal sealed class PartitionSystem : GuardedSystem<PartitionState>
 {
     private readonly PartitionModel _model;
 
-    /// <summary>The client that speaks for each side.</summary>
+    /// <summary>The client that represents each side.</summary>
     private readonly ImmutableArray<int> _speakers;
 
     public PartitionSystem(PartitionModel model)
@@ -25,7 +25,7 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
     {
         _model = model;
 
-        // A key that is written on two sides shows what goes wrong; a side without it has another one.
+        // Prefer a conflicting key, to show the problem. A side that doesn't write it uses another key.
         var key = model.ConflictingKeys.IsEmpty ? 0 : model.ConflictingKeys[0];
         _speakers =
         [

@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.Partition;
 
-/// <summary>Tells one write and one fresh read on each side, and the end of the split.</summary>
+/// <summary>Builds the trace of a write and a fresh read on each side, then the partition healing.</summary>
 internal sealed class PartitionTrace
 {
     private readonly PartitionModel _model;
@@ -15,7 +15,7 @@ internal sealed class PartitionTrace
     {
         _model = model;
 
-        // A key that is written on two sides shows what goes wrong; a side without it has another one.
+        // Prefer a conflicting key, to show the problem. A side that doesn't write it uses another key.
         _key = model.ConflictingKeys.IsEmpty ? 0 : model.ConflictingKeys[0];
         _speakers =
         [
@@ -95,7 +95,7 @@ internal sealed class PartitionTrace
         }
     }
 
-    /// <summary>Only where a majority decides does the node wait for the others.</summary>
+    /// <summary>Adds a peer's acknowledgment, which the node awaits only under the majority policy.</summary>
     private void Agree(int node, int other, string name)
     {
         if (_model.OnlyMajority)

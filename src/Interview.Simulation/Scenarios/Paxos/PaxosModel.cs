@@ -5,10 +5,10 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Scenarios.Paxos;
 
-/// <summary>What the settings of the scenario <c>paxos</c> allow, by counting majorities.</summary>
+/// <summary>The possible outcomes of the <c>paxos</c> scenario, found by counting majorities.</summary>
 /// <remarks>
-/// The first acceptors have accepted X in round 1, whose other requests are still under way. Then the acceptors named
-/// have promised round 2 to proposer 2; only if they are a majority can it propose.
+/// The first acceptors have accepted X in round 1, whose other requests are still in flight. The configured acceptors
+/// have since promised round 2 to proposer 2, which can propose only if they're a majority.
 /// </remarks>
 internal sealed class PaxosModel
 {
@@ -29,7 +29,7 @@ internal sealed class PaxosModel
 
     public int AcceptedBy { get; }
 
-    /// <summary>The acceptors that answer proposer 2, as bits.</summary>
+    /// <summary>A bitmask of the acceptors that respond to proposer 2.</summary>
     public ulong Answering { get; }
 
     public bool Adopts { get; }
@@ -46,14 +46,14 @@ internal sealed class PaxosModel
 
     public bool IsChosen => AcceptedBy >= Majority;
 
-    /// <summary>How many of those that answer have accepted X.</summary>
+    /// <summary>The number of responding acceptors that have accepted X.</summary>
     public int AnswersWithX => BitOperations.PopCount(Answering & ((1UL << AcceptedBy) - 1));
 
-    /// <summary>What proposer 2 hears of X: <c>1 of 2 promises tells of X</c>.</summary>
+    /// <summary>A description of the promises that report X, such as <c>1 of 2 promises tells of X</c>.</summary>
     public string PromisesWithX =>
         $"{AnswersWithX} of {Answers} promises {(AnswersWithX == 1 ? "tells" : "tell")} of X";
 
-    /// <summary>How many acceptors can have accepted X in round 1 when all who answer have promised round 2.</summary>
+    /// <summary>The maximum number of acceptors that can accept X in round 1, given the round 2 promises.</summary>
     public int MostWithX => Acceptors - Answers + AnswersWithX;
 
     public int Majorities => (int)Combinations.Count(Acceptors, Majority);
@@ -61,23 +61,23 @@ internal sealed class PaxosModel
     public int FreeMajorities => (int)Combinations.Count(Acceptors - AcceptedBy, Majority);
 
     /// <summary>
-    /// Whether two values can be chosen: proposer 2 ignores what it was told and a majority of X comes about all the
-    /// same, or the rivals go on and one of them ignores the value of the other.
+    /// Whether two values can be chosen: proposer 2 ignores reported values while X still wins a majority, or the
+    /// proposers duel and one ignores the other's value.
     /// </summary>
     public bool TwoCanBeChosen => !Adopts && IsMajority && (XCanWinRoundOne || Duel);
 
-    /// <summary>Whether X can still be chosen in round 1, or is.</summary>
+    /// <summary>Whether X is already chosen in round 1, or still can be.</summary>
     public bool XCanWinRoundOne => MostWithX >= Majority;
 
     /// <summary>
-    /// Whether the proposers can outbid each other for ever with nothing chosen: no value has a majority, and an
-    /// acceptor that promised a higher round refuses the lower one.
+    /// Whether the proposers can livelock: no value has a majority, and acceptors keep rejecting each round after
+    /// promising a higher one.
     /// </summary>
     public bool DuelIsEndless => Duel && !BackOff && IsMajority && !IsChosen;
 
     public SynodNode Node() => new(new SynodOptions(Acceptors, AcceptedBy, Answering, Adopts, Duel, BackOff));
 
-    /// <summary>The cluster, as far as round 4: enough for every way in which two proposers can meet.</summary>
+    /// <summary>Creates the cluster, bounded at round 4, which covers every interaction of two proposers.</summary>
     public static ClusterSystem<SynodProcess, SynodMessage> System(SynodNode node) =>
         new(node, new ClusterOptions(node.Processes, Network.Unordered) { Faults = new FaultBudget(Drop: 1) })
         {

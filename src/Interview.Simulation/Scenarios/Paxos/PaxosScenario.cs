@@ -6,7 +6,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.Paxos;
 
 /// <summary>
-/// What a second proposer may propose after the promises of a majority, and what happens if it may not.
+/// A scenario that shows which value a second Paxos proposer must adopt, and what happens if it doesn't.
 /// </summary>
 public sealed class PaxosScenario : IPlayableScenario
 {

@@ -4,12 +4,10 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.Paxos;
 
-/// <summary>
-/// One run on a cluster without time: two values chosen if that can be, else a duel, else an agreement.
-/// </summary>
+/// <summary>Builds an untimed trace: two chosen values if possible, else a livelock, else agreement.</summary>
 internal sealed class PaxosTrace
 {
-    /// <summary>A duel looks the same after so many refusals.</summary>
+    /// <summary>The number of rejections after which a duel just repeats.</summary>
     private const int RefusalsShown = 2;
 
     private readonly PaxosModel _model;
@@ -52,7 +50,7 @@ internal sealed class PaxosTrace
             $"Rounds 1 to {RefusalsShown + 2} have been begun, nothing is chosen, and this can go on forever.");
     }
 
-    /// <summary>The acceptors get the requests of the proposer's present round, and it gets their answers.</summary>
+    /// <summary>Delivers the proposer's requests for its current round, and the acceptors' responses.</summary>
     private void RunPhase(int proposer)
     {
         var round = _run.State.Nodes[proposer].Round;
@@ -63,7 +61,7 @@ internal sealed class PaxosTrace
         }
     }
 
-    /// <summary>One acceptor refuses the proposer, which begins a higher round.</summary>
+    /// <summary>Has one acceptor reject the proposer, which then starts a higher round.</summary>
     private void Refuse(int proposer)
     {
         for (var i = _model.Acceptors - 1; i >= 0; i--)
@@ -77,7 +75,7 @@ internal sealed class PaxosTrace
         }
     }
 
-    /// <summary>What is left of round 1 arrives, at acceptors and at proposer 1, which may try again.</summary>
+    /// <summary>Delivers the remaining round 1 messages, after which proposer 1 may retry.</summary>
     private void FinishRoundOne()
     {
         var proposer = _node.FirstProposer;

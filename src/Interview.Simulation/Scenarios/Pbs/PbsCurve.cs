@@ -2,21 +2,24 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.Pbs;
 
-/// <summary>
-/// The chances of a read by its delay in the scenario <c>pbs</c>, as a picture draws them.
-/// </summary>
-/// <param name="Ms">Milliseconds from the acknowledgement of a write to the read, ascending from 0.</param>
+/// <summary>Chart data for <c>pbs</c>: the probability of a fresh read by the time since the write.</summary>
+/// <param name="Ms">The delays from the write's acknowledgment to the read, ascending from 0.</param>
 /// <param name="Newest">The chance, from 0 to 1, that the read returns the newest version.</param>
-/// <param name="WithinK">The chance, from 0 to 1, that it returns one of the k newest; at least that.</param>
-/// <param name="Versions">k.</param>
-/// <param name="ReadMs">The delay that is set; null where writes do not spread, so that it does not matter.</param>
+/// <param name="WithinK">
+/// A lower bound, from 0 to 1, on the chance that it returns one of the k newest versions.
+/// </param>
+/// <param name="Versions">k, the number of recent versions that count as fresh.</param>
+/// <param name="ReadMs">The configured read delay, or null if writes don't propagate, so that it has no effect.</param>
 public sealed record PbsCurve(
     ImmutableArray<double> Ms, ImmutableArray<double> Newest, ImmutableArray<double> WithinK, int Versions, int? ReadMs)
 {
     private const int Places = 40;
     private const int MeansShown = 5;
 
-    /// <summary>Computes the chances up to five mean delays, or to the delay that is set.</summary>
+    /// <summary>
+    /// Computes fresh-read probabilities for delays up to five mean propagation delays, or the configured read delay if
+    /// longer.
+    /// </summary>
     /// <param name="settings">Settings of the scenario <c>pbs</c>.</param>
     public static PbsCurve Of(Settings settings)
     {

@@ -4,16 +4,16 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Scenarios.Pbs;
 
-/// <summary>The chances of a read of partial quorums, exact and sampled.</summary>
+/// <summary>The exact and sampled probabilities of a fresh read with partial quorums.</summary>
 /// <remarks>
-/// Without spreading, a version stays on its W replicas. With it, each other replica has the version by the time of the
-/// read with one chance. Older versions have had longer to spread; they are counted as if they had not, so the chance
-/// to see one of the k newest is then a lower bound for k over 1.
+/// Without propagation, a version stays on its W replicas. With it, every other replica has the version at read time
+/// with the same probability. The model ignores that older versions had longer to propagate, so for k above 1 the
+/// result is a lower bound.
 /// </remarks>
 /// <param name="System">N, W and R.</param>
-/// <param name="Versions">k.</param>
-/// <param name="Spreading">How versions spread, or null where they do not.</param>
-/// <param name="ReadMs">t, from the acknowledgement to the read in milliseconds.</param>
+/// <param name="Versions">k, the number of recent versions that count as fresh.</param>
+/// <param name="Spreading">How versions propagate, or null if they don't.</param>
+/// <param name="ReadMs">t, the time from the acknowledgment to the read, in milliseconds.</param>
 /// <param name="Target">The share of reads, from 0 to 1, that should return one of the k newest.</param>
 internal sealed record PbsModel(
     QuorumSystem System, int Versions, QuorumPropagation? Spreading, int ReadMs, double Target)
@@ -27,7 +27,7 @@ internal sealed record PbsModel(
     /// <summary>Whether some read can miss the newest version, however rarely.</summary>
     public bool CanMiss => System.Overlap.Value == 0 && Spreading is null or { MeanDelayMs: > 0 };
 
-    /// <summary>Whether as many reads as the target says return one of the k newest versions.</summary>
+    /// <summary>Whether the target share of reads returns one of the k newest versions.</summary>
     public bool MeetsTarget => !CanMiss || (Target < 1 && ChanceAt(ReadMs, Versions) >= Target - Rounding);
 
     public static PbsModel Of(Settings settings)
@@ -45,7 +45,7 @@ internal sealed record PbsModel(
             (double)(settings.Number(PbsScenario.Target) / 100));
     }
 
-    /// <summary>The chance that a read returns one of the newest versions.</summary>
+    /// <summary>Returns the probability of reading one of the given number of newest versions.</summary>
     public Explained<FactValue> Within(int versions)
     {
         if (Spreading is null)
@@ -68,12 +68,12 @@ internal sealed record PbsModel(
             ]);
     }
 
-    /// <summary>The chance that a read at some time returns one of the newest versions.</summary>
+    /// <summary>Returns the probability of reading one of the newest versions after a given delay.</summary>
     public double ChanceAt(double readMs, int versions) => Spreading is null
         ? QuorumStaleness.WithinVersions(System, versions).Value.ToDouble()
         : 1 - Math.Pow(Spreading.Miss(readMs).Value, versions);
 
-    /// <summary>A chance in percent, which is 100% only where no read can miss.</summary>
+    /// <summary>Formats a probability as a percentage, showing 100% only if no read can be stale.</summary>
     public string Spoken(double chance)
     {
         for (var digits = 2; CanMiss && digits <= MostDigits; digits++)

@@ -4,7 +4,9 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Scenarios.Pbs;
 
-/// <summary>How often a read of quorums that need not overlap returns the newest version.</summary>
+/// <summary>
+/// A scenario on probabilistically bounded staleness: how often a read is fresh when quorums don't have to overlap.
+/// </summary>
 public sealed class PbsScenario : IScenario
 {
     internal const string Replicas = "n";

@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.Pbs;
 
-/// <summary>Tells one write and one read, which misses the write if too many reads do.</summary>
+/// <summary>Builds the trace of a write and a read, which is stale if the freshness target is missed.</summary>
 internal static class PbsTrace
 {
     private const int Writer = 0;
@@ -16,7 +16,7 @@ internal static class PbsTrace
         var written = replicas.Take(model.System.WriteQuorum).Order().ToArray();
         var others = replicas.Except(written).Order().ToArray();
 
-        // A read that misses asks replicas that the write has not reached; a usual one meets the write.
+        // A stale read queries replicas that lack the write. Otherwise, the read overlaps the write.
         var misses = !model.MeetsTarget;
         var reached = misses ? [] : others.Where(_ => random.NextDouble() < model.Reached).ToArray();
         var asked = (misses ? replicas.Reverse() : replicas).Take(model.System.ReadQuorum).Order().ToArray();

@@ -52,13 +52,13 @@ internal static class QuorumFacts
     public static readonly ImmutableArray<FactDefinition> Definitions =
         [Overlap, WriteTolerates, ReadTolerates, WriteSetsMeet, Works, Miss, MissNow, MissAfterReturn];
 
-    /// <summary>So many draws cost about a millisecond and come within one point of the exact value.</summary>
+    /// <summary>Enough samples to come within one point of the exact value in about a millisecond.</summary>
     private const int Trials = 20_000;
 
     private static readonly WordValue NoWrite = new("no write");
     private static readonly WordValue NoRead = new("no read");
 
-    /// <summary>All facts of a run, in the order of their definitions.</summary>
+    /// <summary>Computes all facts of a run, in definition order.</summary>
     public static ImmutableArray<Fact> Of(QuorumPlacement placement, ulong seed)
     {
         var system = placement.System;

@@ -5,18 +5,18 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Scenarios.Quorum;
 
-/// <summary>One write and one read that follows it, under the settings of the scenario <c>quorum</c>.</summary>
+/// <summary>Simulates a quorum write followed by a read, for the <c>quorum</c> scenario.</summary>
 /// <remarks>
-/// The highest-numbered replicas are down. The write goes to the W lowest-numbered live ones; where fewer are live it
-/// is refused before anything is stored, or, with a sloppy quorum, stand-ins outside the N acknowledge in their place
-/// (G. DeCandia et al., "Dynamo", SOSP 2007, section 4.6). A read asks R live replicas, never a stand-in. It may also
-/// come later, when the down replicas are back and nobody has handed them the write yet: a sloppy quorum breaks there.
+/// The highest-numbered replicas are down. The write goes to the W lowest-numbered live replicas. If fewer are live,
+/// it's rejected before anything is stored, or, with a sloppy quorum, stand-ins outside the N acknowledge it (G.
+/// DeCandia et al., "Dynamo", SOSP 2007, section 4.6). A read queries R live replicas, never a stand-in. It may also
+/// occur after the failed replicas recover but before hinted handoff, which is when a sloppy quorum returns stale data.
 /// </remarks>
 public static class QuorumModel
 {
-    /// <summary>Finds one run: one whose read misses the acknowledged write if there is such a read.</summary>
+    /// <summary>Chooses the replicas for a write and a read, so that the read is stale if that's possible.</summary>
     /// <param name="settings">Settings of the scenario <c>quorum</c>.</param>
-    /// <param name="seed">Chooses among the read sets that end alike.</param>
+    /// <param name="seed">The seed for choosing among read quorums with the same outcome.</param>
     public static QuorumPlacement Place(Settings settings, ulong seed)
     {
         var system = SystemOf(settings);
@@ -67,7 +67,9 @@ public static class QuorumModel
             writes ? Count(ReadSets(system.Replicas, system.ReadQuorum), holders) : null);
     }
 
-    /// <summary>All sets of a size among the first replicas (at most 7), as bit masks: bit 0 is S1.</summary>
+    /// <summary>
+    /// Returns all subsets of a given size of the first replicas (at most 7), as bitmasks. Bit 0 is S1.
+    /// </summary>
     private static ImmutableArray<uint> ReadSets(int among, int size) =>
     [
         .. Enumerable.Range(0, 1 << among)

@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.Quorum;
 
-/// <summary>How many replicas must answer a write and a read so that the read sees the write.</summary>
+/// <summary>A scenario that shows which read and write quorum sizes guarantee that a read sees a write.</summary>
 public sealed class QuorumScenario : IPlayableScenario
 {
     internal const string Replicas = "n";

@@ -6,7 +6,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.Quorum;
 
-/// <summary>The scenario <c>quorum</c> step by step: a write to all replicas, and once it's saved, a read.</summary>
+/// <summary>The <c>quorum</c> state machine: a write to all replicas, then a read once it's acknowledged.</summary>
 /// <remarks>
 /// Replicas that are down at the start stay down until the write is saved. Any message may be lost, and two more
 /// replicas may crash; they keep what they stored.
@@ -153,15 +153,15 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
     }
 }
 
-/// <summary>How far a write and a read have come; a set of lanes has a bit for each.</summary>
-/// <param name="Writes">To whom the write is in flight.</param>
-/// <param name="Stored">Who has the new value.</param>
-/// <param name="Reads">To whom the read is in flight.</param>
-/// <param name="Answers">How many have answered the read.</param>
+/// <summary>The progress of a write and a read. Sets of nodes are bitmasks, indexed by lane.</summary>
+/// <param name="Writes">The nodes with a write in flight.</param>
+/// <param name="Stored">The nodes that have the new value.</param>
+/// <param name="Reads">The nodes with a read in flight.</param>
+/// <param name="Answers">The number of responses to the read.</param>
 /// <param name="HasAsked">Whether the read has begun.</param>
 /// <param name="HasSeen">Whether an answer had the new value.</param>
-/// <param name="Down">Who is down.</param>
-/// <param name="Crashes">How many more may crash.</param>
+/// <param name="Down">The nodes that are down.</param>
+/// <param name="Crashes">The number of crashes left.</param>
 internal sealed record QuorumState(
     int Writes, int Stored, int Reads, int Answers, bool HasAsked, bool HasSeen, int Down, int Crashes) : IDigested
 {

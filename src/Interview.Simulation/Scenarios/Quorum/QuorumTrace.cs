@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.Quorum;
 
-/// <summary>Tells a placement as a run: crashes, the write, the return of the crashed, the read.</summary>
+/// <summary>Builds the trace of a placement: crashes, the write, recoveries, and the read.</summary>
 internal sealed class QuorumTrace
 {
     private const int Writer = 0;
@@ -126,7 +126,7 @@ internal sealed class QuorumTrace
         TraceEventKind.Local,
         $"The {operation} is refused: it needs {needed} of the replicas, and {_placement.Live} can be reached.");
 
-    /// <summary>The lanes of some replicas; the lane of S1 is 1.</summary>
+    /// <summary>Returns the lanes of the matching replicas. S1 is lane 1.</summary>
     private IEnumerable<int> Replicas(Func<ReplicaPlacement, bool> which) =>
         Enumerable.Range(1, System.Replicas).Where(lane => which(_placement.Replicas[lane - 1]));
 }

@@ -2,7 +2,7 @@ using Interview.Simulation.Formulas;
 
 namespace Interview.Simulation.Scenarios.Quorum;
 
-/// <summary>Judges the invariant of the scenario <c>quorum</c>, with the numbers of the run as reason.</summary>
+/// <summary>Checks the <c>quorum</c> scenario's invariant, and explains it with the run's numbers.</summary>
 internal static class QuorumVerdict
 {
     public static InvariantVerdict Of(Invariant invariant, QuorumPlacement placement) =>

@@ -127,7 +127,7 @@ internal static class InversionFacts
         };
     }
 
-    /// <summary>The quotient of two counts of sets, and in lowest terms where that looks different.</summary>
+    /// <summary>Formats a ratio of subset counts, followed by its lowest terms if they differ.</summary>
     private static string Quotient(int among, int all, int size)
     {
         var (part, whole) = (Combinations.Count(among, size), Combinations.Count(all, size));

@@ -5,16 +5,15 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Scenarios.QuorumInversion;
 
 /// <summary>
-/// Which sets of replicas the two reads ask, and which pairs of sets read the new value and then the old.
+/// The possible quorums of two successive reads, and which pairs return the new value and then the old.
 /// </summary>
 /// <remarks>
-/// The write has reached the lowest-numbered replicas. Sets are bits, the first replica the lowest; every pair in
-/// <see cref="Pairs"/> is as likely as another.
+/// The write has reached the lowest-numbered replicas. Sets are bitmasks, with bit 0 for the first replica. All
+/// <see cref="Pairs"/> are equally likely.
 /// </remarks>
 public sealed class InversionModel
 {
-    /// <summary>Reads the settings of the scenario <c>quorum-inversion</c>.</summary>
-    /// <param name="settings">The settings.</param>
+    /// <summary>Initializes the model from settings of the <c>quorum-inversion</c> scenario.</summary>
     public InversionModel(Settings settings)
     {
         Replicas = settings.Whole(QuorumInversionScenario.Replicas);
@@ -30,66 +29,71 @@ public sealed class InversionModel
         Inverted = [.. Pairs.Where(pair => ReadsNew(pair.First) && !MeetsAfter(pair.First, pair.Second))];
     }
 
-    /// <summary>N, the replicas; from 3 to 5.</summary>
+    /// <summary>N, the number of replicas, from 3 to 5.</summary>
     public int Replicas { get; }
 
-    /// <summary>W, the replicas that must store a write; from 1 to N.</summary>
+    /// <summary>W, the number of replicas that must store a write, from 1 to N.</summary>
     public int WriteQuorum { get; }
 
-    /// <summary>R, the replicas that must answer a read; from 1 to 3.</summary>
+    /// <summary>R, the number of replicas that must respond to a read, from 1 to 3.</summary>
     public int ReadQuorum { get; }
 
-    /// <summary>The replicas that have the write when the reads begin; from 1 to N.</summary>
+    /// <summary>The number of replicas that have the write when the reads begin, from 1 to N.</summary>
     public int Progress { get; }
 
-    /// <summary>How the reads choose whom they ask, as it stands in the settings.</summary>
+    /// <summary>How reads choose replicas: <c>random-sets</c>, <c>same-set</c>, or <c>leader</c>.</summary>
     public string Readers { get; }
 
     /// <summary>Whether a read stores a new value on the replicas that it asked.</summary>
     public bool WriteBack { get; }
 
-    /// <summary>The sets that one read can ask.</summary>
+    /// <summary>The possible read quorums, as bitmasks of replicas.</summary>
     public ImmutableArray<ulong> Sets { get; }
 
-    /// <summary>The pairs of sets that the two reads can ask, each as likely.</summary>
+    /// <summary>The equally likely pairs of quorums for the two reads, as bitmasks of replicas.</summary>
     public ImmutableArray<(ulong First, ulong Second)> Pairs { get; }
 
-    /// <summary>The pairs that read the new value and then the old.</summary>
+    /// <summary>The quorum pairs in which the first read returns the new value and the second the old.</summary>
     public ImmutableArray<(ulong First, ulong Second)> Inverted { get; }
 
-    /// <summary>The answers that a read waits for: one, if it asks the leader.</summary>
+    /// <summary>The number of responses that a read waits for: R, or 1 when reading from the leader.</summary>
     public int Answers => HasLeader ? 1 : ReadQuorum;
 
     /// <summary>Whether the write is acknowledged.</summary>
     public bool IsAcknowledged => Progress >= WriteQuorum;
 
-    /// <summary>The pairs whose first read is new.</summary>
+    /// <summary>The number of quorum pairs in which the first read returns the new value.</summary>
     public int PairsThatReadNewFirst => Pairs.Count(pair => ReadsNew(pair.First));
 
     internal bool HasLeader => Readers == QuorumInversionScenario.Leader;
 
     private ulong Holders => (1UL << Progress) - 1;
 
-    /// <summary>Whether a first read of a set returns the new value; the leader does once it is acknowledged.</summary>
-    /// <param name="set">The set, as bits.</param>
+    /// <summary>
+    /// Determines whether a first read from the given replicas returns the new value. A leader read does only once the
+    /// write is acknowledged.
+    /// </summary>
+    /// <param name="set">A bitmask of the replicas that are read.</param>
     public bool ReadsNew(ulong set) => HasLeader ? IsAcknowledged : (set & Holders) != 0;
 
-    /// <summary>Whether a second read meets the new value, after a first one that has read it.</summary>
-    /// <param name="first">The set of the first read, as bits.</param>
-    /// <param name="second">The set of the second.</param>
+    /// <summary>Determines whether the second read sees the new value, given that the first read did.</summary>
+    /// <param name="first">The first read's quorum, as a bitmask of replicas.</param>
+    /// <param name="second">The second read's quorum, as a bitmask of replicas.</param>
     public bool MeetsAfter(ulong first, ulong second) => (second & (Holders | (WriteBack ? first : 0))) != 0;
 
-    /// <summary>Lets a cluster do the two reads, with given sets.</summary>
-    /// <param name="first">The set of the first read, as bits; as many replicas as a read asks.</param>
-    /// <param name="second">The set of the second.</param>
+    /// <summary>
+    /// Simulates the two reads on a cluster, using the given quorums of <see cref="Answers"/> replicas each.
+    /// </summary>
+    /// <param name="first">The first read's quorum, as a bitmask of replicas.</param>
+    /// <param name="second">The second read's quorum, as a bitmask of replicas.</param>
     public InversionRun Run(ulong first, ulong second) => InversionTrace.Run(this, first, second);
 
     internal InversionRules Rules(ulong first, ulong second) =>
         new(Replicas, WriteQuorum, Answers, WriteBack && !HasLeader, first, second) { HasLeader = HasLeader };
 
     /// <summary>
-    /// The rules where the reads ask every replica that they may and take the first answers, and the write has come as
-    /// far as the settings say.
+    /// Returns rules under which reads query all eligible replicas and use the first responses, starting from the
+    /// configured write progress.
     /// </summary>
     internal InversionRules OpenRules()
     {
@@ -109,8 +113,8 @@ public sealed class InversionModel
     ];
 }
 
-/// <summary>The two reads as a cluster did them.</summary>
-/// <param name="Trace">What happened.</param>
+/// <summary>The result of simulating two successive quorum reads during a write.</summary>
+/// <param name="Trace">The events of the run.</param>
 /// <param name="FirstIsNew">Whether the first read returned the new value.</param>
-/// <param name="SecondIsNew">Whether the second did.</param>
+/// <param name="SecondIsNew">Whether the second read returned the new value.</param>
 public sealed record InversionRun(Trace Trace, bool FirstIsNew, bool SecondIsNew);

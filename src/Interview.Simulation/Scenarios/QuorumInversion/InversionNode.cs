@@ -8,14 +8,14 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Scenarios.QuorumInversion;
 
 /// <summary>
-/// Replicas of one value, a client that writes it, and two that read it one after the other: the first sends word to
-/// the second when it has its value, so that nobody can say that the two reads were at the same time.
+/// Replicas of one value, a writer, and two readers. The first reader notifies the second when it finishes, so the
+/// reads are provably not concurrent.
 /// </summary>
 /// <remarks>
-/// A read takes the newest of R answers. With write-back it stores a new value on the replicas that answered before it
-/// returns, as the reads of H. Attiya, A. Bar-Noy and D. Dolev do (JACM 42(1), 1995, section 3). With a leader, the
-/// writer sends its write to the first replica only; that one copies it to the others, and answers reads and the writer
-/// with the new value once as many replicas have stored it as a write needs.
+/// A read takes the newest of R responses. With write-back, it stores a new value on the responding replicas before
+/// returning (H. Attiya, A. Bar-Noy, and D. Dolev, JACM 42(1), 1995, section 3). With a leader, the writer contacts
+/// only the first replica, which replicates the write. The leader acknowledges the write and exposes it to reads once a
+/// write quorum has stored it.
 /// </remarks>
 internal sealed class InversionNode(InversionRules rules)
     : INode<InversionProcess, InversionMessage>, INarratedNode<InversionProcess, InversionMessage>
@@ -135,18 +135,18 @@ internal sealed class InversionNode(InversionRules rules)
 
     private bool IsEnough(ulong stored) => BitOperations.PopCount(stored) >= rules.Acknowledgements;
 
-    /// <summary>Whether a replica answers with the new value; a leader does once the write is committed.</summary>
+    /// <summary>Determines whether a replica returns the new value. A leader does only after the commit.</summary>
     private bool Shows(int self, in InversionProcess state) =>
         state.HasNew && (!IsLeader(self) || IsEnough(state.Stored));
 
-    /// <summary>The leader has the write, and sends it to the replicas that have not.</summary>
+    /// <summary>Stores the write on the leader and sends it to the replicas that lack it.</summary>
     private InversionProcess Copy(ulong stored, Effects<InversionMessage> effects)
     {
         Send(All & ~stored, new(InversionMessageKind.Store, IsNew: true), effects);
         return new InversionProcess { HasNew = true, Stored = stored };
     }
 
-    /// <summary>The leader tells the writer when one more replica makes them enough.</summary>
+    /// <summary>Acknowledges the write if it has just reached a quorum.</summary>
     private InversionProcess Committed(InversionProcess state, ulong before, Effects<InversionMessage> effects)
     {
         if (!IsEnough(before) && IsEnough(state.Stored))
@@ -217,21 +217,21 @@ internal sealed class InversionNode(InversionRules rules)
     }
 }
 
-/// <summary>The rules of a run; sets of replicas are bits, the first replica the lowest.</summary>
+/// <summary>The rules of a run. Sets of replicas are bitmasks, with bit 0 for the first replica.</summary>
 internal sealed record InversionRules(
     int Replicas, int Acknowledgements, int Answers, bool WriteBack, ulong FirstAsked, ulong SecondAsked)
 {
-    /// <summary>The replicas that have the write at the start; to the others it is under way.</summary>
+    /// <summary>The replicas that initially have the write. It's in flight to the others.</summary>
     public ulong Holders { get; init; }
 
-    /// <summary>Whether the second read asks those that the first one has heard.</summary>
+    /// <summary>Whether the second read queries the replicas that responded to the first.</summary>
     public bool IsSameSet { get; init; }
 
-    /// <summary>Whether the first replica leads: it copies the write, and the reads ask it alone.</summary>
+    /// <summary>Whether the first replica is a leader that replicates the write and serves all reads.</summary>
     public bool HasLeader { get; init; }
 }
 
-/// <summary>The state of any process: of a replica only whether it has the new value.</summary>
+/// <summary>The state of any process. A plain replica tracks only whether it has the new value.</summary>
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct InversionProcess(ReaderStage Stage, bool HasNew, ulong Heard, ulong Stored);
 
@@ -243,7 +243,7 @@ internal enum ReaderStage
     Done,
 }
 
-/// <summary>A message; word of a read also says which replicas it has heard.</summary>
+/// <summary>A message. The first reader's notification also lists the replicas that responded.</summary>
 internal readonly record struct InversionMessage(InversionMessageKind Kind, bool IsNew, ulong Set = 0);
 
 internal enum InversionMessageKind

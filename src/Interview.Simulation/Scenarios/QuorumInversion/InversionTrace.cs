@@ -5,7 +5,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.QuorumInversion;
 
-/// <summary>Runs the two reads on a cluster without time, with given sets of replicas.</summary>
+/// <summary>Runs the two reads on an untimed cluster, with given quorums.</summary>
 internal sealed class InversionTrace
 {
     private readonly InversionModel _model;
@@ -24,12 +24,12 @@ internal sealed class InversionTrace
             Exchange(_node.FirstReader, first);
         }
 
-        // What the second read will return is known with its answers; its own write-back would show nothing new.
+        // The responses determine the second read's result, so its own write-back is omitted.
         _run.Deliver(_node.FirstReader, _node.SecondReader);
         Exchange(_node.SecondReader, second);
     }
 
-    /// <summary>The run, and what the reads returned.</summary>
+    /// <summary>Runs both reads and returns the trace and their results.</summary>
     public static InversionRun Run(InversionModel model, ulong first, ulong second)
     {
         var story = new InversionTrace(model, first, second);
@@ -39,7 +39,7 @@ internal sealed class InversionTrace
         return new(End(run.Trace, node, firstIsNew, secondIsNew), firstIsNew, secondIsNew);
     }
 
-    /// <summary>One run under the settings, new and then old if there is such a run.</summary>
+    /// <summary>Builds the trace of a run, with a new-then-old inversion if one is possible.</summary>
     public static Trace Of(InversionModel model, ulong seed)
     {
         var pairs = model.Inverted.IsEmpty ? Kept(model) : model.Inverted;
@@ -48,8 +48,8 @@ internal sealed class InversionTrace
     }
 
     /// <summary>
-    /// The pairs that show how the promise is kept: the first read returns the new value, and the second one finds it
-    /// only because the first has stored it, where there are such pairs.
+    /// Returns the pairs that best show why the invariant holds: if possible, those in which the second read sees the
+    /// new value only because the first wrote it back.
     /// </summary>
     private static ImmutableArray<(ulong First, ulong Second)> Kept(InversionModel model)
     {
@@ -110,7 +110,7 @@ internal sealed class InversionTrace
         }
     }
 
-    /// <summary>A message to a replica arrives, and so does the answer.</summary>
+    /// <summary>Delivers a request to a replica, and then its response.</summary>
     private void Exchange(int client, int replica)
     {
         _run.Deliver(client, replica);

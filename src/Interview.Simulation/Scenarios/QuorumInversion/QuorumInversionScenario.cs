@@ -6,7 +6,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.QuorumInversion;
 
 /// <summary>
-/// Two reads, one after the other, during an unfinished write: the second can be older than the first.
+/// A scenario in which, during an unfinished quorum write, a later read can return an older value than an earlier read.
 /// </summary>
 public sealed class QuorumInversionScenario : IPlayableScenario
 {
@@ -111,9 +111,9 @@ public sealed class QuorumInversionScenario : IPlayableScenario
 
     /// <inheritdoc/>
     /// <remarks>
-    /// Here the reads ask every replica that they may and take the first R answers. The write goes on to the replicas
-    /// that it has not reached. One message may be lost; a search loses none, as one that never arrives does to the
-    /// processes what a lost one does.
+    /// Reads query all eligible replicas and use the first R responses, while the write continues to the remaining
+    /// replicas. One message may be lost. Searches skip losses, because a lost message is indistinguishable from one
+    /// that's never delivered.
     /// </remarks>
     public IModel Model(Settings settings)
     {

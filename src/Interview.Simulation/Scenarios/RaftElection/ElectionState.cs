@@ -4,9 +4,9 @@ using Interview.Simulation.Kernel.Commands;
 namespace Interview.Simulation.Scenarios.RaftElection;
 
 /// <summary>The votes of one term.</summary>
-/// <param name="Standing">The servers that stand, in the order in which they began.</param>
-/// <param name="Votes">For each server the one that it voted for; -1 for none.</param>
-/// <param name="UnderWay">The requests under way, one bit for each candidate and voter.</param>
+/// <param name="Standing">The candidates, in the order in which they timed out.</param>
+/// <param name="Votes">The candidate that each server voted for, or -1 for none.</param>
+/// <param name="UnderWay">The in-flight requests, with one bit per candidate and voter.</param>
 /// <param name="Losses">How many requests may still be lost.</param>
 internal sealed record ElectionState(Sequence<int> Standing, Sequence<int> Votes, long UnderWay, int Losses) : IDigested
 {
@@ -24,6 +24,6 @@ internal sealed record ElectionState(Sequence<int> Standing, Sequence<int> Votes
         }
     }
 
-    /// <summary>How many votes a server has.</summary>
+    /// <summary>Counts the votes for a server.</summary>
     public int Count(int server) => Votes.Count(vote => vote == server);
 }

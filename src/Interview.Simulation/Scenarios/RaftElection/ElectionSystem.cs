@@ -4,12 +4,12 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.RaftElection;
 
-/// <summary>The scenario <c>raft-election</c>: one round of votes, request by request.</summary>
+/// <summary>The <c>raft-election</c> state machine: one round of voting, request by request.</summary>
 /// <param name="model">The logs, and how close timeouts come to the message delay.</param>
 /// <remarks>
-/// Without times. Where under 1% of the first rounds have no winner, it stands for the others: the first request is
-/// faster than a second timeout, so no other server stands. Otherwise others may stand before a request reaches them,
-/// as many as can split the votes. A vote arrives as soon as it is cast; one request may be lost.
+/// The model is untimed. If fewer than 1% of first rounds have no winner, it covers only the typical case: the first
+/// request beats every other timeout, so there is one candidate. Otherwise, enough servers to split the vote may become
+/// candidates before a request reaches them. Votes arrive instantly, and one request may be lost.
 /// </remarks>
 internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<ElectionState>(
     [.. model.Logs.Select((log, i) => new Lane(RaftElectionModel.Name(i), $"server, log {log}"))])
@@ -66,7 +66,9 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
 
     private bool Leads(ElectionState state, int server) => state.Count(server) >= model.Majority;
 
-    /// <summary>Whether all requests have been answered; a lost one says nothing about the first round.</summary>
+    /// <summary>
+    /// Determines whether the round has ended. A lone candidate's round with a lost request doesn't count.
+    /// </summary>
     private static bool IsOver(ElectionState state) =>
         state.Standing.Count > 0 && state.UnderWay == 0 && (state.Losses > 0 || state.Standing.Count > 1);
 

@@ -3,25 +3,25 @@ using Interview.Simulation.Formulas.Quorums;
 
 namespace Interview.Simulation.Scenarios.RaftElection;
 
-/// <summary>How often the first round of an election has no winner, over all orders of the timeouts.</summary>
+/// <summary>The probability that an election's first round has no winner, over all timeout orders.</summary>
 /// <remarks>
-/// A server that times out less than one delay after the first stands, too, and votes for itself. All others vote for
-/// the first candidate whose log they accept. Seen from the end of the window, "j others within d of the earliest of n"
-/// is as likely as "j of n within d", a binomial distribution; j = n - 1 takes in j = n.
+/// A server that times out within one delay of the first also becomes a candidate and votes for itself. All others vote
+/// for the first candidate whose log they accept. Viewed from the end of the window, "j others within d of the earliest
+/// of n" is as likely as "j of n within d", which is binomial. The case j = n - 1 includes j = n.
 /// </remarks>
 internal sealed class FirstRounds(RaftElectionModel model)
 {
     private readonly int[] _up = [.. model.Up];
     private readonly List<int> _standing = [];
 
-    /// <summary>For each voter, whose log it accepts; looked up, as 7 servers can stand in 13,699 orders.</summary>
+    /// <summary>Whose logs each voter accepts. Precomputed, because 7 servers have 13,699 candidate orders.</summary>
     private readonly bool[][] _accepts =
     [
         .. Enumerable.Range(0, model.Servers).Select(voter =>
             Enumerable.Range(0, model.Servers).Select(candidate => model.VotesFor(voter, candidate)).ToArray()),
     ];
 
-    /// <summary>The chance, from 0 to 1, that no server gets a majority.</summary>
+    /// <summary>Returns the probability, from 0 to 1, that no server gets a majority.</summary>
     public Explained<double> WithoutWinner()
     {
         var share = Math.Min(1, (double)model.DelayMs / model.Timeouts.WindowMs);
@@ -50,7 +50,7 @@ internal sealed class FirstRounds(RaftElectionModel model)
         ]);
     }
 
-    /// <summary>The orders in which so many servers can stand, and those without a winner.</summary>
+    /// <summary>Counts the orderings of a given number of candidates, and those without a winner.</summary>
     private (int Orders, int Lost) Count(int size)
     {
         if (_standing.Count == size)
@@ -90,7 +90,9 @@ internal sealed class FirstRounds(RaftElectionModel model)
         return false;
     }
 
-    /// <summary>One that stands votes for itself; the others vote for the first that they accept, if any.</summary>
+    /// <summary>
+    /// Returns the index of a voter's choice: itself if it's a candidate, else the first acceptable one, or null.
+    /// </summary>
     private int? ChoiceOf(int voter)
     {
         int? accepted = null;

@@ -7,16 +7,16 @@ namespace Interview.Simulation.Scenarios.RaftElection;
 
 /// <summary>One group of servers before an election, under the settings of the scenario <c>raft-election</c>.</summary>
 /// <param name="Logs">The log of each server, S1 first.</param>
-/// <param name="FirstUp">The number of the first server that is up, from 0: 1 where S1 is down.</param>
+/// <param name="FirstUp">The zero-based index of the first live server: 1 if S1 is down.</param>
 /// <param name="Timeouts">The timeouts of the servers that are up.</param>
 /// <param name="DelayMs">How long every message takes, in milliseconds.</param>
-/// <param name="Candidate">The number, from 0, of the server whose votes are asked for.</param>
+/// <param name="Candidate">The zero-based index of the server whose possible votes are counted.</param>
 internal sealed record RaftElectionModel(
     ImmutableArray<RaftLog> Logs, int FirstUp, ElectionTimeouts Timeouts, int DelayMs, int Candidate)
 {
     public const int ShortestMs = 150;
 
-    /// <summary>More split votes than this share are too many.</summary>
+    /// <summary>The share of split votes that elections must stay below.</summary>
     private const double MostSplit = .01;
 
     private static readonly ImmutableArray<RaftLog> DifferentLogs =
@@ -32,18 +32,18 @@ internal sealed record RaftElectionModel(
     /// <summary>The servers that are up, by number.</summary>
     public ImmutableArray<int> Up => [.. Enumerable.Range(FirstUp, Servers - FirstUp)];
 
-    /// <summary>Those who can lead: with every other live server asked, they get a majority.</summary>
+    /// <summary>The servers that can win a majority if they ask every live server.</summary>
     public ImmutableArray<int> PossibleLeaders => [.. Up.Where(one => VotersOf(one).Length >= Majority)];
 
-    /// <summary>Two majorities share a server, and a server votes once a term.</summary>
+    /// <summary>Whether a term has at most one leader: majorities overlap, and a server votes once per term.</summary>
     public bool OneLeader => 2 * Majority > Servers;
 
     public string WhyOneLeader =>
         $"A leader needs {Majority} of {Servers} votes, and two of them in one term would need {2 * Majority}.";
 
     /// <summary>
-    /// The last index that can be committed: a majority holds the entry, and no server holds one of a later term in its
-    /// place, as after a later leader that did not have it (figure 8).
+    /// The last index that can be committed: a majority holds the entry, and no server has a later term's entry at that
+    /// index, as a later leader could have written (Raft paper, figure 8).
     /// </summary>
     public int Committed
     {
@@ -95,7 +95,9 @@ internal sealed record RaftElectionModel(
         return model with { Split = new FirstRounds(model).WithoutWinner() };
     }
 
-    /// <summary>The live servers that would vote for a candidate, itself counted; none where it is down.</summary>
+    /// <summary>
+    /// Returns the live servers that would vote for a candidate, itself included, or none if it's down.
+    /// </summary>
     public ImmutableArray<int> VotersOf(int candidate) =>
         candidate < FirstUp ? [] : [.. Up.Where(voter => VotesFor(voter, candidate))];
 
@@ -107,7 +109,7 @@ internal sealed record RaftElectionModel(
     public static string Names(ImmutableArray<int> servers) =>
         servers.IsEmpty ? "none" : string.Join(' ', servers.Select(Name));
 
-    /// <summary>Whether the log of a server has every entry that can be committed.</summary>
+    /// <summary>Determines whether a server's log has every entry that can be committed.</summary>
     public bool HasAllCommitted(int server)
     {
         var committed = Committed;

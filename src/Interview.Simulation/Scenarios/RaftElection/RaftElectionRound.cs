@@ -3,14 +3,14 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Scenarios.RaftElection;
 
-/// <summary>The first round of an election with drawn timeouts: who stands, and who votes for whom.</summary>
-/// <param name="Standing">The servers that stand and when they time out in microseconds, the earliest first.</param>
-/// <param name="Votes">For each server the one it votes for, or -1.</param>
+/// <summary>The candidates and votes in an election's first round, with random timeouts.</summary>
+/// <param name="Standing">The candidates and their timeouts in microseconds, earliest first.</param>
+/// <param name="Votes">The candidate that each server voted for, or -1 for none.</param>
 internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> Standing, ImmutableArray<int> Votes)
 {
     private const int MostDraws = 5_000;
 
-    /// <summary>Draws a round without a winner where a promise says that there are few, otherwise any round.</summary>
+    /// <summary>Samples a round, preferring one without a winner if split votes are too frequent.</summary>
     public static RaftElectionRound Find(RaftElectionModel model, ulong seed)
     {
         var random = new Xoshiro256(seed);
@@ -23,7 +23,7 @@ internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> S
         return round;
     }
 
-    /// <summary>The server with a majority of the votes, or -1.</summary>
+    /// <summary>Returns the server with a majority of the votes, or -1 if there is none.</summary>
     public int Winner(RaftElectionModel model)
     {
         foreach (var (server, _) in Standing)
@@ -37,7 +37,7 @@ internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> S
         return -1;
     }
 
-    /// <summary>Draws a round.</summary>
+    /// <summary>Simulates a round with random timeouts.</summary>
     public static RaftElectionRound Draw(RaftElectionModel model, Xoshiro256 random)
     {
         var timeouts = new (int Server, long At)[model.Up.Length];
@@ -49,7 +49,7 @@ internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> S
 
         Array.Sort(timeouts, (one, other) => (one.At, one.Server).CompareTo((other.At, other.Server)));
 
-        // A request in flight does not stop the others: all that time out before the first one arrives stand, too.
+        // Every server that times out before the first request arrives also becomes a candidate.
         var closed = timeouts[0].At + (model.DelayMs * 1000L);
         ImmutableArray<(int Server, long At)> standing =
             [.. timeouts.Where((one, place) => place == 0 || one.At < closed)];

@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.RaftElection;
 
-/// <summary>How long servers wait before they stand for election, and who can win.</summary>
+/// <summary>A scenario that shows how Raft's election timeouts affect split votes, and which servers can win.</summary>
 public sealed class RaftElectionScenario : IPlayableScenario
 {
     internal const string Servers = "n";

@@ -3,10 +3,10 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.RaftElection;
 
-/// <summary>Tells the first round of an election.</summary>
+/// <summary>Builds the trace of an election's first round.</summary>
 internal sealed class RaftElectionTrace
 {
-    /// <summary>With more requests, those between candidates are left out, and the run says so.</summary>
+    /// <summary>Above this many requests, the trace omits those between candidates and says so.</summary>
     private const int MostRequests = 30;
 
     private readonly RaftElectionModel _model;
@@ -45,7 +45,7 @@ internal sealed class RaftElectionTrace
         }
     }
 
-    /// <summary>All that happens is put in the order of its time; requests and answers take one delay each.</summary>
+    /// <summary>Adds timeouts and votes in time order. Requests and responses take one delay each.</summary>
     private void Stand()
     {
         var requests = new Dictionary<(int From, int To), int>();
@@ -68,7 +68,7 @@ internal sealed class RaftElectionTrace
 
     private bool ShowsAll => _round.Standing.Length * (_model.Up.Length - 1) <= MostRequests;
 
-    /// <summary>The servers that a candidate is shown to ask: all that are up, unless that's too much.</summary>
+    /// <summary>Returns the voters shown for a candidate: all live peers, unless the trace is abridged.</summary>
     private IEnumerable<int> Asked(int candidate) => _model.Up.Where(voter =>
         voter != candidate
         && (ShowsAll
