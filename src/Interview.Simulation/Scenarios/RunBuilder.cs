@@ -7,19 +7,16 @@ namespace Interview.Simulation.Scenarios;
 /// <summary>
 /// Collects the facts and verdicts of one run by name, and puts them in the order of their declaration.
 /// </summary>
-/// <param name="scenario">Whose run it is.</param>
-/// <param name="settings">Its settings.</param>
-/// <param name="seed">Its seed.</param>
 internal sealed class RunBuilder(IScenario scenario, Settings settings, ulong seed)
 {
     private readonly Dictionary<string, Fact> _facts = new(StringComparer.Ordinal);
     private readonly Dictionary<string, InvariantVerdict> _verdicts = new(StringComparer.Ordinal);
 
-    /// <summary>States a fact that the scenario declares.</summary>
+    /// <summary>Sets the value of a fact that the scenario declares.</summary>
     public RunBuilder Fact(string name, FactValue value, params ImmutableArray<FormulaStep> steps) =>
         Fact(name, value, steps, sampled: null);
 
-    /// <summary>States a fact together with a seeded estimate of the same value.</summary>
+    /// <summary>Sets the value of a fact, along with a Monte Carlo estimate of it.</summary>
     public RunBuilder Fact(string name, FactValue value, ImmutableArray<FormulaStep> steps, Estimate? sampled)
     {
         var definition = scenario.Facts.Single(fact => string.Equals(fact.Name, name, StringComparison.Ordinal));
@@ -27,7 +24,7 @@ internal sealed class RunBuilder(IScenario scenario, Settings settings, ulong se
         return this;
     }
 
-    /// <summary>Judges an invariant that the scenario declares.</summary>
+    /// <summary>Records whether an invariant that the scenario declares holds.</summary>
     public RunBuilder Verdict(string name, bool holds, string reason)
     {
         var invariant = scenario.Invariants.Single(one => string.Equals(one.Name, name, StringComparison.Ordinal));
@@ -35,7 +32,7 @@ internal sealed class RunBuilder(IScenario scenario, Settings settings, ulong se
         return this;
     }
 
-    /// <summary>The run; every fact and every invariant must have been stated.</summary>
+    /// <summary>Builds the run. Every declared fact and verdict must have been set.</summary>
     public ScenarioRun Build(Trace trace, params ImmutableArray<ushort> choices) => new(
         new RunId(scenario.Id, scenario.Version, settings.Query, seed, choices),
         [.. scenario.Facts.Select(fact => _facts[fact.Name])],

@@ -4,11 +4,11 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Scenarios;
 
-/// <summary>All scenarios of this library.</summary>
-/// <remarks>Every concrete <see cref="IScenario"/> of this assembly is one: there is nothing to register.</remarks>
+/// <summary>The catalog of this library's built-in scenarios.</summary>
+/// <remarks>Every concrete <see cref="IScenario"/> in this assembly is discovered automatically.</remarks>
 public static class ScenarioCatalog
 {
-    /// <summary>The scenarios, by id in ordinal order.</summary>
+    /// <summary>All built-in scenarios, sorted by ID in ordinal order.</summary>
     public static ImmutableArray<IScenario> All { get; } =
     [
         .. typeof(ScenarioCatalog).Assembly.GetTypes()
@@ -17,19 +17,17 @@ public static class ScenarioCatalog
             .OrderBy(scenario => scenario.Id, StringComparer.Ordinal),
     ];
 
-    /// <summary>The scenario with a given id, or null.</summary>
+    /// <summary>Returns the scenario with the given ID, or null if there is none.</summary>
     /// <param name="id">A slug such as <c>quorum</c>.</param>
     public static IScenario? Find(string id) =>
         All.FirstOrDefault(scenario => string.Equals(scenario.Id, id, StringComparison.Ordinal));
 
-    /// <summary>Repeats the run that a link names.</summary>
-    /// <param name="id">The run; without choices, the one that the scenario shows by itself.</param>
+    /// <summary>Reproduces a scenario run from its ID.</summary>
+    /// <param name="id">The run's ID. An ID without choices selects the scenario's default run.</param>
     /// <exception cref="FormatException">
-    /// There is no such scenario, its rules have another version, or a setting is not one of it.
+    /// The scenario doesn't exist, its version differs, or a setting is invalid.
     /// </exception>
-    /// <exception cref="ArgumentOutOfRangeException">
-    /// A choice is not possible; the message says at which step.
-    /// </exception>
+    /// <exception cref="ArgumentOutOfRangeException">A choice is invalid. The message gives the step.</exception>
     public static ScenarioRun Repeat(RunId id)
     {
         var scenario = Find(id.Scenario) ?? throw new FormatException($"There is no scenario \"{id.Scenario}\".");

@@ -4,15 +4,17 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios;
 
-/// <summary>What one run of a scenario gives; equal settings and seed give an equal run on every machine.</summary>
-/// <param name="Id">What reproduces the run.</param>
+/// <summary>
+/// The results of running a scenario. The same settings and seed give the same results on every machine.
+/// </summary>
+/// <param name="Id">The ID that reproduces the run.</param>
 /// <param name="Facts">The computed results, one for each definition and in the same order.</param>
 /// <param name="Verdicts">One for each invariant, in the same order.</param>
-/// <param name="Trace">One concrete run: a wrong one if one exists under these settings.</param>
+/// <param name="Trace">An example execution: a failing one, if any exists under these settings.</param>
 public sealed record ScenarioRun(
     RunId Id, ImmutableArray<Fact> Facts, ImmutableArray<InvariantVerdict> Verdicts, Trace Trace)
 {
-    /// <summary>A digest of the trace, the facts and the verdicts: equal runs have equal digests, everywhere.</summary>
+    /// <summary>A platform-independent hash of the run's trace, facts, and verdicts.</summary>
     public ulong Digest
     {
         get
@@ -33,7 +35,7 @@ public sealed record ScenarioRun(
         }
     }
 
-    /// <summary>The fact with a given name, or null.</summary>
+    /// <summary>Returns the computed fact with the given name, or null if there is none.</summary>
     /// <param name="name">A name such as <c>overlap</c>.</param>
     public Fact? Find(string name) =>
         Facts.FirstOrDefault(fact => string.Equals(fact.Definition.Name, name, StringComparison.Ordinal));

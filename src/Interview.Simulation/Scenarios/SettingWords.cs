@@ -2,39 +2,39 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios;
 
-/// <summary>What learners read for the settings of a scenario and for their values.</summary>
-/// <param name="words">Words by name (<c>w</c>), and by name and value (<c>crash=p3</c>), as in addresses.</param>
+/// <summary>The display names of a scenario's settings and their values.</summary>
+/// <param name="words">
+/// Display names, keyed by parameter (<c>w</c>) or by parameter and value (<c>crash=p3</c>).
+/// </param>
 public sealed class SettingWords(IReadOnlyDictionary<string, string> words)
 {
-    /// <summary>No words: settings go by their labels, and values as in addresses.</summary>
+    /// <summary>An empty mapping, which falls back to parameter labels and raw query string values.</summary>
     public static SettingWords None { get; } = new(ImmutableDictionary<string, string>.Empty);
 
-    /// <summary>What a setting is called.</summary>
-    /// <param name="parameter">The setting.</param>
+    /// <summary>Returns a parameter's display name, falling back to its label.</summary>
     public string NameOf(Parameter parameter) => words.GetValueOrDefault(parameter.Name, parameter.Label);
 
-    /// <summary>What a value is called; that of a switch is "yes" or "no".</summary>
-    /// <param name="parameter">The setting.</param>
-    /// <param name="value">The value as it stands in an address.</param>
+    /// <summary>Returns the display text for a parameter's value, which is "yes" or "no" for a switch.</summary>
+    /// <param name="value">The value, in query string form.</param>
     public string ValueOf(Parameter parameter, string value) => parameter is Switch
         ? value == Switch.On ? "yes" : "no"
         : words.GetValueOrDefault($"{parameter.Name}={value}", value);
 
-    /// <summary>A setting with its value, such as "Replicas: 3".</summary>
-    /// <param name="parameter">The setting.</param>
-    /// <param name="value">The value as it stands in an address.</param>
+    /// <summary>Formats a setting and its value for display, such as "Replicas: 3".</summary>
+    /// <param name="value">The value, in query string form.</param>
     public string Describe(Parameter parameter, string value) => $"{NameOf(parameter)}: {ValueOf(parameter, value)}";
 
-    /// <summary>Reads settings, and says in these words what had to be replaced.</summary>
-    /// <param name="scenario">Whose parameters.</param>
-    /// <param name="given">Names and values as they stand in an address.</param>
+    /// <summary>Parses settings, and reports any corrected values using these display names.</summary>
+    /// <param name="given">Parameter names and values, in query string form.</param>
     public SettingsReading Read(IScenario scenario, IEnumerable<KeyValuePair<string, string>> given) =>
         new SettingsReader(scenario, this).Read(given);
 
-    /// <summary>Changes one value, and says in these words what had to be replaced.</summary>
-    /// <param name="settings">The settings so far.</param>
+    /// <summary>
+    /// Returns settings with one value changed, and reports any corrections using these display names.
+    /// </summary>
+    /// <param name="settings">The current settings.</param>
     /// <param name="name">The parameter's name.</param>
-    /// <param name="value">Its value as it stands in an address.</param>
+    /// <param name="value">The value, in query string form.</param>
     public SettingsReading Change(Settings settings, string name, string value) =>
         settings.With([KeyValuePair.Create(name, value)], this);
 }

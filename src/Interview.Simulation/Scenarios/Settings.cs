@@ -18,17 +18,17 @@ public sealed class Settings : IEquatable<Settings>
         Query = string.Join('&', scenario.Parameters.Zip(values, (parameter, value) => $"{parameter.Name}={value}"));
     }
 
-    /// <summary>The settings in their address form, every parameter named, in the order of declaration.</summary>
+    /// <summary>The settings as a query string that lists every parameter in declaration order.</summary>
     public string Query { get; }
 
-    /// <summary>Reads settings; a value that cannot be used is replaced by the nearest one, and said.</summary>
-    /// <param name="scenario">Whose parameters.</param>
-    /// <param name="given">Names and values as given; a name given twice counts once, the first time.</param>
+    /// <summary>
+    /// Parses settings from name-value pairs. Invalid values are clamped or reset to the default, and reported.
+    /// </summary>
+    /// <param name="given">The parameter names and values. For a duplicate name, the first value wins.</param>
     public static SettingsReading Read(IScenario scenario, IEnumerable<KeyValuePair<string, string>> given) =>
         new SettingsReader(scenario, words: null).Read(given);
 
-    /// <summary>Reads settings from their address form; a value that cannot be used is replaced, and said.</summary>
-    /// <param name="scenario">Whose parameters.</param>
+    /// <summary>Parses settings from a query string. Invalid values are replaced and reported.</summary>
     /// <param name="query">Names and values such as <c>n=3&amp;w=2</c>; empty for the default settings.</param>
     public static SettingsReading Read(IScenario scenario, string query) => Read(
         scenario,
@@ -36,34 +36,34 @@ public sealed class Settings : IEquatable<Settings>
             .Select(pair => pair.Split('=', 2))
             .Select(pair => KeyValuePair.Create(Unescaped(pair[0]), pair.Length > 1 ? Unescaped(pair[1]) : "")));
 
-    /// <summary>These settings with one value changed; one that cannot be used is replaced, and said.</summary>
+    /// <summary>Returns a copy with one value changed. An invalid value is replaced and reported.</summary>
     /// <param name="name">The parameter's name.</param>
-    /// <param name="value">Its value as it stands in an address.</param>
+    /// <param name="value">The value, in query string form.</param>
     public SettingsReading With(string name, string value) => With([KeyValuePair.Create(name, value)]);
 
-    /// <summary>These settings with some values changed; what cannot be used is replaced, and said.</summary>
+    /// <summary>Returns a copy with the given values changed. Invalid values are replaced and reported.</summary>
     /// <param name="changes">Names and values.</param>
     public SettingsReading With(IReadOnlyCollection<KeyValuePair<string, string>> changes) =>
         With(changes, words: null);
 
-    /// <summary>The value of a <see cref="WholeNumber"/>.</summary>
+    /// <summary>Returns the integer value of a <see cref="WholeNumber"/> parameter.</summary>
     /// <param name="name">The parameter's name.</param>
     public int Whole(string name) => int.Parse(ValueOf<WholeNumber>(name), CultureInfo.InvariantCulture);
 
-    /// <summary>The value of a <see cref="DecimalNumber"/>.</summary>
+    /// <summary>Returns the value of a <see cref="DecimalNumber"/> parameter.</summary>
     /// <param name="name">The parameter's name.</param>
     public decimal Number(string name) =>
         decimal.Parse(ValueOf<DecimalNumber>(name), NumberStyles.Number, CultureInfo.InvariantCulture);
 
-    /// <summary>Whether a <see cref="Switch"/> is on.</summary>
+    /// <summary>Determines whether a <see cref="Switch"/> parameter is on.</summary>
     /// <param name="name">The parameter's name.</param>
     public bool IsOn(string name) => string.Equals(ValueOf<Switch>(name), Switch.On, StringComparison.Ordinal);
 
-    /// <summary>The value of a parameter as it stands in an address: <c>3</c>, <c>on</c>, <c>two-choices</c>.</summary>
+    /// <summary>Returns a parameter's value in query string form: <c>3</c>, <c>on</c>, <c>two-choices</c>.</summary>
     /// <param name="name">The parameter's name.</param>
     public string Text(string name) => ValueOf<Parameter>(name);
 
-    /// <summary>The largest value that a parameter may have beside these others.</summary>
+    /// <summary>Returns a parameter's maximum allowed value, given the values of the other settings.</summary>
     /// <param name="parameter">A parameter of the same scenario.</param>
     public int Largest(WholeNumber parameter) =>
         parameter.AtMost is { } other ? Math.Min(parameter.Max, Whole(other)) : parameter.Max;
@@ -104,7 +104,7 @@ public sealed class Settings : IEquatable<Settings>
     }
 }
 
-/// <summary>Settings, and what was wrong with the values given.</summary>
-/// <param name="Settings">Usable settings, whatever was given.</param>
+/// <summary>The result of parsing settings: valid values, and notices about any corrected input.</summary>
+/// <param name="Settings">Valid settings, regardless of the input.</param>
 /// <param name="Notices">One sentence for each value that was changed, unknown or unreadable; may be empty.</param>
 public sealed record SettingsReading(Settings Settings, ImmutableArray<string> Notices);

@@ -2,16 +2,16 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios;
 
-/// <summary>Lists the settings around others: with one parameter changed, then with two.</summary>
+/// <summary>Enumerates the settings that differ from the given ones in one parameter, then in two.</summary>
 internal sealed class SettingsNearby(IScenario scenario, Settings settings)
 {
-    /// <summary>Pairs are made of so many values of each parameter, so that sorting them stays quick.</summary>
+    /// <summary>The maximum values per parameter in two-parameter changes, to keep sorting fast.</summary>
     private const int MostValuesInPairs = 12;
 
     private readonly ImmutableArray<ImmutableArray<NearValue>> _values =
         [.. scenario.Parameters.Select(parameter => NearValue.Of(parameter, settings.Text(parameter.Name)))];
 
-    /// <summary>All of them, the smallest change first; of equal ones that of the earlier parameter.</summary>
+    /// <summary>Returns the nearby settings, smallest change first. Ties go to the earlier parameter.</summary>
     public IEnumerable<(Settings Settings, ImmutableArray<SettingChange> Changes)> Nearest() =>
         Singles().OrderBy(change => change.Value.Distance).Select(change => (IEnumerable<Change>)[change])
             .Concat(Pairs()
@@ -30,7 +30,7 @@ internal sealed class SettingsNearby(IScenario scenario, Settings settings)
         from other in _values[second].Take(MostValuesInPairs)
         select (new Change(first, one), new Change(second, other));
 
-    /// <summary>The settings with some values changed; null where the values do not go together.</summary>
+    /// <summary>Applies changes to the settings, or returns null if the values are incompatible.</summary>
     private (Settings Settings, ImmutableArray<SettingChange> Changes)? Changed(IEnumerable<Change> changes)
     {
         ImmutableArray<SettingChange> made =

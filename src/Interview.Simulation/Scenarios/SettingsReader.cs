@@ -3,9 +3,8 @@ using System.Globalization;
 
 namespace Interview.Simulation.Scenarios;
 
-/// <summary>Turns names and values from an address or a bank file into settings, and says what it changed.</summary>
-/// <param name="scenario">Whose parameters.</param>
-/// <param name="words">The words to say it in; null for the names in addresses, which authors write.</param>
+/// <summary>Parses names and values from a URL or question file into settings, and reports corrections.</summary>
+/// <param name="words">The display names for notices, or null for the raw names that question authors use.</param>
 internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
 {
     private const int MostShown = 40;
@@ -117,7 +116,7 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
         CultureInfo.InvariantCulture,
         $"it must be from {min:#,0.######} to {max:#,0.######}, so {used:#,0.######} is used.");
 
-    /// <summary>The number without zeros at its end, so that equal values have one form.</summary>
+    /// <summary>Formats a number without trailing zeros, so that equal values have the same text.</summary>
     private static string Plain(decimal number) => number.ToString("0.############", CultureInfo.InvariantCulture);
 
     private string Named(Parameter parameter, ImmutableArray<string> values, string? text)
@@ -140,7 +139,7 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
     private Parameter Find(string name) =>
         scenario.Parameters.First(parameter => string.Equals(parameter.Name, name, StringComparison.Ordinal));
 
-    /// <summary>The number written, one beyond every range where it is too long to hold, or null.</summary>
+    /// <summary>Parses an integer, saturating on overflow, or returns null if the text isn't an integer.</summary>
     private static long? ReadWhole(string text)
     {
         var digits = text.StartsWith('-') ? text.AsSpan(1) : text;

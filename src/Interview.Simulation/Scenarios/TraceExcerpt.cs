@@ -3,16 +3,16 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios;
 
-/// <summary>Shows the part of a long run with time that teaches something.</summary>
+/// <summary>Extracts the instructive events from a long timed run.</summary>
 internal static class TraceExcerpt
 {
-    /// <summary>Leaves events out of a trace, and marks where the run breaks a promise.</summary>
+    /// <summary>Filters a trace's events, and marks where the run violates an invariant.</summary>
     /// <param name="trace">The whole trace.</param>
     /// <param name="isShown">
-    /// Takes an event and, for a sending, the arrival or the loss if there is one. A message is shown or left out as a
-    /// whole: arrivals and losses are not asked about.
+    /// The filter, which takes an event and, for a send, its delivery or loss, if any. It isn't called for deliveries
+    /// and losses, because a message is kept or omitted as a whole.
     /// </param>
-    /// <param name="broken">When and on which lane a promise breaks, and how; null if none does.</param>
+    /// <param name="broken">The violation's time, lane, and description, or null if there is none.</param>
     public static Trace Of(
         Trace trace, Func<TraceEvent, TraceEvent?, bool> isShown, (long AtMicroseconds, int Lane, string Text)? broken)
     {

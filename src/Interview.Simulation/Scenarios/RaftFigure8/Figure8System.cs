@@ -5,11 +5,11 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.RaftFigure8;
 
-/// <summary>The scenario <c>raft-figure8</c> call by call, in any order that the settings leave open.</summary>
+/// <summary>The <c>raft-figure8</c> state machine: RPCs in any order that the settings allow.</summary>
 /// <remarks>
-/// It begins as figure 8 (c) does and is bounded: S1 leads term 4, reaches only S2 and S3, gets one command and crashes
-/// once, for good. Then S5, which is down until then, comes back and there is one more term, in which any of S2 to S5
-/// may stand. A request and its answer are one step.
+/// The model starts at figure 8 (c) and is bounded. S1 leads term 4, reaches only S2 and S3, gets one command, and
+/// crashes permanently. Then S5 recovers, and there is one more term, in which any of S2 to S5 may run for leader. A
+/// request and its response are one step.
 /// </remarks>
 internal sealed class Figure8System : RaftGroupSystem
 {
@@ -58,7 +58,7 @@ internal sealed class Figure8System : RaftGroupSystem
     private static int Leader(RaftGroup group) => group.Servers.Index()
         .First(one => one.Item is { Role: RaftRole.Leader, Term: LastTerm }).Index;
 
-    /// <summary>Whether a server has stored as many entries; while S1 leads they are its entries.</summary>
+    /// <summary>Determines whether a server's log reaches an index. While S1 leads, the entries are S1's.</summary>
     private static bool Has(RaftGroup group, int server, int entry) => group.Servers[server].Log.LastIndex >= entry;
 
     private GuardedCommand<RaftGroup> Order(RaftGroup group)

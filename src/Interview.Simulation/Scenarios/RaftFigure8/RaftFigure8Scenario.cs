@@ -4,8 +4,10 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.RaftFigure8;
 
-/// <summary>Why a leader must not count the copies of entries of earlier terms.</summary>
-/// <remarks>Figure 8 of the paper, from (b) on, run by the code of <see cref="RaftNode"/>.</remarks>
+/// <summary>
+/// A scenario that shows why a Raft leader must not commit earlier terms' entries by counting replicas.
+/// </summary>
+/// <remarks>Runs figure 8 of the Raft paper, from (b) on, using <see cref="RaftNode"/>.</remarks>
 public sealed class RaftFigure8Scenario : IPlayableScenario
 {
     internal const string Rule = "rule";
@@ -88,8 +90,8 @@ public sealed class RaftFigure8Scenario : IPlayableScenario
 
     /// <inheritdoc/>
     /// <remarks>
-    /// Bounded, so that every run ends: one command, one crash of S1, one more term; a request and its answer are one
-    /// step.
+    /// Bounded to one command, one crash of S1, and one more term, so that every run ends. A request and its response
+    /// are one step.
     /// </remarks>
     public IModel Model(Settings settings) => new Figure8System(settings).ToModel();
 }

@@ -4,11 +4,10 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.RaftFigure8;
 
-/// <summary>The run of the scenario <c>raft-figure8</c>, led through the cluster.</summary>
+/// <summary>The scripted cluster run of the <c>raft-figure8</c> scenario.</summary>
 /// <param name="Before">The servers when S1 crashes, S1 first.</param>
-/// <param name="Voters">The servers, from 0, that vote for S5.</param>
+/// <param name="Voters">The zero-based indexes of the servers that vote for S5.</param>
 /// <param name="After">The servers at the end.</param>
-/// <param name="Trace">The run.</param>
 internal sealed record RaftFigure8Story(
     ImmutableArray<RaftServer> Before,
     ImmutableArray<int> Voters,
@@ -21,7 +20,7 @@ internal sealed record RaftFigure8Story(
 
     public RaftServer S1 => Before[0];
 
-    /// <summary>Whether S1 called the entry of term 2 committed.</summary>
+    /// <summary>Whether S1 marked the term 2 entry as committed.</summary>
     public bool IsCommitted => S1.Commit >= OldEntry;
 
     public bool CanWin => Voters.Length >= RaftRules.Majority(Servers);
@@ -29,7 +28,7 @@ internal sealed record RaftFigure8Story(
     /// <summary>How many servers hold the entry of term 2 when S1 crashes.</summary>
     public int Copies => Before.Count(HasOldEntry);
 
-    /// <summary>Whether a live server that held the entry of term 2 holds another in its place at the end.</summary>
+    /// <summary>Whether the term 2 entry ends up overwritten on a live server.</summary>
     public bool IsReplaced => Before.Zip(After).Any(pair => HasOldEntry(pair.First) && !HasOldEntry(pair.Second));
 
     public bool CommittedStays => !IsCommitted || !IsReplaced;
@@ -77,7 +76,7 @@ internal sealed record RaftFigure8Story(
 
     public static string Names(IEnumerable<int> servers) => string.Join(' ', servers.Select(i => $"S{i + 1}"));
 
-    /// <summary>S3 stores what it lacks; if it lacks the old entry too, it first refuses.</summary>
+    /// <summary>Replicates S1's log to S3, which rejects the first append if it also lacks the old entry.</summary>
     private static void Reach(RaftStory story)
     {
         while (story[2].Log.LastIndex < story[0].Log.LastIndex)
@@ -86,7 +85,7 @@ internal sealed record RaftFigure8Story(
         }
     }
 
-    /// <summary>S5 asks S2, S3 and S4 for their votes.</summary>
+    /// <summary>Delivers S5's vote requests to S2, S3, and S4, and returns the servers that vote for S5.</summary>
     private static ImmutableArray<int> Vote(RaftStory story)
     {
         var votes = ImmutableArray.Create(4);
@@ -130,8 +129,8 @@ internal sealed record RaftFigure8Story(
         [.. Enumerable.Range(0, Servers).Select(i => story[i])];
 
     /// <summary>
-    /// Figure 8 (c) before the copy to S3: S2 and S3 have elected S1 in term 4. S5 was asked too and refused, as its
-    /// log ends in a later term; S4 was not asked.
+    /// Returns the setup of figure 8 (c), before replication to S3. S2 and S3 elected S1 in term 4. S5 refused because
+    /// its log ends in a later term, and S4 wasn't asked.
     /// </summary>
     public static RaftOptions OptionsOf(Settings settings) => new(Servers)
     {

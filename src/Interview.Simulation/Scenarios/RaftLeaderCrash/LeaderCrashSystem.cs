@@ -6,11 +6,11 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.RaftLeaderCrash;
 
-/// <summary>The scenario <c>raft-leader-crash</c> call by call, in any order that the settings leave open.</summary>
+/// <summary>The <c>raft-leader-crash</c> state machine: RPCs in any order that the settings allow.</summary>
 /// <remarks>
-/// It is bounded: S1 leads term 2, stores the client's only command on as many servers as the settings say and crashes
-/// for good; then there is one more term, in which any of S2 to S5 may stand. A client without an answer asks the new
-/// leader once. A request and its answer are one step.
+/// The model is bounded. S1 leads term 2, replicates the client's only command to the configured number of servers, and
+/// crashes permanently. In one more term, any of S2 to S5 may run for leader. A client with no response retries once,
+/// at the new leader. A request and its response are one step.
 /// </remarks>
 internal sealed class LeaderCrashSystem : RaftGroupSystem
 {
@@ -58,13 +58,13 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
     private static bool HasCommand(RaftGroup group, int server) =>
         group.Servers[server].Log.Entries.Any(entry => entry.Command.Kind == RaftCommandKind.Add);
 
-    /// <summary>The leader after S1, if there is one.</summary>
+    /// <summary>Returns the leader that succeeds S1, or null if there is none.</summary>
     private static int? NextLeader(RaftGroup group) => group.Servers.Index()
         .Where(one => one.Item is { Role: RaftRole.Leader, Term: LastTerm })
         .Select(one => (int?)one.Index)
         .FirstOrDefault();
 
-    /// <summary>The client asks S1 first, and the next leader if it got no answer.</summary>
+    /// <summary>Sends the client's command to S1, or retries it at the next leader if S1 never responded.</summary>
     private GuardedCommand<RaftGroup> Order(RaftGroup group)
     {
         var target = group.Asked < 0 ? 0 : NextLeader(group);

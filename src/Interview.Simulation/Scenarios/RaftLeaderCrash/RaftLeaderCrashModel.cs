@@ -3,11 +3,11 @@ using Interview.Simulation.Clusters.Protocols.Raft;
 
 namespace Interview.Simulation.Scenarios.RaftLeaderCrash;
 
-/// <summary>All next leaders of the scenario <c>raft-leader-crash</c> under some settings.</summary>
+/// <summary>The outcomes of <c>raft-leader-crash</c> for every possible next leader.</summary>
 /// <param name="Copies">How many servers, S1 first, have stored the command.</param>
 /// <param name="IsAcknowledged">Whether the client got its answer.</param>
 /// <param name="HasSerial">Whether commands carry serial numbers.</param>
-/// <param name="Stories">A run for each of S2 to S5 as the first to stand.</param>
+/// <param name="Stories">A run for each of S2 to S5 as the first candidate.</param>
 internal sealed record RaftLeaderCrashModel(
     int Copies, bool IsAcknowledged, bool HasSerial, ImmutableArray<RaftLeaderCrashStory> Stories)
 {
@@ -19,7 +19,7 @@ internal sealed record RaftLeaderCrashModel(
 
     public bool AcknowledgedSurvives => !IsAcknowledged || Keepers.Length == Leaders.Length;
 
-    /// <summary>The run to show: one in which the command runs most often.</summary>
+    /// <summary>The example run, in which the command executes the most times.</summary>
     public RaftLeaderCrashStory Shown => Leaders.MaxBy(story => story.Runs)!;
 
     public string WhySurvives => IsAcknowledged

@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.RaftLeaderCrash;
 
-/// <summary>What becomes of a command when the leader crashes after some copies of it.</summary>
+/// <summary>A scenario that shows what happens to a partly replicated command when the Raft leader crashes.</summary>
 /// <remarks>Every possible next leader is tried with the code of <see cref="RaftNode"/>.</remarks>
 public sealed class RaftLeaderCrashScenario : IPlayableScenario
 {
@@ -90,8 +90,8 @@ public sealed class RaftLeaderCrashScenario : IPlayableScenario
 
     /// <inheritdoc/>
     /// <remarks>
-    /// Bounded, so that every run ends: one command, one crash of S1, one more term; a request and its answer are one
-    /// step.
+    /// Bounded to one command, one crash of S1, and one more term, so that every run ends. A request and its response
+    /// are one step.
     /// </remarks>
     public IModel Model(Settings settings) => new LeaderCrashSystem(settings).ToModel();
 }

@@ -4,12 +4,11 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.RaftLeaderCrash;
 
-/// <summary>The run of the scenario <c>raft-leader-crash</c> with one candidate, led through the cluster.</summary>
-/// <param name="Candidate">The server, from 0, that stands first after the crash.</param>
-/// <param name="Voters">The live servers, from 0, that vote for it, itself counted.</param>
-/// <param name="HasCommand">Whether its log has the command when it stands.</param>
-/// <param name="Runs">How often the command has run at the end; 0 where the candidate does not win.</param>
-/// <param name="Trace">The run.</param>
+/// <summary>A scripted cluster run of <c>raft-leader-crash</c> with one candidate.</summary>
+/// <param name="Candidate">The zero-based index of the first candidate after the crash.</param>
+/// <param name="Voters">The zero-based indexes of the servers that vote for the candidate, including itself.</param>
+/// <param name="HasCommand">Whether the candidate's log has the command when the election starts.</param>
+/// <param name="Runs">The number of times the command executes, or 0 if the candidate loses.</param>
 internal sealed record RaftLeaderCrashStory(
     int Candidate,
     ImmutableArray<int> Voters,
@@ -50,7 +49,7 @@ internal sealed record RaftLeaderCrashStory(
         return new(candidate, voters, hasCommand, runs, trace);
     }
 
-    /// <summary>The live servers are asked one after the other.</summary>
+    /// <summary>Requests each live server's vote in turn, and returns the servers that grant it.</summary>
     private static ImmutableArray<int> Vote(RaftStory story, int candidate)
     {
         var voters = new List<int> { candidate };
@@ -75,7 +74,9 @@ internal sealed record RaftLeaderCrashStory(
         return [.. voters.Order()];
     }
 
-    /// <summary>The client asks until it finds the leader, which copies its log to a majority and answers.</summary>
+    /// <summary>
+    /// Retries until the client finds the leader, which replicates its log to a majority and responds.
+    /// </summary>
     private static void Retry(RaftStory story, int leader, ImmutableArray<int> voters)
     {
         for (var target = 1; target <= leader; target++)
@@ -123,7 +124,7 @@ internal sealed record RaftLeaderCrashStory(
         };
     }
 
-    /// <summary>S1 leads term 2, all logs are equal, and the client has sent "add 1".</summary>
+    /// <summary>Returns the setup: S1 leads term 2, all logs are equal, and the client has sent "add 1".</summary>
     public static RaftOptions OptionsOf(bool serial) => new(Servers)
     {
         Deduplicate = serial,

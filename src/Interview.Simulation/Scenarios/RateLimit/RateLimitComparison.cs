@@ -2,13 +2,15 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.RateLimit;
 
-/// <summary>The algorithms of the scenario <c>rate-limit</c> side by side, as a picture draws them.</summary>
-/// <param name="Limit">The limit of a minute.</param>
-/// <param name="Algorithms">What each lets through.</param>
+/// <summary>Chart data for <c>rate-limit</c>: the requests that each algorithm admits.</summary>
+/// <param name="Limit">The limit, in requests per minute.</param>
+/// <param name="Algorithms">The results for each algorithm.</param>
 public sealed record RateLimitComparison(int Limit, ImmutableArray<AdmittedRequests> Algorithms)
 {
-    /// <summary>Asks every algorithm the same requests.</summary>
-    /// <param name="settings">Settings of the scenario <c>rate-limit</c>; their algorithm is marked.</param>
+    /// <summary>Runs the same requests through every rate-limiting algorithm.</summary>
+    /// <param name="settings">
+    /// Settings of the <c>rate-limit</c> scenario. The configured algorithm is marked as chosen.
+    /// </param>
     public static RateLimitComparison Of(Settings settings)
     {
         var chosen = settings.Text(RateLimitScenario.Algorithm);
@@ -26,15 +28,15 @@ public sealed record RateLimitComparison(int Limit, ImmutableArray<AdmittedReque
     }
 }
 
-/// <summary>What an algorithm lets through, over all counters.</summary>
-/// <param name="Algorithm">Its name in the settings.</param>
-/// <param name="Before">Of a full limit of requests at 0:59, how many pass.</param>
-/// <param name="After">Of a full limit of requests at 1:00 after them, how many pass.</param>
-/// <param name="IsChosen">Whether the settings name it.</param>
-/// <param name="Most">The most that pass in any stretch of each length of <see cref="SpanSeconds"/>.</param>
+/// <summary>The numbers of requests that a rate-limiting algorithm admits, summed over all counters.</summary>
+/// <param name="Algorithm">The algorithm's name in the settings.</param>
+/// <param name="Before">The number admitted from a burst of the full limit at 0:59.</param>
+/// <param name="After">The number admitted from a second such burst at 1:00.</param>
+/// <param name="IsChosen">Whether this is the algorithm in the settings.</param>
+/// <param name="Most">The maximum admitted in any interval, for each length in <see cref="SpanSeconds"/>.</param>
 public sealed record AdmittedRequests(
     string Algorithm, int Before, int After, bool IsChosen, ImmutableArray<long> Most)
 {
-    /// <summary>The lengths of stretches looked at, in seconds.</summary>
+    /// <summary>The interval lengths, in seconds, for which the maximum admitted requests are computed.</summary>
     public static ImmutableArray<int> SpanSeconds { get; } = [1, 2, 5, 10, 20, 30, 45, 59, 60, 61, 75, 90, 105, 120];
 }

@@ -3,7 +3,7 @@ using Interview.Simulation.Formulas.RateLimiting;
 
 namespace Interview.Simulation.Scenarios.RateLimit;
 
-/// <summary>One limiter for each counter; the counters get the same requests, so one of them stands for all.</summary>
+/// <summary>Simulates one rate limiter. All counters get the same requests, so it represents them all.</summary>
 internal sealed class RateLimitModel
 {
     public const int MinuteMs = 60_000;
@@ -18,7 +18,7 @@ internal sealed class RateLimitModel
     {
     }
 
-    /// <summary>The same settings with another algorithm.</summary>
+    /// <summary>Initializes the model, overriding the algorithm in the settings.</summary>
     public RateLimitModel(Settings settings, string algorithm)
     {
         Limit = settings.Whole(RateLimitScenario.Limit);
@@ -44,15 +44,15 @@ internal sealed class RateLimitModel
 
     public IRateLimiter Fresh { get; }
 
-    /// <summary>Of a full limit of requests at 0:59, how many one counter lets through.</summary>
+    /// <summary>The number of requests that one counter admits from a burst of the full limit at 0:59.</summary>
     public int Before { get; }
 
-    /// <summary>Of a full limit of requests at 1:00 after that, how many one counter lets through.</summary>
+    /// <summary>The number of requests that one counter admits from a second full burst at 1:00.</summary>
     public int After { get; }
 
     public long BoundMinute => Bound(MinuteMs / 1000);
 
-    /// <summary>The most that a minute may bring, in hundredths of a request.</summary>
+    /// <summary>The limit per minute plus the tolerance, in hundredths of a request.</summary>
     private long AllowedHundredths => (long)Limit * (100 + _tolerance);
 
     public bool Holds => 100 * BoundMinute <= AllowedHundredths;
@@ -67,7 +67,7 @@ internal sealed class RateLimitModel
         }
     }
 
-    /// <summary>The most requests that all counters let through in any stretch of so many seconds.</summary>
+    /// <summary>Returns the maximum requests that all counters admit in any interval of the given length.</summary>
     public long Bound(int seconds) => Counters * MostIn(seconds * 1000L).Value;
 
     public void State(RunBuilder run)

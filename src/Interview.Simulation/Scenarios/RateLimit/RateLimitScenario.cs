@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.RateLimit;
 
-/// <summary>How many requests a limit of so many a minute really lets through.</summary>
+/// <summary>A scenario that shows how many requests a per-minute rate limit actually admits.</summary>
 public sealed class RateLimitScenario : IScenario
 {
     internal const string Algorithm = "algorithm";

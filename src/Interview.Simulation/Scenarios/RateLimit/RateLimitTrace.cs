@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.RateLimit;
 
-/// <summary>Tells the burst around the boundary of a minute, at some of the counters.</summary>
+/// <summary>Builds the trace of a burst around a minute boundary, for the first few counters.</summary>
 internal static class RateLimitTrace
 {
     private const int Clients = 0;

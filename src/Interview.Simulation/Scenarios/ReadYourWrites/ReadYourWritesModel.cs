@@ -5,8 +5,8 @@ namespace Interview.Simulation.Scenarios.ReadYourWrites;
 
 /// <summary>One write at second 0, and a read at each of the seconds 0 to 29.</summary>
 /// <remarks>
-/// The leader shows the write at once, every replica from second <see cref="Lag"/> on. With a window w the leader
-/// serves the reads before second w. What happens at the same second happens before the read of that second.
+/// The write is visible on the leader immediately, and on every replica from second <see cref="Lag"/> on. With a window
+/// w, the leader serves reads before second w. Other events in a given second precede that second's read.
 /// </remarks>
 internal sealed class ReadYourWritesModel
 {
@@ -34,16 +34,16 @@ internal sealed class ReadYourWritesModel
     /// <summary>How long the leader serves reads after the write, in seconds; used with that strategy only.</summary>
     public int Window { get; }
 
-    /// <summary>The verdict of the session on reading its own writes.</summary>
+    /// <summary>The result of checking the session for read-your-writes consistency.</summary>
     public SessionVerdict Verdict { get; }
 
     /// <summary>The seconds of the reads that miss the write, in order.</summary>
     public ImmutableArray<int> StaleReads { get; }
 
-    /// <summary>The reads that the leader answers.</summary>
+    /// <summary>The number of reads that the leader serves.</summary>
     public int LeaderReads => Enumerable.Range(0, Reads).Count(IsByLeader);
 
-    /// <summary>The second from which on reads go to a replica; null for never.</summary>
+    /// <summary>The second at which reads start going to replicas, or null if they never do.</summary>
     public int? ReplicaFrom => _strategy switch
     {
         ReadYourWritesScenario.LeaderAlways => null,
@@ -58,7 +58,7 @@ internal sealed class ReadYourWritesModel
     /// <summary>Whether all reads that go to replicas go to the same one.</summary>
     public bool IsSticky => _strategy == ReadYourWritesScenario.StickyReplica;
 
-    /// <summary>Whether the leader answers the read of a second.</summary>
+    /// <summary>Determines whether the leader serves the read at the given second.</summary>
     public bool IsByLeader(int second) => ReplicaFrom is not { } from || second < from;
 
     private bool IsFresh(int second) => IsByLeader(second) || second >= Lag;

@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.ReadYourWrites;
 
-/// <summary>A client writes to the leader and reads from replicas that lag behind.</summary>
+/// <summary>A scenario in which a client writes to the leader and then reads from lagging replicas.</summary>
 public sealed class ReadYourWritesScenario : IPlayableScenario
 {
     internal const string Lag = "lag";

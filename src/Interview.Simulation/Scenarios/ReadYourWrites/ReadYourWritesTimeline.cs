@@ -2,16 +2,18 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.ReadYourWrites;
 
-/// <summary>The thirty seconds of the scenario <c>read-your-writes</c>, as a picture draws them.</summary>
-/// <param name="LagSeconds">From which second on the replicas have the write.</param>
-/// <param name="ReplicaFrom">From which second on replicas answer; null where the leader always does.</param>
+/// <summary>Chart data for <c>read-your-writes</c>: which reads in the 30 seconds after a write are stale.</summary>
+/// <param name="LagSeconds">The second at which the replicas receive the write.</param>
+/// <param name="ReplicaFrom">
+/// The second at which replicas start serving reads, or null if the leader always does.
+/// </param>
 /// <param name="Stale">The seconds of the reads that miss the write.</param>
 public sealed record ReadYourWritesTimeline(int LagSeconds, int? ReplicaFrom, ImmutableArray<int> Stale)
 {
-    /// <summary>How many reads there are, one a second from second 0.</summary>
+    /// <summary>The number of reads, made once per second starting at second 0.</summary>
     public const int Reads = ReadYourWritesModel.Reads;
 
-    /// <summary>Computes the reads.</summary>
+    /// <summary>Computes which of the client's reads miss its own write.</summary>
     /// <param name="settings">Settings of the scenario <c>read-your-writes</c>.</param>
     public static ReadYourWritesTimeline Of(Settings settings)
     {

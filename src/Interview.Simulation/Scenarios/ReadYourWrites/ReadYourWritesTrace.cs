@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.ReadYourWrites;
 
-/// <summary>Tells the run: the write, its way to the replicas, and the reads at which something changes.</summary>
+/// <summary>Builds the trace of the write, its replication, and the reads around each change.</summary>
 internal sealed class ReadYourWritesTrace
 {
     private const int Client = 0;
@@ -43,7 +43,9 @@ internal sealed class ReadYourWritesTrace
 
     private static string NameOf(int lane) => $"R{lane - FirstReplica + 1}";
 
-    /// <summary>The seconds around each change: the start, the end of the leader's reads and of the lag.</summary>
+    /// <summary>
+    /// Returns the seconds around each change: the start, the switch to replicas, replication, and the end.
+    /// </summary>
     private IEnumerable<int> Shown()
     {
         int[] changes = [0, _model.ReplicaFrom ?? 0, _model.Lag, ReadYourWritesModel.Reads];

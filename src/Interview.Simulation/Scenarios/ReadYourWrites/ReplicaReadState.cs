@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel.Commands;
 
 namespace Interview.Simulation.Scenarios.ReadYourWrites;
 
-/// <summary>Where a client and its write are.</summary>
+/// <summary>The progress of a client's reads and of its write's replication.</summary>
 /// <param name="Second">The time of the next read, in seconds after the write.</param>
 /// <param name="Copies">Which replicas have the write, one bit each.</param>
 /// <param name="Down">The replica that is down, from 0; -1 for none.</param>

@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.ReadYourWrites;
 
-/// <summary>The scenario <c>read-your-writes</c> read by read.</summary>
+/// <summary>The <c>read-your-writes</c> state machine, with one step per read.</summary>
 /// <param name="model">The lag, and where reads go.</param>
 /// <remarks>
 /// The write reaches each replica at the lag or at any second before it. The client chooses the replica where the
@@ -156,7 +156,7 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model) : GuardedSyst
             : Can(name, state with { Down = replica }, replica + 2, TraceEventKind.Crash);
     }
 
-    /// <summary>A replica that is up, must have the write by now and has it not; null for none.</summary>
+    /// <summary>Returns a live replica whose copy of the write is overdue, or null if there is none.</summary>
     private int? Late(ReplicaReadState state) => state.Second < model.Lag
         ? null
         : Enumerable.Range(0, Replicas)

@@ -2,7 +2,7 @@ using Interview.Simulation.Formulas;
 
 namespace Interview.Simulation.Scenarios.ReconnectStorm;
 
-/// <summary>States the figures and verdicts of the scenario <c>reconnect-storm</c>.</summary>
+/// <summary>The facts and verdicts of the <c>reconnect-storm</c> scenario.</summary>
 internal static class ReconnectStormFacts
 {
     public const string NeverBack = "never back";
@@ -56,7 +56,7 @@ internal static class ReconnectStormFacts
         };
     }
 
-    /// <summary>How many get in during the busiest second.</summary>
+    /// <summary>Explains how many logins succeed in the busiest second.</summary>
     private static FormulaStep AdmittedStep(ReconnectStormModel model) => model.KeepsUp
         ? new FormulaStep(
             "Each second, all phones that try get in.",

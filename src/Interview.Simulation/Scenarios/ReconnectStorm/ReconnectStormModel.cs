@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.ReconnectStorm;
 
-/// <summary>Second by second, how the phones of the scenario <c>reconnect-storm</c> come back.</summary>
+/// <summary>Simulates phones reconnecting in the <c>reconnect-storm</c> scenario, second by second.</summary>
 internal sealed class ReconnectStormModel
 {
     public const int Minute = 60;
@@ -34,7 +34,7 @@ internal sealed class ReconnectStormModel
 
     public int Clients { get; }
 
-    /// <summary>The logins that the service can do in a second.</summary>
+    /// <summary>The service's capacity, in logins per second.</summary>
     public int Capacity { get; }
 
     /// <summary>How many seconds the first round takes.</summary>
@@ -66,12 +66,12 @@ internal sealed class ReconnectStormModel
 
     public bool IsBackInAMinute => OfflineSeconds <= Minute;
 
-    /// <summary>How many get in of those who try in the same second.</summary>
+    /// <summary>Returns how many logins succeed, given the number of attempts in one second.</summary>
     public int Admitted(int attempts) => attempts <= Capacity
         ? attempts
         : (int)(Math.Max(0, (100L * Capacity) - ((long)_rejection * attempts)) / (100 - _rejection));
 
-    /// <summary>The phones leave in small groups, and each is back within a second.</summary>
+    /// <summary>Disconnects the phones in small batches, so that each reconnects within a second.</summary>
     private void Drain()
     {
         var each = Capacity / 2;
@@ -93,7 +93,7 @@ internal sealed class ReconnectStormModel
                 _rounds.Add(round);
             }
 
-            // As many phones in a round as long as this one fare no better.
+            // Later rounds with the same phones and the same spread would fail the same way.
             isStuck = round.Admitted == 0 && (!IsSpread || length == LongestRound);
             (start, left) = (start + length, round.Left);
             length = _reconnect == ReconnectStormScenario.EverySecond ? 1 : Math.Min(LongestRound, 2 * length);

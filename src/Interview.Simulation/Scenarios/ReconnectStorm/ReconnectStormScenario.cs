@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.ReconnectStorm;
 
-/// <summary>What happens when all phones that lose their connection want it back.</summary>
+/// <summary>A scenario in which a server restarts and all its clients try to reconnect at the same time.</summary>
 public sealed class ReconnectStormScenario : IScenario
 {
     internal const string Reconnect = "reconnect";

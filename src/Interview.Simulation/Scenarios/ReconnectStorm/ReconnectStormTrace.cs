@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.ReconnectStorm;
 
-/// <summary>Tells the restart, and the rounds in which phones try to come back.</summary>
+/// <summary>Builds the trace of the restart and the rounds of reconnection attempts.</summary>
 internal sealed class ReconnectStormTrace
 {
     private const int Phones = 0;

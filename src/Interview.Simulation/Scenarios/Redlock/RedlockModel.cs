@@ -6,17 +6,17 @@ using Numbers = Interview.Simulation.Formulas.Leases.Redlock;
 
 namespace Interview.Simulation.Scenarios.Redlock;
 
-/// <summary>Two clients that ask for one lock, and what a server does in between.</summary>
+/// <summary>Two clients that request the same lock, with server faults in between.</summary>
 /// <remarks>
-/// Client 1 asks all servers at 0 and has its last answer after the time it takes; one that fails takes its keys back.
-/// Client 2 asks all servers right then, while the validity of client 1 still runs. The restart hits S1 and the clock
-/// jump S2, both of which have granted the lock to client 1.
+/// Client 1 contacts all servers at time 0, has its last response after the elapsed time, and releases its keys if it
+/// fails. Client 2 then contacts all servers immediately, while client 1's lock is still valid. The restart affects S1
+/// and the clock jump affects S2, both of which granted the lock to client 1.
 /// </remarks>
-/// <param name="Servers">N.</param>
-/// <param name="Down">How many are down for both clients: those with the highest numbers.</param>
+/// <param name="Servers">N, the number of lock servers.</param>
+/// <param name="Down">The number of servers that are down for both clients, highest-numbered first.</param>
 /// <param name="TtlMs">The time to live in milliseconds.</param>
-/// <param name="ElapsedMs">How long client 1 took to ask.</param>
-/// <param name="Restart">What becomes of S1.</param>
+/// <param name="ElapsedMs">How long client 1 took to collect responses.</param>
+/// <param name="Restart">Whether and how S1 restarts.</param>
 /// <param name="JumpMs">How far the clock of S2 jumps forward.</param>
 /// <param name="ReachesAll">Whether client 1 reaches every live server, or only a majority.</param>
 internal sealed record RedlockModel(
@@ -29,10 +29,10 @@ internal sealed record RedlockModel(
 
     public decimal Validity => Numbers.Validity(TtlMs, ElapsedMs).Value;
 
-    /// <summary>Since when a lock without validity is over: <c>expired 4,018.5 ms ago</c>.</summary>
+    /// <summary>A description of when the lock expired, such as <c>expired 4,018.5 ms ago</c>.</summary>
     public string Expired => Validity == 0 ? "has just expired" : $"expired {SpokenFigure.Of(-Validity, 2)} ms ago";
 
-    /// <summary>The time that client 1 may trust the lock, or since when it is over.</summary>
+    /// <summary>A description of how long client 1's lock stays valid, or of when it expired.</summary>
     public string TimeLeft => Validity > 0 ? $"{SpokenFigure.Of(Validity, 2)} ms left" : Expired;
 
     public int Live => Servers - Down;
@@ -47,7 +47,7 @@ internal sealed record RedlockModel(
     /// <summary>Whether the jump makes S2 drop the key.</summary>
     public bool JumpForgets => FirstHolds && JumpMs > 0 && !Faulty(1).IsHeldAt(ElapsedMs);
 
-    /// <summary>The servers, from 0, that grant the lock to client 2.</summary>
+    /// <summary>The zero-based indexes of the servers that grant the lock to client 2.</summary>
     public ImmutableArray<int> SecondGrants =>
     [
         .. Enumerable.Range(0, Live)
@@ -69,12 +69,10 @@ internal sealed record RedlockModel(
             settings.Text(RedlockScenario.Reached) == "all");
     }
 
-    /// <summary>
-    /// Whether a server that is up takes requests of client 2: after a delayed restart S1 does not yet.
-    /// </summary>
+    /// <summary>Determines whether a live server responds to client 2. S1 doesn't after a delayed restart.</summary>
     public bool Answers(int server) => server != 0 || Restart != "delayed";
 
-    /// <summary>A server when client 2 asks: after client 1 and the faults.</summary>
+    /// <summary>Returns a server's state after client 1's attempt and the faults, as client 2 finds it.</summary>
     private LockServer Faulty(int server)
     {
         var asked = server < FirstGrants ? LockServer.Empty.Asked(First, TtlMs, nowMs: 0) : LockServer.Empty;

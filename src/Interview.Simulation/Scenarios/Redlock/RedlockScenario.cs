@@ -5,7 +5,7 @@ using Numbers = Interview.Simulation.Formulas.Leases.Redlock;
 
 namespace Interview.Simulation.Scenarios.Redlock;
 
-/// <summary>A lock on a majority of independent servers, and what a server that forgets does to it.</summary>
+/// <summary>A scenario that shows how Redlock's majority-based lock fails when a server loses a key.</summary>
 public sealed class RedlockScenario : IPlayableScenario
 {
     internal const string Servers = "n";

@@ -6,8 +6,8 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.Redlock;
 
-/// <summary>The scenario <c>redlock</c> step by step: client 1 asks, and client 2 while that lock is valid.</summary>
-/// <remarks>The one restart and the one clock jump of the settings can hit any server, at any time.</remarks>
+/// <summary>The <c>redlock</c> state machine: client 2 requests the lock while client 1's is valid.</summary>
+/// <remarks>The configured restart and clock jump can each happen once, on any server, at any time.</remarks>
 internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockState>(
 [
     new("C1", "client"),
@@ -85,7 +85,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         }
     }
 
-    /// <summary>A client that has failed takes its keys back first.</summary>
+    /// <summary>Starts client 2's attempt. If client 1 failed, it releases its keys first.</summary>
     private GuardedCommand<RedlockState> Second(RedlockState state)
     {
         const string Name = "client 2 asks for the lock";

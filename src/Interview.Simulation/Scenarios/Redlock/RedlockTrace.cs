@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.Redlock;
 
-/// <summary>Tells both attempts, with the restart and the clock jump between them.</summary>
+/// <summary>Builds the trace of both lock attempts, with the restart and clock jump between them.</summary>
 internal sealed class RedlockTrace
 {
     private readonly RedlockModel _model;

@@ -20,7 +20,7 @@ internal sealed class RetryStormModel
 
     private readonly bool _sheds;
 
-    /// <summary>How many calls follow one failed request.</summary>
+    /// <summary>The number of retries that one failed request causes.</summary>
     private readonly decimal _retriesOfOne;
 
     public RetryStormModel(Settings settings)
@@ -54,7 +54,7 @@ internal sealed class RetryStormModel
     /// <summary>Requests in each step, without retries.</summary>
     public int Load { get; }
 
-    /// <summary>Calls in a step after one that failed requests.</summary>
+    /// <summary>The number of calls, including retries, in a step that follows failures.</summary>
     public decimal StormLoad { get; }
 
     public ImmutableArray<FormulaStep> StormSteps { get; }
@@ -78,7 +78,7 @@ internal sealed class RetryStormModel
             + "cause is gone.",
     };
 
-    /// <summary>A number of calls as a sentence says it beside the capacity.</summary>
+    /// <summary>Formats a number of calls, precisely enough to compare it with the capacity.</summary>
     public static string Spoken(decimal calls) => SpokenFigure.Rounded((double)calls, Capacity, DipCapacity);
 
     public int StepsWith(int goodput) => Steps.Count(step => step.Goodput == goodput);

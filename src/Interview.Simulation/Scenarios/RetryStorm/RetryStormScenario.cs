@@ -3,7 +3,7 @@ using Interview.Simulation.Formulas.Resilience;
 
 namespace Interview.Simulation.Scenarios.RetryStorm;
 
-/// <summary>An overload that retries keep alive after its cause is gone.</summary>
+/// <summary>A scenario in which retries sustain an overload after its original cause is gone.</summary>
 public sealed class RetryStormScenario : IScenario
 {
     internal const string Load = "load";

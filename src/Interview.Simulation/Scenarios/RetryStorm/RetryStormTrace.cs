@@ -2,7 +2,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.RetryStorm;
 
-/// <summary>Tells the steps at which something changes; a step takes a second.</summary>
+/// <summary>Builds the trace of the steps at which something changes. Each step is one second.</summary>
 internal static class RetryStormTrace
 {
     private const int Clients = 0;

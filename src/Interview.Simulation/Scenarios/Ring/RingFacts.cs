@@ -5,10 +5,10 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Scenarios.Ring;
 
-/// <summary>The facts of the scenario <c>ring</c>: what is expected over all hashes, and what 20,000 keys do.</summary>
+/// <summary>The facts of the <c>ring</c> scenario: expected values, and results for 20,000 sample keys.</summary>
 internal static class RingFacts
 {
-    /// <summary>How many times its fair share a node may have.</summary>
+    /// <summary>The maximum load on a node, as a multiple of its fair share.</summary>
     public const double MostLoad = 1.5;
 
     public static readonly FactDefinition Moved = new(
@@ -70,9 +70,7 @@ internal static class RingFacts
             .Fact("spread", new DecimalValue(spread.Value, 4), spread.Steps);
     }
 
-    /// <summary>
-    /// The node that is furthest above its fair share, before or after, and how many times it has it.
-    /// </summary>
+    /// <summary>Returns the most loaded node, before or after the change, and its multiple of the fair share.</summary>
     public static (string Node, double Load) Fullest(RingPlacement placement)
     {
         var before = Heaviest(placement.Before, placement.NodesBefore, "before");
@@ -84,7 +82,7 @@ internal static class RingFacts
         $"{node} the change, at most {SpokenFigure.Rounded(load, 1, MostLoad)} times the fair share.";
 
     /// <summary>
-    /// Random hashes for remainders; on a ring the keys of a sample share one ring and are no such trials.
+    /// Estimates the moved share for modulo hashing only. Keys on one ring aren't independent trials.
     /// </summary>
     private static Estimate? Sampled(RingPlacement placement, ulong seed) => placement.Scheme == "mod"
         ? HashingExpectation.SampleMovedByModulo(

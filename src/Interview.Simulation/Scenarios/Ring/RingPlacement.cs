@@ -3,11 +3,11 @@ using Interview.Simulation.Formulas.Hashing;
 
 namespace Interview.Simulation.Scenarios.Ring;
 
-/// <summary>Where 20,000 keys lie before and after a node is added or removed.</summary>
+/// <summary>The owners of 20,000 sample keys before and after a node is added or removed.</summary>
 /// <param name="Scheme">How keys are placed: <c>mod</c>, <c>ring</c>, <c>slots</c>, and so on.</param>
-/// <param name="NodesBefore">The nodes before the change, n0 first.</param>
-/// <param name="NodesAfter">The nodes after it: one more or one fewer.</param>
-/// <param name="Points">The points of each node on the ring.</param>
+/// <param name="NodesBefore">The number of nodes before the change. They're named from n0.</param>
+/// <param name="NodesAfter">The number of nodes after the change: one more or one fewer.</param>
+/// <param name="Points">The number of ring points (virtual nodes) per node.</param>
 /// <param name="Before">The owner of each key before.</param>
 /// <param name="After">The owner of each key after.</param>
 internal sealed record RingPlacement(
@@ -45,7 +45,7 @@ internal sealed record RingPlacement(
 
     public KeyMovement Movement() => KeyMovement.Between(Before, After, Changed);
 
-    /// <summary>The keys of each node.</summary>
+    /// <summary>Counts the keys that each node owns.</summary>
     public static ImmutableArray<int> Counts(ImmutableArray<int> owners, int nodes)
     {
         var counts = new int[nodes];

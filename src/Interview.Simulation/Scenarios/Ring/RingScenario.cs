@@ -4,7 +4,7 @@ using Interview.Simulation.Formulas.Hashing;
 
 namespace Interview.Simulation.Scenarios.Ring;
 
-/// <summary>How many keys move when a node is added or removed, under six ways to place keys.</summary>
+/// <summary>A scenario that compares how many keys six hashing schemes move when a node joins or leaves.</summary>
 public sealed class RingScenario : IScenario
 {
     internal const string Scheme = "scheme";

@@ -6,7 +6,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.Ring;
 
-/// <summary>Tells the move of a few keys that the seed chooses; a needless move among them if there is one.</summary>
+/// <summary>Builds the trace of a few random keys moving, preferring unnecessary moves.</summary>
 internal static class RingTrace
 {
     private const int Shown = 5;

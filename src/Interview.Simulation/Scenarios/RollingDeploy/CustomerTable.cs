@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Scenarios.RollingDeploy;
 
-/// <summary>A table of customers that starts with one column for their numbers.</summary>
-/// <remarks>Customers with a number in the same columns are alike, so it's enough to count them.</remarks>
+/// <summary>A table of customers that starts with one column for their phone numbers.</summary>
+/// <remarks>Customers with a number in the same columns are equivalent, so only counts are stored.</remarks>
 internal sealed class CustomerTable
 {
     /// <summary>The old column.</summary>
@@ -14,12 +14,11 @@ internal sealed class CustomerTable
     private const int IsUnseen = 4;
     private const int Kinds = 8;
 
-    /// <summary>How many customers there are of each kind: the columns that have their number, and IsUnseen.</summary>
+    /// <summary>Customer counts, indexed by a bitmask of their populated columns and IsUnseen.</summary>
     private int[] _customers = new int[Kinds];
     private int _columns = Phone;
 
-    /// <summary>Starts with customers whose numbers are in the old column.</summary>
-    /// <param name="customers">How many there are.</param>
+    /// <summary>Initializes the table with customers whose phone numbers are in the old column.</summary>
     public CustomerTable(int customers)
     {
         _customers[Phone] = customers;
@@ -37,12 +36,10 @@ internal sealed class CustomerTable
     /// <summary>Customers who seemed to have no number while it was in the other column.</summary>
     public int Unseen => Count(kind => (kind & IsUnseen) != 0);
 
-    /// <summary>How many numbers a column has; null where there's no such column.</summary>
-    /// <param name="column">The column.</param>
+    /// <summary>Counts the phone numbers in a column, or returns null if the column doesn't exist.</summary>
     public int? NumbersIn(int column) => (_columns & column) == 0 ? null : Count(kind => (kind & column) != 0);
 
-    /// <summary>Whether the table has all columns that a version writes.</summary>
-    /// <param name="version">The version.</param>
+    /// <summary>Determines whether the table has every column that a version writes.</summary>
     public bool Accepts(DeployVersion version) => (version.Writes & ~_columns) == 0;
 
     /// <summary>Adds, copies, renames, or drops a column.</summary>
@@ -68,8 +65,8 @@ internal sealed class CustomerTable
         }
     }
 
-    /// <summary>A pod signs up a customer with a number.</summary>
-    /// <param name="version">What the pod runs.</param>
+    /// <summary>Inserts a customer with a phone number, or counts a failure if a column is missing.</summary>
+    /// <param name="version">The version that the pod runs.</param>
     public void SignUp(DeployVersion version)
     {
         if (Accepts(version))
@@ -82,8 +79,11 @@ internal sealed class CustomerTable
         }
     }
 
-    /// <summary>A pod shows the numbers of all customers; without its column, it gets an error.</summary>
-    /// <param name="version">What the pod runs.</param>
+    /// <summary>
+    /// Reads all phone numbers and marks those that the version can't see. Marks none if its column is missing, since
+    /// that's an error.
+    /// </summary>
+    /// <param name="version">The version that the pod runs.</param>
     public void Show(DeployVersion version)
     {
         if ((version.Reads & _columns) != 0)

@@ -1,9 +1,9 @@
 namespace Interview.Simulation.Scenarios.RollingDeploy;
 
 /// <summary>A version of the code, and which columns it uses.</summary>
-/// <param name="Name">What it's called in a sentence.</param>
-/// <param name="Writes">The columns in which it stores a number.</param>
-/// <param name="Reads">The column from which it shows one.</param>
+/// <param name="Name">The display name, for use in a sentence.</param>
+/// <param name="Writes">The columns that the version writes a phone number to.</param>
+/// <param name="Reads">The column that the version reads a phone number from.</param>
 internal sealed record DeployVersion(string Name, int Writes, int Reads)
 {
     public static readonly DeployVersion Old = new("the old version", CustomerTable.Phone, CustomerTable.Phone);
@@ -16,7 +16,7 @@ internal sealed record DeployVersion(string Name, int Writes, int Reads)
 
     private static readonly DeployVersion New = new("the new version", CustomerTable.Mobile, CustomerTable.Mobile);
 
-    /// <summary>The version that a step of a plan deploys; null where the step changes the table.</summary>
+    /// <summary>Returns the version that a step deploys, or null if the step changes the table instead.</summary>
     /// <param name="step">The step, such as <c>new</c> or <c>copy</c>.</param>
     public static DeployVersion? Of(string step) => step switch
     {

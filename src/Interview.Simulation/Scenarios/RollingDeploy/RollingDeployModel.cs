@@ -3,7 +3,7 @@ using Interview.Simulation.Formulas;
 
 namespace Interview.Simulation.Scenarios.RollingDeploy;
 
-/// <summary>What becomes of the customers under the settings of <c>rolling-deploy</c>.</summary>
+/// <summary>The effect of a <c>rolling-deploy</c> migration plan on customer data.</summary>
 internal sealed class RollingDeployModel
 {
     private readonly string _plan;
@@ -23,7 +23,7 @@ internal sealed class RollingDeployModel
 
     public ImmutableArray<string> Steps { get; }
 
-    /// <summary>The table in the end.</summary>
+    /// <summary>The table after the last step.</summary>
     public CustomerTable Table { get; }
 
     public string Loss => Table.Lost == 0
@@ -70,7 +70,7 @@ internal sealed class RollingDeployModel
         return [.. steps.Split(' ')];
     }
 
-    /// <summary>All orders of some steps.</summary>
+    /// <summary>Returns all permutations of the steps.</summary>
     private static IEnumerable<ImmutableArray<string>> Orders(ImmutableArray<string> steps) => steps.IsEmpty
         ? [steps]
         : steps.SelectMany((first, i) => Orders(steps.RemoveAt(i)).Select(rest => rest.Insert(0, first)));

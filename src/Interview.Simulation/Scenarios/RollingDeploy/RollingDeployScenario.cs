@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.RollingDeploy;
 
-/// <summary>A column gets a new name while old and new code use the same table.</summary>
+/// <summary>A scenario in which a column is renamed while old and new code share the table.</summary>
 public sealed class RollingDeployScenario : IScenario
 {
     internal const string Plan = "plan";

@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.RollingDeploy;
 
-/// <summary>Tells the steps of a plan, and what the pods do between them.</summary>
+/// <summary>Builds the trace of a plan's steps and the pods' activity between them.</summary>
 /// <param name="model">The plan and its outcome.</param>
 internal sealed class RollingDeployTrace(RollingDeployModel model)
 {
@@ -11,7 +11,7 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
     private const int Pods = 1;
     private const int Table = 2;
 
-    /// <summary>Of more pods, those from the third to the next to last are told together.</summary>
+    /// <summary>With more pods than this, the trace groups all but the first two and the last.</summary>
     private const int MostToldAlone = 4;
 
     private readonly Rollout _rollout = new(model.Pods, model.Customers);
@@ -20,7 +20,7 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
 
     private DeployVersion _running = DeployVersion.Old;
 
-    /// <summary>How many events there are right after the last thing that went wrong.</summary>
+    /// <summary>The trace index right after the latest failure, or null if there is none.</summary>
     private int? _brokenAt;
 
     public Trace Run()
@@ -109,8 +109,7 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
         }
     }
 
-    /// <summary>Tells the sign-ups of all pods with one version.</summary>
-    /// <param name="version">The version.</param>
+    /// <summary>Adds the sign-ups of all pods that run one version to the trace.</summary>
     /// <param name="count">How many sign-ups there were.</param>
     /// <param name="unseenBefore">How many customers had seemed to have no number before them.</param>
     private void Tell(DeployVersion version, int count, int unseenBefore)

@@ -7,7 +7,7 @@ internal sealed class Rollout
 {
     private readonly DeployVersion[] _pods;
 
-    /// <summary>Starts with the old version on every pod.</summary>
+    /// <summary>Initializes the rollout with the old version on every pod.</summary>
     /// <param name="pods">How many pods there are.</param>
     /// <param name="customers">How many customers there are.</param>
     public Rollout(int pods, int customers)
@@ -19,11 +19,10 @@ internal sealed class Rollout
 
     public CustomerTable Table { get; }
 
-    /// <summary>Goes through a whole plan.</summary>
-    /// <param name="plan">Its steps.</param>
+    /// <summary>Runs every step of a migration plan.</summary>
     /// <param name="pods">How many pods there are.</param>
     /// <param name="customers">How many customers there are at the start.</param>
-    /// <returns>The table in the end.</returns>
+    /// <returns>The final state of the table.</returns>
     public static CustomerTable Run(ImmutableArray<string> plan, int pods, int customers)
     {
         var rollout = new Rollout(pods, customers);
@@ -53,8 +52,7 @@ internal sealed class Rollout
         return rollout.Table;
     }
 
-    /// <summary>How many pods run a version.</summary>
-    /// <param name="version">The version.</param>
+    /// <summary>Counts the pods that run a version.</summary>
     public int PodsWith(DeployVersion version) => _pods.Count(running => running == version);
 
     /// <summary>Replaces a pod.</summary>
@@ -62,7 +60,7 @@ internal sealed class Rollout
     /// <param name="version">What it runs from now on.</param>
     public void Replace(int pod, DeployVersion version) => _pods[pod] = version;
 
-    /// <summary>Each pod signs up one customer, then each pod shows the numbers of all customers.</summary>
+    /// <summary>Has each pod sign up one customer, and then read all customers' phone numbers.</summary>
     public void Serve()
     {
         foreach (var version in _pods)
@@ -70,7 +68,7 @@ internal sealed class Rollout
             Table.SignUp(version);
         }
 
-        // Pods with the same version show the same.
+        // Pods with the same version read the same data.
         foreach (var version in _pods.Distinct())
         {
             Table.Show(version);

@@ -5,7 +5,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.RowLockReaders;
 
-/// <summary>A transaction that has locked a row, and a statement of another on the same row.</summary>
+/// <summary>A scenario in which one transaction locks a row while another reads or updates it.</summary>
 public sealed class RowLockReadersScenario : IPlayableScenario
 {
     internal const string Writer = "writer";
@@ -83,7 +83,7 @@ public sealed class RowLockReadersScenario : IPlayableScenario
     ];
 
     /// <inheritdoc/>
-    /// <remarks>The turns come in any order, so that it stands for every time at which T2 may start.</remarks>
+    /// <remarks>Steps interleave in any order, so the model covers every start time for T2.</remarks>
     public IModel Model(Settings settings)
     {
         var system = new RowLockTimes(settings).System;

@@ -5,8 +5,8 @@ namespace Interview.Simulation.Scenarios.RowLockReaders;
 
 /// <summary>T1 locks a row, updates it 2 s later and commits 5 s after the lock; T2 is one statement.</summary>
 /// <remarks>
-/// The row holds 100; T1 sets 110; an update by T2 adds 1. At equal times T1 goes first. The snapshot of T2 is taken
-/// when its statement starts, also where it then waits. PostgreSQL 17 documentation, 13.2 and 13.3.2.
+/// The row starts at 100, T1 sets it to 110, and an update by T2 adds 1. At equal times, T1 goes first. T2's snapshot
+/// is taken when its statement starts, even if it then waits. PostgreSQL 17 documentation, 13.2 and 13.3.2.
 /// </remarks>
 internal sealed class RowLockTimes
 {
@@ -30,7 +30,7 @@ internal sealed class RowLockTimes
             (Writer, writer), (Writer, writer + UpdateAfter), (Writer, writer + CommitAfter), (Reader, reader),
         ];
 
-        // The sort keeps the order of equal times, and T1 stands first.
+        // The sort is stable and T1 is listed first, so T1 wins ties.
         Run = ProgramRun.Of(
             System,
             turns.OrderBy(turn => turn.At).Select(turn => (turn.Turn, (long?)(turn.At * MicrosecondsPerSecond))));
@@ -56,7 +56,7 @@ internal sealed class RowLockTimes
 
     public bool IsRefused => Run.Last.Threads[1].End == ThreadEnd.Refused;
 
-    /// <summary>The value that T2 saw or worked on; null where it was refused.</summary>
+    /// <summary>The value that T2 read or updated, or null if T2 was aborted.</summary>
     public long? Seen => IsRefused ? null : Run.Last.Threads[1].Locals[0];
 
     public bool SawNew => Seen > Old;
@@ -64,10 +64,10 @@ internal sealed class RowLockTimes
     /// <summary>Whether T2 saw a value that was not committed then.</summary>
     public bool IsDirty => Seen is { } seen && seen != (Start + WaitSeconds >= Commit ? Old + 10 : Old);
 
-    /// <summary>Whether the row misses a change that was acknowledged.</summary>
+    /// <summary>Whether an acknowledged change is missing from the row.</summary>
     public bool LosesUpdate => !System.KeepsPromise(Run.Last);
 
-    /// <summary>Whether T2 has seen what T1 wrote, and T1 has not committed.</summary>
+    /// <summary>Determines whether T2 has seen T1's write before T1 committed.</summary>
     public static bool SeesUncommitted(ProgramState state) =>
         state.Threads[1].Locals[0] == Old + 10 && state.Threads[0].Next < StepsOfWriter;
 

@@ -6,7 +6,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.Saga;
 
-/// <summary>Two runs of a saga in time: one in which every compensation succeeds, and the worst one.</summary>
+/// <summary>Two timed runs of a saga: one in which every compensation succeeds, and the worst case.</summary>
 internal sealed class SagaRuns
 {
     private const long LatencyMicroseconds = 5_000;
@@ -50,10 +50,10 @@ internal sealed class SagaRuns
     /// <summary>Whether the reader acts on a state that is undone if every compensation succeeds.</summary>
     public bool IsMisled { get; }
 
-    /// <summary>What of a saga that failed is not undone, with its verb: <c>2 steps stay</c>.</summary>
+    /// <summary>A phrase that counts a failed saga's uncompensated steps, such as <c>2 steps stay</c>.</summary>
     public string InForce => $"{SpokenFigure.Count(Compensations, "step")} {(Compensations == 1 ? "stays" : "stay")}";
 
-    /// <summary>Whether also the worst run ends with all done or all compensated.</summary>
+    /// <summary>Whether even the worst run ends fully committed or fully compensated.</summary>
     public bool IsClean { get; }
 
     /// <summary>How the worst run ends.</summary>
@@ -69,7 +69,7 @@ internal sealed class SagaRuns
         ReadMicroseconds = 2 * LatencyMicroseconds,
     };
 
-    /// <summary>The worst run; of a long saga the steps in the middle are left out.</summary>
+    /// <summary>Returns the worst run's trace, omitting the middle steps of a long saga.</summary>
     public Trace Trace()
     {
         var last = _options.FailingStep == 0 ? _options.Steps : _options.FailingStep;

@@ -5,7 +5,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.Saga;
 
-/// <summary>A step of a saga fails, and what was done before it is compensated.</summary>
+/// <summary>A scenario in which a saga's step fails and the earlier steps are compensated.</summary>
 public sealed class SagaScenario : IPlayableScenario
 {
     internal const string Steps = "n";

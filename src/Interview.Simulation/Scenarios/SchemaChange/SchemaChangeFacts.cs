@@ -2,7 +2,7 @@ using Interview.Simulation.Formulas;
 
 namespace Interview.Simulation.Scenarios.SchemaChange;
 
-/// <summary>States the figures and the verdict of the scenario <c>schema-change</c>.</summary>
+/// <summary>The facts and verdict of the <c>schema-change</c> scenario.</summary>
 internal static class SchemaChangeFacts
 {
     public const string Never = "never";

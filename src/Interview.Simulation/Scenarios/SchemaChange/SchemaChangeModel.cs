@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.SchemaChange;
 
-/// <summary>The tries of a migration in the scenario <c>schema-change</c>, and who waits for them.</summary>
+/// <summary>A migration's lock attempts in <c>schema-change</c>, and the requests that they block.</summary>
 internal sealed class SchemaChangeModel
 {
     private const int Second = 1000;
@@ -29,31 +29,33 @@ internal sealed class SchemaChangeModel
     /// <summary>How long the report still runs, in milliseconds.</summary>
     public int ReportMs { get; }
 
-    /// <summary>How long a try waits for its lock, in milliseconds; 0 if as long as it takes.</summary>
+    /// <summary>The lock timeout of each attempt in milliseconds, or 0 for no timeout.</summary>
     public int TimeoutMs { get; }
 
     /// <summary>How long the change keeps its lock, in milliseconds.</summary>
     public int WorkMs { get; }
 
-    /// <summary>The tries of one change; only the last one gets its lock.</summary>
+    /// <summary>The attempts for one change. Only the last acquires the lock.</summary>
     public ImmutableArray<MigrationTry> Tries { get; }
 
-    /// <summary>The try for which the most requests wait.</summary>
+    /// <summary>The attempt that blocks the most requests.</summary>
     public MigrationTry Worst { get; }
 
     /// <summary>The longest time that a request waits, in seconds.</summary>
     public Fraction Longest { get; }
 
-    /// <summary>How many changes of the table there are, each like the other.</summary>
+    /// <summary>The number of schema changes, which all have the same timing.</summary>
     public int Changes => Change == SchemaChangeScenario.ExpandContract ? 2 : 1;
 
     /// <summary>When a change gets its lock, in seconds.</summary>
     public Fraction LockAfter => Fraction.Of(Tries[^1].EndMs - WorkMs, Second);
 
-    /// <summary>All requests that wait, for all changes.</summary>
+    /// <summary>The total number of blocked requests, across all changes.</summary>
     public long Delayed => Changes * Tries.Sum(one => one.Waiting);
 
-    /// <summary>The seconds from the start of a try to the first request without a connection; null if none.</summary>
+    /// <summary>
+    /// The seconds from an attempt's start until a request finds no free connection, or null if none does.
+    /// </summary>
     public Fraction? NoConnectionAfter =>
         Tries.FirstOrDefault(one => one.Waiting > Connections)?.SecondsUntil(Connections);
 

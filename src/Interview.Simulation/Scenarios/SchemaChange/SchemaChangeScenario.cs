@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.SchemaChange;
 
-/// <summary>Who waits while a migration waits for its lock.</summary>
+/// <summary>A scenario in which requests queue up behind a migration that's waiting for a table lock.</summary>
 public sealed class SchemaChangeScenario : IScenario
 {
     internal const string Report = "report";

@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.SchemaChange;
 
-/// <summary>Tells the first try of a migration and the last one, with the requests that line up behind it.</summary>
+/// <summary>Builds the trace of a migration's first and last attempts, and the requests that they block.</summary>
 internal sealed class SchemaChangeTrace
 {
     private const int Report = 0;
@@ -41,7 +41,7 @@ internal sealed class SchemaChangeTrace
     {
         var run = new SchemaChangeTrace(model);
 
-        // What happens at the same moment stays in the order in which it was planned.
+        // OrderBy is stable, so simultaneous events keep the order in which they were scheduled.
         foreach (var (at, tell) in run._steps.OrderBy(step => step.AtMicroseconds))
         {
             run._trace.AtMicroseconds = at;

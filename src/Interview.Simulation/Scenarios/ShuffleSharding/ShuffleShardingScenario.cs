@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.ShuffleSharding;
 
-/// <summary>How many tenants go down with one whose requests crash every server that they reach.</summary>
+/// <summary>A scenario that shows the blast radius of a tenant whose requests crash every server they reach.</summary>
 internal sealed class ShuffleShardingScenario : IScenario
 {
     internal const string Assignment = "assignment";

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.ShuffleSharding;
 
-/// <summary>Which servers tenants get, and who suffers when one of them takes down all of its own.</summary>
+/// <summary>The assignment of servers to tenants, and the impact when one tenant crashes all of its own.</summary>
 internal sealed class TenantShards(Settings settings)
 {
     private const int MostShown = 10;
@@ -13,7 +13,7 @@ internal sealed class TenantShards(Settings settings)
 
     public bool Retries { get; } = settings.IsOn(ShuffleShardingScenario.Retry);
 
-    /// <summary>The servers of each tenant.</summary>
+    /// <summary>The number of servers per tenant.</summary>
     public int Size =>
         Assignment == ShuffleShardingScenario.All ? Servers : settings.Whole(ShuffleShardingScenario.Size);
 
@@ -30,10 +30,10 @@ internal sealed class TenantShards(Settings settings)
     /// <summary>The share of tenants whose requests fail.</summary>
     public Fraction Failing => Retries ? LoseAll : LoseAny;
 
-    /// <summary>The servers that the run shows.</summary>
+    /// <summary>The number of servers in the trace.</summary>
     public int Shown => Math.Min(Servers, MostShown);
 
-    /// <summary>The servers of four tenants, from 0; the first is the one that crashes them.</summary>
+    /// <summary>The zero-based servers of four example tenants. The first tenant causes the crashes.</summary>
     public ImmutableArray<ImmutableArray<int>> Examples
     {
         get

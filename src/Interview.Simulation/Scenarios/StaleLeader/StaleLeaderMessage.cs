@@ -1,9 +1,9 @@
 namespace Interview.Simulation.Scenarios.StaleLeader;
 
-/// <summary>What can be under way.</summary>
+/// <summary>The kinds of message that can be in flight.</summary>
 internal enum StaleLeaderMessage
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>No message is in flight.</summary>
     None,
 
     /// <summary>S2 asks S3 for its vote.</summary>

@@ -4,49 +4,56 @@ using static Interview.Simulation.InvariantText;
 
 namespace Interview.Simulation.Scenarios.StaleLeader;
 
-/// <summary>The times of the scenario <c>stale-leader</c>, in milliseconds since the last answered heartbeat.</summary>
-/// <param name="Mode">How the old leader reads.</param>
-/// <param name="HealsAt">When S1 hears the others again; from that moment on it has stepped down.</param>
-/// <param name="ElectedAt">When S2 leads.</param>
+/// <summary>
+/// The timeline of <c>stale-leader</c>, in milliseconds since the last acknowledged heartbeat of the old leader, S1.
+/// </summary>
+/// <param name="Mode">How the old leader serves reads.</param>
+/// <param name="HealsAt">When the partition heals and S1 steps down.</param>
+/// <param name="ElectedAt">When S2 becomes the leader.</param>
 /// <param name="WriteAt">When the client writes.</param>
 /// <param name="ReadAt">When the client reads at S1.</param>
-/// <param name="Lease">How long a lease lasts by the clock of S1.</param>
-/// <param name="Rate">How fast that clock goes: 1 is exact.</param>
+/// <param name="Lease">The lease duration, as measured by S1's clock.</param>
+/// <param name="Rate">The speed of S1's clock, where 1 is accurate.</param>
 public sealed record StaleLeaderModel(
     string Mode, int HealsAt, int ElectedAt, int WriteAt, int ReadAt, int Lease, decimal Rate)
 {
-    /// <summary>The answer of a leader that knows nothing newer.</summary>
+    /// <summary>The result of a read that returns the value from before the write.</summary>
     public const string OldValue = "old value";
-    /// <summary>The answer that shows the write.</summary>
+    /// <summary>The result of a read that returns the newly written value.</summary>
     public const string NewValue = "new value";
-    /// <summary>No answer at all.</summary>
+    /// <summary>The result of a read that gets no response.</summary>
     public const string NoAnswer = "no answer";
 
-    /// <summary>All answers there can be.</summary>
+    /// <summary>All possible results of reading from the old leader.</summary>
     public static ImmutableArray<string> Answers { get; } = [OldValue, NewValue, NoAnswer];
 
-    /// <summary>When the write is committed and acknowledged: at once, as soon as there is a leader who can.</summary>
+    /// <summary>
+    /// When the write is committed and acknowledged, in milliseconds: as soon as it's issued and the new leader is
+    /// elected.
+    /// </summary>
     public int CommittedAt => Math.Max(WriteAt, ElectedAt);
 
-    /// <summary>At equal times the write is committed before the read.</summary>
+    /// <summary>Whether the new value is committed at or before the time of the read.</summary>
     public bool NewIsCommitted => CommittedAt <= ReadAt;
 
-    /// <summary>Whether S1 hears the others again when it is asked.</summary>
+    /// <summary>Whether the old leader's partition has healed by the time of the read.</summary>
     public bool IsHealed => ReadAt >= HealsAt;
 
-    /// <summary>Whether S1 reads by a lease.</summary>
+    /// <summary>Whether the old leader relies on a lease to serve reads.</summary>
     public bool UsesLease => Mode is StaleLeaderScenario.Lease or StaleLeaderScenario.SlowLease;
 
-    /// <summary>How much time has passed on the clock of S1 when it is asked.</summary>
+    /// <summary>The milliseconds elapsed on the old leader's clock at the time of the read.</summary>
     public decimal LocalTime => ReadAt * Rate;
 
-    /// <summary>Whether S1 believes that its lease lasts when it is asked.</summary>
+    /// <summary>Whether the old leader believes that its lease is still valid at the time of the read.</summary>
     public bool LeaseLasts => LocalTime < Lease;
 
-    /// <summary>When the lease ends in true time; null for a clock that stands still.</summary>
+    /// <summary>
+    /// The real time in milliseconds at which the old leader sees its lease expire, or null if its clock is stopped.
+    /// </summary>
     public decimal? LeaseEndsAt => Rate == 0 ? null : Lease / Rate;
 
-    /// <summary>What the reader gets.</summary>
+    /// <summary>The result of reading from the old leader: the old value, the new value, or no answer.</summary>
     public string Answer => (IsHealed, Mode) switch
     {
         (true, _) => NewIsCommitted ? NewValue : OldValue,
@@ -55,10 +62,10 @@ public sealed record StaleLeaderModel(
         _ => LeaseLasts ? OldValue : NoAnswer,
     };
 
-    /// <summary>Whether the answer is older than a write acknowledged before the read.</summary>
+    /// <summary>Whether the read misses a write that was acknowledged before it.</summary>
     public bool IsStale => Answer == OldValue && NewIsCommitted;
 
-    /// <summary>Why the answer is right or wrong, as a sentence.</summary>
+    /// <summary>A sentence that explains the read's result, and whether it's correct.</summary>
     public string Why => (Answer, NewIsCommitted) switch
     {
         (NoAnswer, _) => $"S1 gives no answer at {SpokenFigure.Of(ReadAt)} ms: {WhyNot}.",
@@ -70,13 +77,12 @@ public sealed record StaleLeaderModel(
         _ => $"The isolation ended at {SpokenFigure.Of(HealsAt)} ms, S1 has stepped down, and the new leader answers.",
     };
 
-    /// <summary>Why S1 gives no answer.</summary>
+    /// <summary>A phrase that explains why the old leader can't serve the read.</summary>
     public string WhyNot => UsesLease
         ? Text($"its lease of {Lease} ms has ended, for its clock has moved on by {LocalTime:#,0.###} ms")
         : "no majority confirms that it leads";
 
-    /// <summary>The times under some settings of the scenario <c>stale-leader</c>.</summary>
-    /// <param name="settings">The settings.</param>
+    /// <summary>Creates the timeline from settings of the <c>stale-leader</c> scenario.</summary>
     public static StaleLeaderModel Of(Settings settings)
     {
         var mode = settings.Text(StaleLeaderScenario.Mode);

@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.StaleLeader;
 
-/// <summary>What an old leader answers that has not heard of its successor.</summary>
+/// <summary>A scenario in which a deposed leader serves reads without knowing that it has been replaced.</summary>
 /// <remarks>D. Ongaro, "Consensus: Bridging Theory and Practice", 2014, section 6.4.</remarks>
 public sealed class StaleLeaderScenario : IPlayableScenario
 {

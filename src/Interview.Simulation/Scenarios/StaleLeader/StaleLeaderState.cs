@@ -3,15 +3,15 @@ using Interview.Simulation.Kernel.Commands;
 
 namespace Interview.Simulation.Scenarios.StaleLeader;
 
-/// <summary>Who leads, and how far the write and the read have come.</summary>
-/// <param name="Stage">How many parts of the story have begun.</param>
-/// <param name="UnderWay">The message that is under way, if one is.</param>
+/// <summary>The current leader, and the progress of the write and the read.</summary>
+/// <param name="Stage">The number of timeline stages that have begun.</param>
+/// <param name="UnderWay">The in-flight message, if any.</param>
 /// <param name="IsCut">Whether S1 is cut off now.</param>
 /// <param name="NewLeads">Whether S2 was elected.</param>
 /// <param name="IsStored">Whether a majority has stored the new value.</param>
-/// <param name="IsAcknowledged">Whether the writer knows that.</param>
-/// <param name="Answer">What the reader got; null before.</param>
-/// <param name="IsStale">Whether it got less than was acknowledged before it asked.</param>
+/// <param name="IsAcknowledged">Whether the writer has received the acknowledgment.</param>
+/// <param name="Answer">The read's result, or null before the read.</param>
+/// <param name="IsStale">Whether the read missed a previously acknowledged write.</param>
 /// <param name="Losses">How many messages may still be lost.</param>
 internal sealed record StaleLeaderState(
     int Stage,

@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.StaleLeader;
 
-/// <content>What can become of a message under way.</content>
+/// <content>The delivery or loss of an in-flight message.</content>
 internal sealed partial class StaleLeaderSystem
 {
     private GuardedCommand<StaleLeaderState> Deliver(StaleLeaderState state)

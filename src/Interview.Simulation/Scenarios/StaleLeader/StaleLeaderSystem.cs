@@ -4,11 +4,11 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.StaleLeader;
 
-/// <summary>The scenario <c>stale-leader</c> event by event, at the times of its settings.</summary>
-/// <param name="model">When what happens, and how S1 reads.</param>
+/// <summary>The <c>stale-leader</c> state machine, with events at the configured times.</summary>
+/// <param name="model">The event times, and how S1 serves reads.</param>
 /// <remarks>
-/// What can be chosen is whether S1 is cut off at all, and which message is lost; everything else comes at its time.
-/// At equal times an election and the end of the isolation come before the write, and that before the read.
+/// The only choices are whether S1 is partitioned and which message is lost. At equal times, the election and the end
+/// of the partition come first, then the write, then the read.
 /// </remarks>
 internal sealed partial class StaleLeaderSystem(StaleLeaderModel model) : GuardedSystem<StaleLeaderState>(
     new Lane("S1", "old leader"),
@@ -23,7 +23,7 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model) : Guarde
     private const int Writer = 3;
     private const int Reader = 4;
 
-    /// <summary>The parts of the story in the order of their times; at equal times in this order.</summary>
+    /// <summary>The stages in time order. Ties keep the order below.</summary>
     private readonly ImmutableArray<(int AtMs, StaleLeaderPart Part)> _parts =
     [
         .. new (int AtMs, StaleLeaderPart Part)[]
@@ -83,10 +83,10 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model) : Guarde
 
     private static StateChange Value(bool isNew) => new("value", isNew ? "new" : "old");
 
-    /// <summary>Whether S1 believes that it leads: it was never replaced, or does not know.</summary>
+    /// <summary>Determines whether S1 believes that it leads: it was never replaced, or doesn't know.</summary>
     private static bool LeadsAsOld(StaleLeaderState state) => state.IsCut || !state.NewLeads;
 
-    /// <summary>Whether S1 has the new value: only while it hears the others.</summary>
+    /// <summary>Determines whether S1 has the new value, which requires that it isn't partitioned.</summary>
     private static bool Sees(StaleLeaderState state, bool isStored) => isStored && !state.IsCut;
 
     private static GuardedCommand<StaleLeaderState>[] Begin(StaleLeaderState now) =>

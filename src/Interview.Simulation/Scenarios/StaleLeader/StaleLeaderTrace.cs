@@ -5,7 +5,7 @@ using static Interview.Simulation.InvariantText;
 
 namespace Interview.Simulation.Scenarios.StaleLeader;
 
-/// <summary>Tells the isolation, the election, the write and the read in the order of their times.</summary>
+/// <summary>Builds the trace of the partition, the election, the write, and the read, in time order.</summary>
 internal sealed class StaleLeaderTrace(StaleLeaderModel model)
 {
     private const int Old = 0;

@@ -2,22 +2,22 @@ using Interview.Simulation.Formulas.Quorums;
 
 namespace Interview.Simulation.Scenarios.Stampede;
 
-/// <summary>How many keys are computed at the same time when most of them are, if they expire at random.</summary>
+/// <summary>The peak number of keys being recomputed concurrently when they expire at random.</summary>
 internal static class BusiestMoment
 {
-    /// <summary>So often more keys than that may overlap.</summary>
+    /// <summary>The allowed probability that the actual peak exceeds the bound.</summary>
     private const double Missed = 0.01;
 
     private const double Negligible = 1e-12;
 
-    /// <summary>The most keys that overlap at any moment, in at least 99 of 100 cases.</summary>
+    /// <summary>Returns an upper bound on concurrent recomputations that holds with at least 99% probability.</summary>
     /// <param name="keys">How many keys expire; at least 1.</param>
     /// <param name="chance">
     /// The chance, from 0 to 1, that one key expires while the value of a given other one is computed.
     /// </param>
     /// <remarks>
-    /// If m + 1 keys overlap, one of them has expired first, and m others while it was computed. With N keys that
-    /// happens with a chance of at most N times that of m or more out of N - 1.
+    /// If m + 1 keys overlap, one expired first and m others expired during its recomputation. With N keys, the
+    /// probability of that is at most N times the probability of m or more out of N - 1.
     /// </remarks>
     public static int Keys(int keys, double chance)
     {

@@ -5,11 +5,12 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.Stampede;
 
-/// <summary>The scenario <c>stampede</c> request by request, for one key; the other keys come all at once.</summary>
-/// <param name="model">The policy, and how many requests come while a value is computed.</param>
+/// <summary>The <c>stampede</c> state machine: one key request by request, and other keys in one step.</summary>
+/// <param name="model">The policy, and how many requests arrive during a recomputation.</param>
 /// <remarks>
-/// At most five requests are told one by one, as many as come in the time of one computation; the others are one step.
-/// With XFetch any request may refresh early, however unlikely; the load of the store is a mean there and not judged.
+/// Up to five of the requests that arrive during a recomputation are individual steps, and the rest are one step. With
+/// XFetch, any request may refresh early, however unlikely. The store's load is then only an average, so it isn't
+/// checked.
 /// </remarks>
 internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpiryState>(
     new Lane("clients", "client"), new Lane("cache", "cache"), new Lane("store", "database"))
@@ -69,7 +70,7 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
         ];
     }
 
-    /// <summary>How many values the store computes, with the other keys as many as at the worst moment.</summary>
+    /// <summary>Returns the store's concurrent computations, using the peak once the other keys arrive.</summary>
     private int Load(ExpiryState state) =>
         state.HasOthers ? MostLoad : Math.Min(state.Computing, MostLoad);
 

@@ -4,28 +4,29 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Scenarios.Stampede;
 
-/// <summary>
-/// The computations of one key around its expiry, under each policy, as a picture of the scenario <c>stampede</c>
-/// draws them.
-/// </summary>
-/// <param name="Rule">When a request refreshes early.</param>
-/// <param name="RemainingSeconds">The time left that the settings ask about.</param>
+/// <summary>Chart data for <c>stampede</c>: one key's recomputations around its expiry, under each policy.</summary>
+/// <param name="Rule">The rule that decides when a request refreshes early.</param>
+/// <param name="RemainingSeconds">The remaining TTL configured for the early-refresh probability.</param>
 /// <param name="Seconds">The times in seconds, ascending; the key expires at 0.</param>
-/// <param name="Unprotected">At each time, how many requests have begun to compute the value without a policy.</param>
-/// <param name="OneAtATime">The same where one request computes and the others wait or get the old value.</param>
-/// <param name="Early">The same in one life of the value with early refresh at random.</param>
+/// <param name="Unprotected">The number of recomputations started by each time, with no protection.</param>
+/// <param name="OneAtATime">
+/// The same count when one request recomputes and the others wait or get the stale value.
+/// </param>
+/// <param name="Early">The same count for one sampled lifetime with probabilistic early refresh.</param>
 public sealed record StampedeCurve(
     EarlyRefresh Rule, double RemainingSeconds, ImmutableArray<double> Seconds, ImmutableArray<int> Unprotected,
     ImmutableArray<int> OneAtATime, ImmutableArray<int> Early)
 {
     private const int PlacesInCompute = 24;
 
-    /// <summary>A key may be refreshed ten thousand times in one life: more places show nothing else.</summary>
+    /// <summary>A key can be refreshed 10,000 times per lifetime, but more chart points add nothing.</summary>
     private const int MostRefreshesShown = 200;
 
-    /// <summary>Computes the curves.</summary>
+    /// <summary>Computes the number of recomputations over time under each caching policy.</summary>
     /// <param name="settings">Settings of the scenario <c>stampede</c>.</param>
-    /// <param name="seed">Draws the life with early refresh: the one that the scenario's own run tells.</param>
+    /// <param name="seed">
+    /// The seed for the early-refresh sample, which matches the scenario's run for the same seed.
+    /// </param>
     public static StampedeCurve Of(Settings settings, ulong seed)
     {
         var model = new StampedeModel(settings);
@@ -45,14 +46,14 @@ public sealed record StampedeCurve(
             [.. times.Select(time => CountUpTo(refreshes, time))]);
     }
 
-    /// <summary>The first refresh, the last one, and evenly chosen ones between.</summary>
+    /// <summary>Downsamples the refreshes evenly, keeping the first and the last.</summary>
     private static IEnumerable<double> Shown(double[] refreshes) =>
         refreshes.Length <= MostRefreshesShown
             ? refreshes
             : Enumerable.Range(0, MostRefreshesShown)
                 .Select(i => refreshes[(int)((long)i * (refreshes.Length - 1) / (MostRefreshesShown - 1))]);
 
-    /// <summary>How many of some ascending numbers are not above a limit.</summary>
+    /// <summary>Counts the values in a sorted array that are at or below a limit.</summary>
     private static int CountUpTo(double[] ascending, double limit)
     {
         var (low, high) = (0, ascending.Length);
@@ -65,6 +66,6 @@ public sealed record StampedeCurve(
         return low;
     }
 
-    /// <summary>The requests that have come by a time since the expiry, one of them at 0.</summary>
+    /// <summary>Counts the requests that arrive by a given time after the expiry, including one at time 0.</summary>
     private static int Come(int rate, double seconds) => (int)Math.Floor((rate * seconds) + 1e-9) + 1;
 }

@@ -6,7 +6,7 @@ using Missing = Interview.Simulation.Formulas.Caching.Stampede;
 
 namespace Interview.Simulation.Scenarios.Stampede;
 
-/// <summary>The numbers of one expiry of each key.</summary>
+/// <summary>The load caused by one expiry of each key.</summary>
 internal sealed class StampedeModel
 {
     public const string AllAtOnce = "all at once";
@@ -46,10 +46,10 @@ internal sealed class StampedeModel
 
     public EarlyRefreshes Refreshes { get; }
 
-    /// <summary>The requests that come while the first miss computes, itself included.</summary>
+    /// <summary>The number of requests that arrive during the first recomputation, including the first miss.</summary>
     public Explained<long> Misses { get; }
 
-    /// <summary>How often one key is computed for one expiry; with XFetch on average.</summary>
+    /// <summary>The recomputations per key and expiry. With XFetch, this is an average.</summary>
     public double Recomputes => Policy switch
     {
         StampedeScenario.None => Misses.Value,
@@ -57,17 +57,15 @@ internal sealed class StampedeModel
         _ => 1,
     };
 
-    /// <summary>Keys whose recomputations overlap at the worst moment; all of them if there is no jitter.</summary>
+    /// <summary>The peak number of keys recomputed concurrently. Without jitter, that's all keys.</summary>
     public int KeysAtOnce => _spread.Seconds.Value == 0
         ? Keys
         : BusiestMoment.Keys(Keys, RecomputeMs / 1000.0 / _spread.Seconds.Value);
 
-    /// <summary>The values that the store computes at the worst moment.</summary>
+    /// <summary>The peak number of concurrent computations in the store.</summary>
     public double StoreLoad => KeysAtOnce * Recomputes;
 
-    /// <summary>
-    /// Whether the value is computed once; a mean of all but one in a million lives counts as always.
-    /// </summary>
+    /// <summary>Whether the value is computed once per expiry, to within one in a million on average.</summary>
     public bool IsOne => Recomputes <= 1 + 1e-6;
 
     public bool Survives => StoreLoad <= Store;
@@ -106,8 +104,8 @@ internal sealed class StampedeModel
     }
 
     /// <summary>
-    /// The requests that compute in one life of the value, in seconds before the expiry; if a promise breaks on
-    /// average, a life in which it does is looked for.
+    /// Samples the refresh times in one lifetime of the value, in seconds before expiry. Prefers a sample with several
+    /// refreshes if the average exceeds one.
     /// </summary>
     public double[] DrawRefreshes(Xoshiro256 random)
     {
@@ -120,7 +118,7 @@ internal sealed class StampedeModel
         return refreshes;
     }
 
-    /// <summary>Computed values as a sentence says them beside the one expected and those possible.</summary>
+    /// <summary>Formats a computation count, precisely enough to compare it with 1 and the store's capacity.</summary>
     public string Spoken(double values) => SpokenFigure.Rounded(values, 1, Store);
 
     private FactValue Waiting() => Policy switch
@@ -153,7 +151,7 @@ internal sealed class StampedeModel
         _ => [new("One request computes the value, and the policy stops the others from doing so.", "1")],
     };
 
-    /// <summary>The requests that come while the value is computed, as a sentence counts them.</summary>
+    /// <summary>The formatted number of requests that arrive during a recomputation.</summary>
     private string Meanwhile => SpokenFigure.Of(Misses.Value);
 
     private string Milliseconds => $"{SpokenFigure.Of(RecomputeMs)} ms";

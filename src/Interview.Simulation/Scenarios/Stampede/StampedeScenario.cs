@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.Stampede;
 
-/// <summary>How often a value is computed again when a hot key expires.</summary>
+/// <summary>A scenario that shows how many times a value is recomputed when a hot cache key expires.</summary>
 public sealed class StampedeScenario : IPlayableScenario
 {
     internal const string Rate = "rate";

@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.Stampede;
 
-/// <summary>Tells the expiry of one key: the requests that compute its value, and those that do not.</summary>
+/// <summary>Builds the trace of one key's expiry, showing which requests recompute its value.</summary>
 internal sealed class StampedeTrace
 {
     private const int Clients = 0;
@@ -88,7 +88,7 @@ internal sealed class StampedeTrace
         }
     }
 
-    /// <summary>One life of the value.</summary>
+    /// <summary>Adds the early refreshes from one sampled lifetime of the value.</summary>
     private void RefreshEarly(Xoshiro256 random)
     {
         var refreshes = _model.DrawRefreshes(random);

@@ -1,20 +1,20 @@
 namespace Interview.Simulation.Scenarios.TwoPhaseCommit;
 
-/// <summary>What is under way between the coordinator and a participant.</summary>
+/// <summary>The message in flight between the coordinator and a participant.</summary>
 internal enum CommitMail
 {
-    /// <summary>Nothing, and nothing was.</summary>
+    /// <summary>No message has been sent.</summary>
     None,
 
-    /// <summary>The question for its vote.</summary>
+    /// <summary>The coordinator's vote request.</summary>
     Question,
 
-    /// <summary>Its vote.</summary>
+    /// <summary>The participant's vote.</summary>
     Vote,
 
-    /// <summary>Nothing; its vote has arrived.</summary>
+    /// <summary>No message is in flight, and the participant has already voted or learned the decision.</summary>
     Answered,
 
-    /// <summary>The decision.</summary>
+    /// <summary>The coordinator's decision.</summary>
     Decision,
 }

@@ -1,17 +1,17 @@
 namespace Interview.Simulation.Scenarios.TwoPhaseCommit;
 
-/// <summary>What a participant does, or what a coordinator has decided.</summary>
+/// <summary>A participant's state, or the coordinator's decision.</summary>
 internal enum CommitPart
 {
-    /// <summary>It has not voted; nothing is decided.</summary>
+    /// <summary>The participant hasn't voted, or the coordinator hasn't decided.</summary>
     Working,
 
-    /// <summary>It has voted yes and waits with its locks held.</summary>
+    /// <summary>The participant has voted yes, and holds its locks while it waits.</summary>
     InDoubt,
 
-    /// <summary>Commit.</summary>
+    /// <summary>The transaction is committed.</summary>
     Committed,
 
-    /// <summary>Abort.</summary>
+    /// <summary>The transaction is aborted.</summary>
     Aborted,
 }

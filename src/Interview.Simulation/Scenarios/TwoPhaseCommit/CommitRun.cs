@@ -5,9 +5,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.TwoPhaseCommit;
 
-/// <summary>
-/// One run of the protocol in time: all vote yes, the coordinator crashes at the chosen point and comes back.
-/// </summary>
+/// <summary>A timed run in which all vote yes, and the coordinator crashes at the chosen point and recovers.</summary>
 internal sealed class CommitRun
 {
     /// <summary>How long the coordinator is down.</summary>
@@ -52,7 +50,7 @@ internal sealed class CommitRun
     /// <summary>How many participants have voted yes when the coordinator crashes.</summary>
     public int Voted { get; }
 
-    /// <summary>How many are in doubt just before the coordinator is back.</summary>
+    /// <summary>The number of participants in doubt just before the coordinator recovers.</summary>
     public int Waiting => _waiting.Length;
 
     /// <summary>How long after the crash a participant is in doubt.</summary>
@@ -75,7 +73,8 @@ internal sealed class CommitRun
     };
 
     /// <summary>
-    /// What changes something, and the first round of questions of the first participant in doubt, with the answers.
+    /// Returns a trace of the state changes, plus the first in-doubt participant's first round of queries and their
+    /// responses.
     /// </summary>
     public Trace Trace()
     {
@@ -120,7 +119,9 @@ internal sealed class CommitRun
     }
 
     /// <summary>Runs until the coordinator is back.</summary>
-    /// <returns>Who was in doubt just before, and for how long after the crash a participant was.</returns>
+    /// <returns>
+    /// The participants in doubt just before recovery, and the longest time in doubt after the crash.
+    /// </returns>
     private (ImmutableArray<int> Waiting, long Microseconds) Wait(TimedRun<CommitProcess, CommitMessage> run)
     {
         var (waiting, blocked) = (InDoubt(run), 0L);

@@ -3,9 +3,9 @@ using Interview.Simulation.Kernel.Commands;
 
 namespace Interview.Simulation.Scenarios.TwoPhaseCommit;
 
-/// <summary>Where a transaction is between its coordinator and its participants.</summary>
-/// <param name="Parts">What each participant does.</param>
-/// <param name="Mail">What is under way between the coordinator and each participant.</param>
+/// <summary>The state of a transaction's coordinator and participants.</summary>
+/// <param name="Parts">Each participant's state.</param>
+/// <param name="Mail">The message in flight between the coordinator and each participant.</param>
 /// <param name="Votes">The votes that the coordinator has received, one bit each.</param>
 /// <param name="Told">The participants that were told the decision, one bit each.</param>
 /// <param name="Decision">The decision in the coordinator's log.</param>

@@ -50,7 +50,7 @@ internal sealed partial class CommitSystem
         _ => false,
     };
 
-    /// <summary>The coordinator, or another one with its log, goes on: without a decision it aborts.</summary>
+    /// <summary>Recovers or replaces the coordinator, which aborts if its log has no decision.</summary>
     private IEnumerable<GuardedCommand<CommitState>> Return(CommitState state)
     {
         var decision = state.Decision == CommitPart.Committed ? CommitPart.Committed : CommitPart.Aborted;

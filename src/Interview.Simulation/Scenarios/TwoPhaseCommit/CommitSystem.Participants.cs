@@ -62,7 +62,7 @@ internal sealed partial class CommitSystem
     private static CommitState With(CommitState state, int i, CommitMail mail) =>
         state with { Mail = state.Mail.With(i, mail) };
 
-    /// <summary>What a participant can do while the coordinator is down.</summary>
+    /// <summary>Returns a participant's options while the coordinator is down.</summary>
     private IEnumerable<GuardedCommand<CommitState>> Alone(CommitState state, int i)
     {
         var aborts = $"{Name(i)} aborts on its own";

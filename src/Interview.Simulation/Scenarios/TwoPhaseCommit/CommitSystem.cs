@@ -5,10 +5,10 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.TwoPhaseCommit;
 
-/// <summary>The scenario <c>two-phase-commit</c> message by message, in any order.</summary>
+/// <summary>The <c>two-phase-commit</c> state machine: messages are delivered in any order.</summary>
 /// <remarks>
-/// All vote yes. The coordinator may crash once, at the point of the settings, and may come back; a log without a
-/// decision means abort then. With a replicated coordinator another takes over with the same log.
+/// All participants vote yes. The coordinator may crash once, at the configured point. On recovery, it aborts if its
+/// log has no decision. If it's replicated, another coordinator takes over with the same log.
 /// </remarks>
 internal sealed partial class CommitSystem : GuardedSystem<CommitState>
 {
@@ -82,7 +82,7 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
     private static IEnumerable<string> InDoubt(CommitState state) =>
         state.Parts.Index().Where(one => one.Item == CommitPart.InDoubt).Select(one => Name(one.Index));
 
-    /// <summary>Whether a participant waits for the coordinator and nothing else can help.</summary>
+    /// <summary>Determines whether a participant is blocked until the coordinator recovers.</summary>
     private bool IsStuck(CommitState state) =>
         state.IsDown
         && !_isReplicated

@@ -5,18 +5,16 @@ using Interview.Simulation.Clusters.Timed;
 
 namespace Interview.Simulation.Scenarios.TwoPhaseCommit;
 
-/// <summary>What a three-phase commit makes of the crash that the settings put into a two-phase commit.</summary>
-/// <remarks>
-/// The points of the crash are the same: here the decision is logged once all have confirmed the second phase.
-/// </remarks>
+/// <summary>The outcome of three-phase commit at the crash point configured for two-phase commit.</summary>
+/// <remarks>The crash points are the same, but the decision is logged once all have confirmed the pre-commit.</remarks>
 internal static class ThreePhaseOutcome
 {
     private const long LongEnough = 5_000_000;
 
-    /// <summary>The coordinator crashes and does not come back.</summary>
+    /// <summary>Returns the outcome if the coordinator crashes permanently.</summary>
     public static string OfCrash(Settings settings) => Of(settings, (at, _) => ScheduledFault.Crash(at, 0));
 
-    /// <summary>The coordinator and the first participant no longer hear the others, nor the others them.</summary>
+    /// <summary>Returns the outcome if the coordinator and first participant are partitioned from the rest.</summary>
     public static string OfCut(Settings settings) => Of(
         settings, (at, processes) => ScheduledFault.Partition(at, Partitions.Split(processes, 0, 1)));
 

@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Simulation.Scenarios.TwoPhaseCommit;
 
-/// <summary>A coordinator that crashes at some point of a commit, and participants that wait for it.</summary>
+/// <summary>A scenario in which a two-phase commit coordinator crashes and leaves participants blocked.</summary>
 public sealed class TwoPhaseCommitScenario : IPlayableScenario
 {
     internal const string Participants = "n";

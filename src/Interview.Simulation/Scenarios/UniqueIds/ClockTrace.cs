@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.UniqueIds;
 
-/// <summary>Tells a run around the moment when the clock is set back.</summary>
+/// <summary>Builds the trace of ID generation around the moment when the clock is set back.</summary>
 /// <param name="model">The settings of the run.</param>
 internal sealed class ClockTrace(UniqueIdsModel model)
 {
@@ -44,10 +44,10 @@ internal sealed class ClockTrace(UniqueIdsModel model)
 
     private void At(int milliseconds) => _trace.AtMicroseconds = milliseconds * 1000L;
 
-    /// <summary>All orders of the milliseconds shown: the first one by itself, then the others.</summary>
-    /// <param name="atMs">When it begins.</param>
-    /// <param name="showsMs">What the clock shows then.</param>
-    /// <param name="isAgain">Whether the clock has shown that before.</param>
+    /// <summary>Adds the orders created in the displayed interval: the first alone, then the rest as a group.</summary>
+    /// <param name="atMs">The real start time.</param>
+    /// <param name="showsMs">The clock's reading at the start.</param>
+    /// <param name="isAgain">Whether the clock is repeating earlier readings.</param>
     private void Create(int atMs, int showsMs, bool isAgain)
     {
         At(atMs);

@@ -3,10 +3,10 @@ using Interview.Simulation.Formulas;
 
 namespace Interview.Simulation.Scenarios.UniqueIds;
 
-/// <summary>How many IDs a scheme creates, and how many of them twice, in closed form.</summary>
+/// <summary>The numbers of IDs and duplicates that a scheme creates, in closed form.</summary>
 internal sealed class UniqueIdsModel
 {
-    /// <summary>How long servers with a clock create IDs.</summary>
+    /// <summary>The length of the run for clock-based schemes.</summary>
     public const int RunMs = 2000;
 
     /// <summary>What the clock is about to show when it's set back.</summary>
@@ -47,7 +47,7 @@ internal sealed class UniqueIdsModel
 
     public bool Holds => Odds < OneInABillion;
 
-    /// <summary>IDs that had been created before; with random ones, the expected number of equal pairs.</summary>
+    /// <summary>The number of duplicate IDs. For random IDs, the expected number of colliding pairs.</summary>
     public double Twice => Scheme switch
     {
         UniqueIdsScenario.Clock => Rate * SetBackMs,
@@ -75,7 +75,7 @@ internal sealed class UniqueIdsModel
             + "before.",
     };
 
-    /// <summary>The odds as they stand in a sentence, such as <c>68.78%</c>.</summary>
+    /// <summary>The formatted collision probability, such as <c>68.78%</c>.</summary>
     private string OddsText => Odds is 0 or >= 0.0001 ? $"{Figure.Grouped(100 * Odds, 2)}%" : InPowersOfTen(Odds);
 
     private int Created => Scheme switch
@@ -88,13 +88,13 @@ internal sealed class UniqueIdsModel
 
     private int PauseMs => Scheme == UniqueIdsScenario.ClockChecked ? SetBackMs : 0;
 
-    /// <summary>How far the first region counts; the others stop there or one before.</summary>
+    /// <summary>The first region's final counter. The others end at the same value or one less.</summary>
     private int LargestCount => (Ids + Servers - 1) / Servers;
 
-    /// <summary>The share of one ID among all possible ones; a power of two, so a double holds it exactly.</summary>
+    /// <summary>The probability of one particular random ID. A power of two, so exact as a double.</summary>
     private double Share => Math.ScaleB(1, -Bits);
 
-    /// <summary>A count as it stands in a sentence, such as <c>1,000</c>.</summary>
+    /// <summary>Formats a count with thousands separators, such as <c>1,000</c>.</summary>
     public static string Text(double count) => Figure.Grouped(count, 0);
 
     public void State(RunBuilder run)
@@ -113,7 +113,9 @@ internal sealed class UniqueIdsModel
         run.Verdict(UniqueIdsScenario.NoIdTwice, Holds, Reason);
     }
 
-    /// <summary>A number with at least three digits that count, in powers of ten where it's tiny.</summary>
+    /// <summary>
+    /// Converts a number to a fact value with at least three significant digits, or scientific notation if it's tiny.
+    /// </summary>
     private static FactValue Shown(double number)
     {
         var power = number > 0 ? (int)Math.Floor(Math.Log10(number)) : 0;
@@ -130,7 +132,7 @@ internal sealed class UniqueIdsModel
         return $"{parts[0]} × 10{string.Concat(raised)}";
     }
 
-    /// <summary>Each ID in turn is equal to one of those before it, unless two of those are equal already.</summary>
+    /// <summary>Returns the collision probability by summing each ID's chance of being the first duplicate.</summary>
     private double OddsOfEqualPair()
     {
         var (odds, share) = (0.0, Share);
@@ -142,7 +144,7 @@ internal sealed class UniqueIdsModel
         return odds;
     }
 
-    /// <summary>In each block but the highest, all numbers but the first are smaller than an earlier one.</summary>
+    /// <summary>Counts out-of-order IDs: all but the first in each block, except a round's highest block.</summary>
     private int OutOfOrderInBlocks()
     {
         var (rounds, rest) = Math.DivRem(Ids, Servers * Block);

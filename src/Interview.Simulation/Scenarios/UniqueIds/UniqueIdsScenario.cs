@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Scenarios.UniqueIds;
 
-/// <summary>Ways to create IDs on several servers, and when two of them are the same.</summary>
+/// <summary>A scenario that compares distributed ID generation schemes, and shows when they collide.</summary>
 public sealed class UniqueIdsScenario : IScenario
 {
     internal const string Scheme = "scheme";

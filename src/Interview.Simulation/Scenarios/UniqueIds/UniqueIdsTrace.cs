@@ -2,7 +2,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.UniqueIds;
 
-/// <summary>Tells which IDs arrive at the database.</summary>
+/// <summary>Builds the trace of IDs arriving at the database.</summary>
 internal static class UniqueIdsTrace
 {
     private const int Database = 0;
@@ -61,7 +61,7 @@ internal static class UniqueIdsTrace
         return trace;
     }
 
-    /// <summary>Each server creates one ID, then it's the first one's turn again.</summary>
+    /// <summary>Builds the trace of servers creating IDs round-robin.</summary>
     private static TraceBuilder InTurns(UniqueIdsModel model)
     {
         var isBlocks = model.Scheme == UniqueIdsScenario.Blocks;

@@ -3,16 +3,16 @@ using System.Globalization;
 
 namespace Interview.Simulation.Scenarios.VersionCheck;
 
-/// <summary>Writers in lockstep: all unfinished ones read, then all of them write, and one of them matches.</summary>
+/// <summary>Writers in lockstep: each round, all unfinished writers read, then all write, and one succeeds.</summary>
 /// <param name="Writers">How many writers start together; at least 1.</param>
-/// <param name="Retries">How often each tries again after its first attempt, or null for as often as needed.</param>
+/// <param name="Retries">The maximum retries per writer, or null for no limit.</param>
 /// <param name="ReadsAgain">Whether a retry reads the new version; a blind one keeps sending the old version.</param>
 internal sealed record LockstepRounds(int Writers, int? Retries, bool ReadsAgain)
 {
-    /// <summary>How many writers succeed: one a round.</summary>
+    /// <summary>The number of writers that succeed, at most one per round.</summary>
     public int Successes => !ReadsAgain ? 1 : Math.Min(Writers, (Retries ?? Writers) + 1);
 
-    /// <summary>Why so many succeed.</summary>
+    /// <summary>The derivation of <see cref="Successes"/>.</summary>
     public FormulaStep WhySuccesses => (ReadsAgain, Retries) switch
     {
         (false, _) => new("Only the winner of the first round ever sends a version that matches.", "1"),
@@ -22,7 +22,7 @@ internal sealed record LockstepRounds(int Writers, int? Retries, bool ReadsAgain
             $"min(n, m + 1) = min({Text(Writers)}, {Text(retries)} + 1) = {Text(Successes)}"),
     };
 
-    /// <summary>How many rounds have a write, or null where the retries never end.</summary>
+    /// <summary>The number of rounds with a write, or null if the retries never end.</summary>
     public int? Rounds => (ReadsAgain, Retries) switch
     {
         (true, _) => Successes,
@@ -30,7 +30,7 @@ internal sealed record LockstepRounds(int Writers, int? Retries, bool ReadsAgain
         (false, null) => null,
     };
 
-    /// <summary>How many write attempts there are in all, or null where the retries never end.</summary>
+    /// <summary>The total number of write attempts, or null if the retries never end.</summary>
     public Explained<int>? Attempts
     {
         get
@@ -56,7 +56,7 @@ internal sealed record LockstepRounds(int Writers, int? Retries, bool ReadsAgain
         }
     }
 
-    /// <summary>How many write in a round, counted from 0.</summary>
+    /// <summary>Returns the number of writers that attempt a write in a zero-based round.</summary>
     public int Unfinished(int round) => ReadsAgain || round == 0 ? Writers - round : Writers - 1;
 
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);

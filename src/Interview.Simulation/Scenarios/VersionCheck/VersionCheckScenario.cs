@@ -6,7 +6,7 @@ using Interview.Simulation.Programs;
 
 namespace Interview.Simulation.Scenarios.VersionCheck;
 
-/// <summary>Writers that change a row only if its version is still the one they read.</summary>
+/// <summary>A scenario on optimistic locking: writers update a row only if its version is unchanged.</summary>
 public sealed class VersionCheckScenario : IPlayableScenario
 {
     internal const string Writers = "writers";
@@ -92,8 +92,8 @@ public sealed class VersionCheckScenario : IPlayableScenario
 
     /// <inheritdoc/>
     /// <remarks>
-    /// The steps come in any order. Writers try again where the settings let all of them succeed, otherwise not: a
-    /// bound on the retries stands for none. At most as many writers as have their schedules counted.
+    /// Steps interleave in any order. Writers retry only if the settings let all of them succeed, so a lower retry
+    /// limit is modeled as no retries. The model has at most four writers, like the interleaving counts.
     /// </remarks>
     public IModel Model(Settings settings)
     {

@@ -3,7 +3,9 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.VersionCheck;
 
-/// <summary>Tells the first rounds of writers in lockstep; of many writers the first four, and says so.</summary>
+/// <summary>
+/// Builds the trace of the first lockstep rounds. It shows at most four writers, and notes any others.
+/// </summary>
 internal static class VersionCheckTrace
 {
     private const int Shown = 4;
@@ -42,7 +44,7 @@ internal static class VersionCheckTrace
             }
         }
 
-        // The rounds after the last one shown take their time, too.
+        // Account for the time of the rounds that aren't shown.
         trace.AtMicroseconds = Math.Max(trace.AtMicroseconds ?? 0, (rounds.Rounds ?? 0) * thinkMs * 1000L);
         End(trace, store, rounds);
         return trace.Build();

@@ -5,9 +5,9 @@ namespace Interview.Simulation.Scenarios.WriteSkew;
 
 /// <summary>Doctors who each count who is on call and leave if at least two are.</summary>
 /// <remarks>
-/// H. Berenson et al., "A Critique of ANSI SQL Isolation Levels", SIGMOD 1995, section 4.2 (A5B). Two steps each: count
-/// the rows, which fixes the snapshot; then write the own row and commit in one step. With a commit of its own the
-/// two doctors would have 20 schedules, of which 18 break the rule.
+/// H. Berenson et al., "A Critique of ANSI SQL Isolation Levels", SIGMOD 1995, section 4.2 (A5B). Each doctor takes two
+/// steps: count the rows, which fixes the snapshot, then write their own row and commit. If the commit were a separate
+/// step, two doctors would have 20 schedules, 18 of which violate the rule.
 /// </remarks>
 internal static class WriteSkewProgram
 {

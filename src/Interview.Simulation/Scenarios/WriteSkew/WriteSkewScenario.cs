@@ -6,7 +6,9 @@ using Interview.Simulation.Programs;
 
 namespace Interview.Simulation.Scenarios.WriteSkew;
 
-/// <summary>Transactions that read the same rows, write different ones and together break a rule.</summary>
+/// <summary>
+/// A scenario in which transactions read the same rows, write different ones, and together violate a constraint.
+/// </summary>
 public sealed class WriteSkewScenario : IPlayableScenario
 {
     internal const string Level = "level";
