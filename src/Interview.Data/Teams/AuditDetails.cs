@@ -5,7 +5,7 @@ namespace Interview.Data.Teams;
 /// </summary>
 internal sealed record AuditDetails
 {
-    /// <summary>What it's about, in a few words, such as the title of a question.</summary>
+    /// <summary>A short description of the subject, such as a question's title.</summary>
     public string Detail { get; init; } = "";
 
     /// <summary>The assessment. It's looked up where the subject is an assessment or a candidate.</summary>
@@ -14,15 +14,15 @@ internal sealed record AuditDetails
     /// <summary>The candidate's number. It's looked up where the subject is a candidate who still exists.</summary>
     public int? Candidate { get; init; }
 
-    /// <summary>How it was, as people read it, such as "13 points".</summary>
+    /// <summary>The previous value as display text, such as "13 points".</summary>
     public string? Before { get; init; }
 
-    /// <summary>How it is now.</summary>
+    /// <summary>The new value as display text.</summary>
     public string? After { get; init; }
 
-    /// <summary>Why, in the member's words.</summary>
+    /// <summary>The member's stated reason.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>How many people it affects.</summary>
+    /// <summary>The number of people affected.</summary>
     public int? Affected { get; init; }
 }

@@ -2,18 +2,20 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Interview.Data.Teams;
 
-/// <summary>What the site's emails repeat: the names of candidates and teams, and the titles of assessments.</summary>
+/// <summary>Validates user text that appears in emails, such as candidate, team, and assessment names.</summary>
 public static class EmailedNames
 {
-    /// <summary>Whether a name is one line without a link, so that nobody sends their own text in its place.</summary>
+    /// <summary>
+    /// Determines whether a name is a single line without a URL, so it can't inject content into emails.
+    /// </summary>
     public static bool IsPlain([NotNullWhen(true)] string? name) =>
         !string.IsNullOrWhiteSpace(name)
         && !name.Contains("://", StringComparison.Ordinal)
         && !name.Trim().Any(letter => char.IsControl(letter) || letter is '\u2028' or '\u2029');
 
-    /// <summary>Whether a team's own words can be emailed: any number of lines, without a link.</summary>
-    /// <param name="text">The words; may be empty.</param>
-    /// <param name="most">How many characters they can have.</param>
+    /// <summary>Determines whether custom text can be emailed: it may span lines, but can't contain a URL.</summary>
+    /// <param name="text">The text; may be empty.</param>
+    /// <param name="most">The maximum length, in characters.</param>
     public static bool IsText(string text, int most) =>
         text.Length <= most
         && !text.Contains("://", StringComparison.Ordinal)

@@ -4,7 +4,7 @@ using System.Text;
 
 namespace Interview.Data.Teams;
 
-/// <summary>The secret part of a link. Its hash is stored, and it's never stored in the clear.</summary>
+/// <summary>Generates and hashes the secret keys in links. A key is never stored in plaintext.</summary>
 internal static class LinkKey
 {
     private const int Bytes = 32;

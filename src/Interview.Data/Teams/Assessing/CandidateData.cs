@@ -17,8 +17,8 @@ using Microsoft.Extensions.Logging;
 namespace Interview.Data.Teams.Assessing;
 
 /// <summary>
-/// Deletes what a team knows about candidates. What stays is a copy of the marks without a name, a time, or a word that
-/// the candidate wrote: the statistics of the questions need it.
+/// Deletes a team's data about candidates. Question statistics keep an anonymous copy of the scores, without names,
+/// timestamps, or any text that the candidate wrote.
 /// </summary>
 public sealed class CandidateData
 {
@@ -45,7 +45,7 @@ public sealed class CandidateData
         _log = log;
     }
 
-    /// <summary>Deletes a candidate, who may have asked for it; an attempt that runs is deleted whole.</summary>
+    /// <summary>Deletes a candidate, such as at their request. A running attempt leaves no anonymous copy.</summary>
     public Task<bool> Delete(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
@@ -59,8 +59,8 @@ public sealed class CandidateData
             return await work.WriteAuditEntry(TeamAct.DeletedCandidate, candidate, facts);
         }, cancel);
 
-    /// <summary>Deletes all candidates whose date has come.</summary>
-    /// <returns>How many there were.</returns>
+    /// <summary>Deletes all candidates whose retention period has ended.</summary>
+    /// <returns>The number of candidates due for deletion.</returns>
     public async Task<int> DeleteDue(CancellationToken cancel = default)
     {
         var now = _time.GetNow();

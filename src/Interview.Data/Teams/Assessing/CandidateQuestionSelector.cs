@@ -12,7 +12,7 @@ namespace Interview.Data.Teams.Assessing;
 /// </summary>
 internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
 {
-    /// <summary>What the next candidate of an assessment gets.</summary>
+    /// <summary>Draws the questions and variants for an assessment's next candidate.</summary>
     public async Task<List<SessionStarter.PlannedQuestion>> Draw(
         InterviewDb db, AssessmentRow assessment, CancellationToken cancel)
     {
@@ -66,7 +66,7 @@ internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
         };
     }
 
-    /// <summary>The seeds given to earlier candidates, keyed by question text.</summary>
+    /// <summary>Loads the seeds given to earlier candidates, keyed by content hash.</summary>
     private static async Task<ILookup<string, ulong>> LoadUsedSeeds(
         InterviewDb db, AssessmentRow assessment, List<Question> varied, CancellationToken cancel)
     {

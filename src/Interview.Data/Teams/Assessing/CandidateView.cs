@@ -1,9 +1,9 @@
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>What candidates see after their attempt.</summary>
+/// <summary>The level of results that candidates see after their attempt.</summary>
 public enum CandidateView
 {
-    /// <summary>That their answers have arrived.</summary>
+    /// <summary>Only a confirmation that their answers were received.</summary>
     Nothing,
 
     /// <summary>Their score.</summary>

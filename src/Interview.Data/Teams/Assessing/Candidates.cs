@@ -5,16 +5,16 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>Who is invited to assessments. Their links work until their deadline.</summary>
+/// <summary>Manages candidates' invitations to assessments. Each link is valid until its deadline.</summary>
 public sealed class Candidates
 {
-    /// <summary>The most people who can be invited at the same time.</summary>
+    /// <summary>The maximum number of people who can be invited in one batch.</summary>
     public const int MaxInvitations = 1000;
 
-    /// <summary>The most extra time, in minutes.</summary>
+    /// <summary>The maximum extra time, in minutes.</summary>
     public const int MaxExtraMinutes = 24 * 60;
 
-    /// <summary>How many a page of <see cref="List"/> has.</summary>
+    /// <summary>The number of candidates per page of <see cref="List"/>.</summary>
     public const int PageSize = 50;
 
     private const int MaxNameLength = 200;
@@ -28,17 +28,16 @@ public sealed class Candidates
         _authorizer = authorizer;
     }
 
-    /// <summary>Everybody who is invited, by number. Reviewers don't see this: they must not know the names.</summary>
+    /// <summary>
+    /// Lists an assessment's candidates by number. Reviewers have no access, as they must not see names.
+    /// </summary>
     public Task<IReadOnlyList<Candidate>?> Of(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         Page(user, organization, assessment, after: 0, int.MaxValue, cancel);
 
-    /// <summary>A page of those who are invited, by number.</summary>
-    /// <param name="user">Who reads.</param>
-    /// <param name="organization">Whose assessment it is.</param>
-    /// <param name="assessment">The assessment.</param>
-    /// <param name="after">The last number on the page before, or 0.</param>
-    /// <param name="size">How many at most.</param>
+    /// <summary>Returns a page of an assessment's candidates, ordered by number.</summary>
+    /// <param name="after">The last candidate number on the previous page, or 0.</param>
+    /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<Candidate>?> Page(
         Guid user, Guid organization, Guid assessment, int after, int size, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<Candidate>?>(user, organization, TeamRight.Curate, async work =>
@@ -52,12 +51,9 @@ public sealed class Candidates
             return await LoadCandidates(work, rows, cancel);
         }, cancel);
 
-    /// <summary>A page of colleagues, and of candidates who haven't finished or whose attempt is reopened.</summary>
-    /// <param name="user">Who reads.</param>
-    /// <param name="organization">Whose assessment it is.</param>
-    /// <param name="assessment">The assessment.</param>
-    /// <param name="search">A part of the name or the address; empty for everybody.</param>
-    /// <param name="page">The page, from 1; one after the end gives the last.</param>
+    /// <summary>Returns a page of colleagues, and of candidates whose attempt is unfinished or reopened.</summary>
+    /// <param name="search">A substring of the name or email address, or empty for all.</param>
+    /// <param name="page">The one-based page number, clamped to the last page.</param>
     public Task<CandidateList?> List(
         Guid user, Guid organization, Guid assessment, string search, int page, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Curate, async work =>
@@ -87,7 +83,7 @@ public sealed class Candidates
                 [.. undelivered.Take(MaxUnsentListed)]);
         }, cancel);
 
-    /// <summary>Somebody who is invited to an assessment, or null.</summary>
+    /// <summary>Returns an assessment's candidate, or null if not found or the user lacks access.</summary>
     public Task<Candidate?> Find(
         Guid user, Guid organization, Guid assessment, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Curate, async work =>
@@ -95,8 +91,10 @@ public sealed class Candidates
                 work, work.QueryCandidate(candidate).Where(row => row.AssessmentId == assessment), cancel))
                 .SingleOrDefault(), cancel);
 
-    /// <summary>Invites people without emails, even a second time, or none where one of them can't be.</summary>
-    /// <returns>Their links, in the order in which they are given.</returns>
+    /// <summary>
+    /// Creates invitations without emailing or deduplicating them. Creates none if any person is invalid.
+    /// </summary>
+    /// <returns>The links, in the same order as the people.</returns>
     public Task<IReadOnlyList<CandidateLink>?> Invite(
         Guid user,
         Guid organization,
@@ -143,7 +141,7 @@ public sealed class Candidates
         Guid user, Guid organization, Guid candidate, int minutes, CancellationToken cancel = default) =>
         Apply(user, organization, candidate, invitation => invitation.Reopen(minutes), cancel);
 
-    /// <summary>Invites people in the transaction of a member, each with the secret part of their link.</summary>
+    /// <summary>Creates invitations with the given link keys, in the caller's transaction.</summary>
     internal static async Task<IReadOnlyList<CandidateLink>> Add(
         TeamContext work, Guid assessmentId, InvitationRequest request, IReadOnlyList<string> keys)
     {

@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>Candidates who want an organization to delete what it knows about them.</summary>
+/// <summary>Tracks candidates' requests that an organization delete their data.</summary>
 /// <remarks>A request is open until <see cref="CandidateData"/> deletes the candidate.</remarks>
 public sealed class DeletionRequests
 {
@@ -17,7 +17,7 @@ public sealed class DeletionRequests
         (_transactions, _time, _authorizer) = (transactions, time, authorizer);
     }
 
-    /// <summary>Asks, as a candidate; said again, it is the same request.</summary>
+    /// <summary>Records a candidate's request to delete their data. The call is idempotent.</summary>
     /// <param name="key">The secret part of the candidate's link.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<InvitationOutcome> Ask(string key, CancellationToken cancel = default) => _transactions.Run(
@@ -38,7 +38,7 @@ public sealed class DeletionRequests
         },
         cancel);
 
-    /// <summary>The open requests, the oldest first.</summary>
+    /// <summary>Lists an organization's open deletion requests, oldest first.</summary>
     public Task<IReadOnlyList<DeletionRequest>?> Of(
         Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<DeletionRequest>>(user, organization, TeamRight.Curate, async work =>
@@ -60,12 +60,12 @@ public sealed class DeletionRequests
                 .ToListAsync(cancel), cancel);
 }
 
-/// <summary>A candidate who wants their data to be deleted.</summary>
+/// <summary>A candidate's request to have their data deleted.</summary>
 /// <param name="Candidate">The candidate's id.</param>
 /// <param name="Number">The candidate's number.</param>
 /// <param name="Name">The name; null where the candidate has deleted it.</param>
 /// <param name="Assessment">The assessment's id.</param>
-/// <param name="Title">What the assessment is for.</param>
-/// <param name="AskedAt">Since when they wait.</param>
+/// <param name="Title">The assessment's title.</param>
+/// <param name="AskedAt">When the request was made.</param>
 public sealed record DeletionRequest(
     Guid Candidate, int Number, string? Name, Guid Assessment, string Title, DateTimeOffset AskedAt);

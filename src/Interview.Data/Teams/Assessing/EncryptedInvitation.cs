@@ -5,14 +5,12 @@ namespace Interview.Data.Teams.Assessing;
 /// <summary>An invitation email and its link's secret, kept for later emails. Both are encrypted.</summary>
 internal sealed record EncryptedInvitation(byte[] Email, byte[] Key)
 {
-    /// <summary>Encrypts both. Not for use in a transaction.</summary>
+    /// <summary>Encrypts an email and its link's key. Don't call it in a transaction.</summary>
     public static EncryptedInvitation Of(EmailQueue queue, Email email, string key) =>
         new(queue.Protect(email), queue.ProtectKey(key));
 
     /// <summary>Queues the candidates' invitations in order, if the team's quota allows that many.</summary>
-    /// <param name="work">Who invites.</param>
-    /// <param name="candidates">The candidates.</param>
-    /// <param name="invitations">Null where no email can be sent.</param>
+    /// <param name="invitations">The encrypted invitations, or null if email isn't available.</param>
     public static async Task<EmailState> Enqueue(
         TeamContext work, List<Guid> candidates, IReadOnlyList<EncryptedInvitation>? invitations)
     {

@@ -1,18 +1,18 @@
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>What is recorded of an attempt, apart from answers and times. It is evidence, never a verdict.</summary>
+/// <summary>The kinds of events recorded during an attempt. They're evidence only, never a verdict.</summary>
 public enum EvidenceKind
 {
     /// <summary>The candidate continued on another device.</summary>
     MovedDevice,
 
-    /// <summary>The page lost the focus; only where the assessment says so.</summary>
+    /// <summary>The page lost focus. Recorded only if the assessment enables it.</summary>
     LeftPage,
 
-    /// <summary>The page got the focus back; only where the assessment says so.</summary>
+    /// <summary>The page regained focus. Recorded only if the assessment enables it.</summary>
     CameBack,
 
-    /// <summary>Text was pasted: its size, not the text; only where the assessment says so.</summary>
+    /// <summary>Text was pasted. Only its length is recorded, and only if the assessment enables it.</summary>
     Pasted,
 
     /// <summary>The site was down, and the time was given back. The size is in seconds.</summary>

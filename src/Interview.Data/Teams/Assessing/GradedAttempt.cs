@@ -5,32 +5,31 @@ using Interview.Practice;
 namespace Interview.Data.Teams.Assessing;
 
 /// <summary>A finished attempt at an assessment.</summary>
-/// <param name="Sitting">Who took it, and for how long.</param>
-/// <param name="Items">What was asked, in order.</param>
+/// <param name="Sitting">The attempt's candidate, timing, and reviews.</param>
+/// <param name="Items">The questions and answers, in order.</param>
 internal sealed record GradedAttempt(AttemptMetadata Sitting, ImmutableArray<PaperItem> Items)
 {
-    /// <summary>The session.</summary>
     public Guid Session => Sitting.Session;
 
-    /// <summary>Who took it; null once they're deleted.</summary>
+    /// <summary>The candidate, or null if deleted.</summary>
     public CandidateRow? Candidate => Sitting.Candidate;
 
-    /// <summary>Whether it belongs to the trial group.</summary>
+    /// <summary>Whether this is a colleague's trial attempt.</summary>
     public bool IsTrial => Candidate?.IsColleague == true;
 
-    /// <summary>The points of all answers that are marked.</summary>
+    /// <summary>The total points earned on graded answers.</summary>
     public double Points => Items.Sum(item => (item.Score ?? 0) * item.Points);
 
-    /// <summary>The most points that these answers could have.</summary>
+    /// <summary>The maximum points available on graded answers.</summary>
     public double Highest => Items.Sum(item => item.Score is null ? 0 : item.Points);
 
-    /// <summary>Whether every answer has a score, if only from its first mark.</summary>
+    /// <summary>Whether every answer has at least a provisional score.</summary>
     public bool IsScored => Items.All(item => item.Score is not null);
 
-    /// <summary>Whether every answer has all the marks that it needs.</summary>
+    /// <summary>Whether every answer has all of its required grades.</summary>
     public bool IsFinal => Items.All(item => item is { Score: not null, MarksMissing: 0 });
 
-    /// <summary>The share of the points, over as many answers: for how sure the score is.</summary>
+    /// <summary>The score scaled to the number of graded answers, used to estimate its margin of error.</summary>
     public Tally Tally
     {
         get
@@ -40,7 +39,7 @@ internal sealed record GradedAttempt(AttemptMetadata Sitting, ImmutableArray<Pap
         }
     }
 
-    /// <summary>The same without the marks of reviewers, for somebody who is to mark the answers, too.</summary>
+    /// <summary>A copy without reviewers' scores, for a member who still has to grade the answers.</summary>
     public GradedAttempt Unreviewed => this with
     {
         Items = [.. Items.Select(item => item.TakesMarks ? item with { Score = null } : item)],

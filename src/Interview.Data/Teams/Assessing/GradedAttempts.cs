@@ -14,7 +14,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
     /// <summary>The prefix of the quiz slug of every assessment attempt.</summary>
     public const string QuizSlugPrefix = "assessment/";
 
-    /// <summary>Used instead of a real quiz slug. It also finds attempts whose candidate was anonymized.</summary>
+    /// <summary>Returns the quiz slug for an assessment's sessions, which also finds anonymized attempts.</summary>
     public static string GetQuizSlug(Guid assessment) => $"{QuizSlugPrefix}{assessment:n}";
 
     /// <summary>An assessment's finished sessions.</summary>
@@ -29,10 +29,8 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
         QueryFinished(db, assessment, now).Select(row => row.Id);
 
     /// <summary>Loads and grades all attempts, or just one.</summary>
-    /// <param name="db">The database.</param>
-    /// <param name="assessment">The assessment.</param>
     /// <param name="session">The only attempt to read; null for all.</param>
-    /// <param name="now">What is over by then.</param>
+    /// <param name="now">The time by which an attempt must have ended.</param>
     public Task<List<GradedAttempt>> Load(
         InterviewDb db, AssessmentRow assessment, Guid? session, DateTimeOffset now, CancellationToken cancel) =>
         Load(
@@ -42,18 +40,14 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
             cancel);
 
     /// <summary>Loads and grades the given attempts.</summary>
-    /// <param name="db">The database.</param>
-    /// <param name="assessment">The assessment.</param>
-    /// <param name="over">Their sessions, which are over.</param>
+    /// <param name="over">The IDs of the finished sessions to load.</param>
     public async Task<List<GradedAttempt>> Load(
         InterviewDb db, AssessmentRow assessment, IQueryable<Guid> over, CancellationToken cancel) =>
         (await LoadStored(db, assessment, over, only: null, cancel)).Grade(drawsVariants: true);
 
     /// <summary>Loads the given attempts as stored.</summary>
-    /// <param name="db">The database.</param>
-    /// <param name="assessment">The assessment.</param>
-    /// <param name="over">Their sessions, which are over.</param>
-    /// <param name="only">Which questions to read the answers to; null for all.</param>
+    /// <param name="over">The IDs of the finished sessions to load.</param>
+    /// <param name="only">Selects the questions whose answers to load, or null for all.</param>
     public async Task<StoredAttempts> LoadStored(
         InterviewDb db,
         AssessmentRow assessment,
@@ -72,10 +66,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
 
     /// <summary>Reads the finished attempts of many assessments with a fixed number of queries.</summary>
     /// <remarks>Attempts of deleted candidates are skipped.</remarks>
-    /// <param name="work">The member's read.</param>
-    /// <param name="assessments">The assessments.</param>
-    /// <param name="only">Which questions to read the answers to.</param>
-    /// <param name="cancel">Cancels the read.</param>
+    /// <param name="only">Selects the questions whose answers to load.</param>
     public async Task<List<StoredAttempts>> ListStored(
         TeamContext work, IQueryable<AssessmentRow> assessments, Func<FrozenItem, bool> only, CancellationToken cancel)
     {

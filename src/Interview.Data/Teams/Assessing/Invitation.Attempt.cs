@@ -132,7 +132,7 @@ internal sealed partial record Invitation
         ? this
         : With(Row with { IsFinished = true, ResultDueAt = Now });
 
-    /// <summary>Has the attempt scored and published again, because an answer was committed after its end.</summary>
+    /// <summary>Marks the attempt for rescoring and republishing, because an answer was saved after its end.</summary>
     public Invitation RetractEnd() => With(Row with { IsFinished = false, ResultDueAt = null });
 
     /// <summary>Ends a browser's access to the attempt and its result. The link still works.</summary>

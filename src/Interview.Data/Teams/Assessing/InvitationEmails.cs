@@ -4,16 +4,14 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>
-/// How many invitations the organizations of an owner can email together: the mail server is there for all of the site.
-/// </summary>
-/// <remarks>The audit log counts them, so no restart and no second server starts again from zero.</remarks>
+/// <summary>The daily email quota shared by an owner's organizations, which protects the site's mail server.</summary>
+/// <remarks>Usage is counted from the audit log, so the quota holds across restarts and servers.</remarks>
 public static class InvitationEmails
 {
-    /// <summary>How many within 24 hours: as many as can be invited at the same time.</summary>
+    /// <summary>The maximum number of invitation emails per 24 hours, equal to one full batch.</summary>
     public const int PerDay = Candidates.MaxInvitations;
 
-    /// <summary>How many samples of an invitation members can send to themselves within 24 hours.</summary>
+    /// <summary>The maximum number of sample invitations that members can send themselves per 24 hours.</summary>
     public const int SamplesPerDay = 50;
 
     /// <summary>
@@ -28,7 +26,7 @@ public static class InvitationEmails
             .Select(row => row.UserId).OrderBy(owner => owner).ToListAsync();
         foreach (var owner in owners)
         {
-            // Two who send at the same moment count one after the other.
+            // The lock serializes concurrent quota checks.
             await work.Db.LockUser(owner);
             if (count > most - await CountRecentlySent(work, owner, act))
             {
@@ -49,7 +47,7 @@ public static class InvitationEmails
         var owned = QueryOwners(work.Db).Where(row => row.UserId == owner).Select(row => row.OrganizationId);
         var since = work.Now.AddDays(-1);
 
-        // An id begins with its time, and the log is kept by id: what is older isn't read.
+        // IDs are time-ordered and key the log, so this bound skips older entries.
         var first = Guid.CreateVersion7(since);
         var sent = await work.Db.AuditEntries
             .Where(row => owned.Contains(row.OrganizationId)

@@ -11,7 +11,7 @@ internal static partial class InvitationStore
 {
     public static Task<int> Delete(IQueryable<CandidateRow> rows) => rows.ExecuteDeleteAsync();
 
-    /// <summary>Follows a visitor who signed in to an account, or whose ID has expired.</summary>
+    /// <summary>Reassigns a visitor's invitations to their account, or unlinks them if the account is null.</summary>
     public static Task<int> ReplaceVisitor(InterviewDb db, Guid visitor, Guid? account) => db.Candidates
         .Where(row => row.BrowserId == visitor)
         .ExecuteUpdateAsync(set => set.SetProperty(row => row.BrowserId, account));

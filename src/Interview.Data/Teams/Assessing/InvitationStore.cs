@@ -27,7 +27,6 @@ internal static partial class InvitationStore
 
     /// <summary>Runs a command on every invitation that a query finds.</summary>
     /// <param name="db">The transaction.</param>
-    /// <param name="rows">The query.</param>
     /// <param name="now">The current time.</param>
     /// <param name="command">Returns the next state, or a refusal.</param>
     /// <param name="member">The member who acts, or null if the candidate or the app does.</param>
@@ -161,7 +160,7 @@ internal static partial class InvitationStore
 
     private static bool HasNewStatus(Invitation before, CandidateRow after)
     {
-        // An upgrade doesn't announce what old invitations already were, unless a tracking system is waiting.
+        // After an upgrade, don't publish old invitations' existing statuses, unless a tracking system is waiting.
         var isAwaited = after is { Tracker: not null, ToldResult: null };
         var isBackfill = before.Row.PublishedStatus is null && after.PublishedStatus == before.Status && !isAwaited;
         return after.PublishedStatus != before.Row.PublishedStatus && !after.IsColleague && !isBackfill;

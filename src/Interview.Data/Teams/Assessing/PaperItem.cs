@@ -10,14 +10,16 @@ using Interview.Questions.Kinds.Open;
 namespace Interview.Data.Teams.Assessing;
 
 /// <summary>A question that a candidate was asked, with the answer.</summary>
-/// <param name="Place">Its place in the attempt, from 0.</param>
+/// <param name="Place">The zero-based position in the attempt.</param>
 /// <param name="Section">The title of its section.</param>
-/// <param name="Question">The question by which the answer is marked.</param>
-/// <param name="ContentHash">The text that the candidate was asked; a corrected question has another.</param>
-/// <param name="Points">What it's worth.</param>
-/// <param name="Response">The canonical response; null where there is none (any more).</param>
-/// <param name="Score">From 0 to 1; null where a reviewer has to mark it first.</param>
-/// <param name="Took">How long the candidate looked at it.</param>
+/// <param name="Question">The version of the question used for grading.</param>
+/// <param name="ContentHash">
+/// The hash of the text that the candidate saw, which differs from a corrected question's.
+/// </param>
+/// <param name="Points">The maximum points for the question.</param>
+/// <param name="Response">The canonical response, or null if it's missing or was deleted.</param>
+/// <param name="Score">The score from 0 to 1, or null until the answer is graded.</param>
+/// <param name="Took">The time that the candidate spent on the question.</param>
 public sealed record PaperItem(
     int Place,
     string Section,
@@ -30,22 +32,22 @@ public sealed record PaperItem(
 {
     private const string CodePassesText = "The code meets every requirement of the task.";
 
-    /// <summary>What the score follows from, where no reviewer gives it.</summary>
+    /// <summary>The inputs to the automatic score.</summary>
     internal AnswerScoring Scoring { get; init; } = null!;
 
-    /// <summary>What the candidate typed, and isn't the answer; null where there is no such text.</summary>
+    /// <summary>Typed text that doesn't count as the answer, if any.</summary>
     public UncountedText? Uncounted { get; init; }
 
-    /// <summary>The final code, if it didn't hold and an earlier version is the answer instead.</summary>
+    /// <summary>The final code, if it failed and an earlier version became the answer instead.</summary>
     public string? FailedCode { get; init; }
 
-    /// <summary>The verdict of code; null for any other answer, and until it's judged.</summary>
+    /// <summary>The judge's verdict, or null if the answer isn't code or hasn't been judged.</summary>
     public Verdict? Verdict { get; init; }
 
-    /// <summary>Whether it's code that gets its verdict in a moment.</summary>
+    /// <summary>Whether the answer is code that's waiting for the judge.</summary>
     public bool IsBeingJudged { get; init; }
 
-    /// <summary>What reviewers look for; nothing where the app marks the answer.</summary>
+    /// <summary>The criteria that reviewers grade by; empty if the answer is graded automatically.</summary>
     public ImmutableArray<RichText> Rubric => Question switch
     {
         OpenQuestion open => [.. open.Rubric.Select(point => point.Text)],
@@ -53,28 +55,28 @@ public sealed record PaperItem(
         _ => [],
     };
 
-    /// <summary>Whether reviewers mark it. They decide what a text that arrived late is worth.</summary>
+    /// <summary>Whether reviewers grade this answer. They also decide how much late text is worth.</summary>
     public bool TakesMarks => (Response is not null || Uncounted is not null) && !IsLeftOut && !Rubric.IsEmpty;
 
-    /// <summary>How many more reviewers have to mark it.</summary>
+    /// <summary>The number of additional reviewer grades that the answer needs.</summary>
     public int MarksMissing { get; init; }
 
-    /// <summary>Whether its two reviewers differ so much that it waits for a third.</summary>
+    /// <summary>Whether two reviewers' grades differ enough to require a third.</summary>
     public bool NeedsThird => MarksMissing > 0 && Marks.Length == 2;
 
     /// <summary>The last correction of its question, or null.</summary>
     public Correction? Correction => Scoring.Corrections is [.., var last] ? last : null;
 
-    /// <summary>Whether the team has left the question out; it's then worth no points.</summary>
+    /// <summary>Whether the team excluded the question from scoring.</summary>
     public bool IsLeftOut => Correction?.IsLeftOut == true;
 
-    /// <summary>What reviewers gave it.</summary>
+    /// <summary>The reviewers' grades.</summary>
     internal ImmutableArray<ReviewerGrade> Marks { get; init; } = [];
 
-    /// <summary>The slot of the set that it fills.</summary>
+    /// <summary>The slot in the question set that this question fills.</summary>
     internal SetSlot? Slot { get; init; }
 
-    /// <summary>Whether other candidates may have got another question.</summary>
+    /// <summary>Whether the question was drawn from a pool, so other candidates may have gotten another.</summary>
     internal bool IsDrawn => Slot?.Part is DrawnPart;
 
     /// <summary>The grade that a member gave this answer, or null.</summary>

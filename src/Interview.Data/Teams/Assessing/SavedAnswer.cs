@@ -1,6 +1,6 @@
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>A question of an attempt with one try at it, or with none: the columns that marking needs.</summary>
+/// <summary>The columns needed to grade one try at a question. The try's columns are null if unanswered.</summary>
 internal sealed record SavedAnswer(
     Guid Session,
     int Place,

@@ -12,8 +12,6 @@ using Interview.Questions;
 namespace Interview.Data.Teams.Assessing;
 
 /// <summary>Attempts as stored. Scores are derived from them, so other corrections can be previewed.</summary>
-/// <param name="Assessment">The assessment.</param>
-/// <param name="Set">What it asks.</param>
 /// <param name="Attempts">Each attempt with its answers, by place and try.</param>
 /// <param name="Texts">The questions that were asked, by content hash.</param>
 /// <param name="Corrections">Their corrections, the oldest first, by the same hash.</param>
@@ -24,7 +22,7 @@ internal sealed record StoredAttempts(
     Dictionary<string, Question> Texts,
     ImmutableDictionary<string, ImmutableArray<Correction>> Corrections)
 {
-    /// <summary>The slots that count: all but those of fixed questions that are left out.</summary>
+    /// <summary>The scored slots: all except those of excluded fixed questions.</summary>
     public ImmutableArray<SetSlot> Slots
     {
         get
@@ -39,7 +37,7 @@ internal sealed record StoredAttempts(
 
     /// <summary>Grades the attempts.</summary>
     /// <param name="drawsVariants">
-    /// Whether a question has the numbers that its candidate got. That takes time, and scores don't need it.
+    /// Whether to generate each candidate's variant, which is slow and not needed for scores.
     /// </param>
     public List<GradedAttempt> Grade(bool drawsVariants)
     {

@@ -8,19 +8,18 @@ namespace Interview.Data.Teams.Assessing;
 
 /// <summary>Gives each candidate their own variant, about as difficult as everyone else's.</summary>
 /// <remarks>
-/// The more digits people reckon with, the longer it takes and the more often it goes wrong: M. H. Ashcraft, "Cognitive
-/// arithmetic: A review of data and theory", Cognition 44, 1992. So variants whose numbers have as many digits as those
-/// of the middle one, one more, or one less are in one band of difficulty.
+/// Arithmetic with more digits is slower and more error-prone (M. H. Ashcraft, "Cognitive arithmetic: A review of data
+/// and theory", Cognition 44, 1992). Variants within one digit of the median variant's digit count are therefore
+/// treated as equally difficult.
 /// </remarks>
 internal static partial class VariantSelector
 {
-    /// <summary>How many variants are looked at; each is read only once while the server runs.</summary>
+    /// <summary>The number of variants considered. Each is parsed only once per process.</summary>
     private const int VariantsToTry = 32;
 
-    /// <summary>A variant of a question; the question itself where it has none.</summary>
-    /// <param name="question">The question, as the bank has it.</param>
-    /// <param name="chance">Decides between variants that are equally good.</param>
-    /// <param name="taken">The seeds of the variants that others have: theirs come last.</param>
+    /// <summary>Selects a variant of a question, or returns the question itself if it has no variants.</summary>
+    /// <param name="chance">The random seed that breaks ties between equally suitable variants.</param>
+    /// <param name="taken">The seeds of other candidates' variants, which are avoided if possible.</param>
     public static Question Draw(Question question, ulong chance, ImmutableArray<ulong> taken)
     {
         if (question.Family is not { } family)
@@ -44,7 +43,7 @@ internal static partial class VariantSelector
     /// </summary>
     private static int CountDigits(Question question)
     {
-        // The simulator works out the answer to a drill: that takes too long here.
+        // A drill's answer requires a simulation, which is too slow here.
         var answer = question is DrillQuestion ? "" : question.RightAnswer.Plain;
         return NumberRegex().Matches($"{question.Prompt.Plain} {answer}")
             .Sum(number => string.Concat(number.Value.Where(char.IsAsciiDigit)).Trim('0').Length);

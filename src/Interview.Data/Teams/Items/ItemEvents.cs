@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Items;
 
-/// <summary>Keeps what happened to a question of an organization, or to a question set.</summary>
+/// <summary>Stores the history of an organization's questions and question sets.</summary>
 internal static class ItemEvents
 {
     /// <summary>Lists the events in order.</summary>
@@ -21,7 +21,7 @@ internal static class ItemEvents
                 row.Comment))
             .ToListAsync(cancel);
 
-    /// <summary>Notes what a member does.</summary>
+    /// <summary>Saves a member's action on an item, and queues its notifications.</summary>
     public static async Task<bool> Add(TeamContext work, Guid item, string contentHash, ItemStep step, string comment)
     {
         AddUnsaved(work, item, contentHash, step, comment);

@@ -1,17 +1,17 @@
 namespace Interview.Data.Teams.Items;
 
-/// <summary>How far an organization is with a question of its own.</summary>
+/// <summary>The review status of an organization's question.</summary>
 public enum ItemState
 {
-    /// <summary>It's being written.</summary>
+    /// <summary>The question is being written.</summary>
     Draft,
 
-    /// <summary>It waits for a second person.</summary>
+    /// <summary>The question is awaiting another member's approval.</summary>
     InReview,
 
-    /// <summary>Question sets can use it.</summary>
+    /// <summary>The question is available to question sets.</summary>
     Published,
 
-    /// <summary>New versions of question sets can't use it any more.</summary>
+    /// <summary>The question is unavailable to new versions of question sets.</summary>
     Retired,
 }

@@ -1,23 +1,23 @@
 namespace Interview.Data.Teams.Items;
 
-/// <summary>What can happen to a question of an organization.</summary>
+/// <summary>An action in the review workflow of an organization's question.</summary>
 public enum ItemStep
 {
-    /// <summary>It got a new text. If the team requires approval, it's a draft again.</summary>
+    /// <summary>The text was edited. If the team requires approval, the question returns to draft.</summary>
     Written,
 
-    /// <summary>Somebody says something to it.</summary>
+    /// <summary>A member added a comment.</summary>
     Commented,
 
-    /// <summary>A second person is asked to approve it.</summary>
+    /// <summary>The question was submitted for another member's approval.</summary>
     SentToReview,
 
-    /// <summary>It needs more work.</summary>
+    /// <summary>The question was returned for changes.</summary>
     SentBack,
 
-    /// <summary>It's published: by a second person, if the team requires approval.</summary>
+    /// <summary>The question was published, by another member if the team requires approval.</summary>
     Published,
 
-    /// <summary>It's no longer used.</summary>
+    /// <summary>The question was retired from use.</summary>
     Retired,
 }

@@ -14,7 +14,7 @@ internal static class ItemWorkflow
         _ => null,
     };
 
-    /// <summary>The same for a team without approval, where curators publish directly.</summary>
+    /// <summary>Returns the state after a step in a team that skips approval, or null if it isn't allowed.</summary>
     public static ItemState? GetNextStateWithoutApproval(ItemState state, ItemStep step, TeamRole role) =>
         step == ItemStep.Published && state != ItemState.Published && role.Allows(TeamRight.Curate)
             ? ItemState.Published

@@ -8,11 +8,11 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Items;
 
 /// <summary>
-/// The questions that organizations write. <see cref="OwnQuestions"/> gives their ids and reads their texts.
+/// Manages organizations' custom questions. <see cref="OwnQuestions"/> generates their IDs and parses their source.
 /// </summary>
 public sealed class TeamItems
 {
-    /// <summary>The longest comment, in characters.</summary>
+    /// <summary>The maximum length of a comment, in characters.</summary>
     public const int CommentMost = 4000;
 
     private readonly TeamAuthorizer _authorizer;
@@ -24,7 +24,7 @@ public sealed class TeamItems
         (_authorizer, _own, _proofs) = (authorizer, own, proofs);
     }
 
-    /// <summary>All questions of an organization, the oldest first.</summary>
+    /// <summary>Lists an organization's custom questions, oldest first.</summary>
     public Task<IReadOnlyList<TeamItem>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<TeamItem>>(user, organization, TeamRight.Read, async work =>
         {
@@ -32,7 +32,7 @@ public sealed class TeamItems
             return [.. rows.Select(ToItem).OfType<TeamItem>()];
         }, cancel);
 
-    /// <summary>A question of an organization, with what happened to it.</summary>
+    /// <summary>Returns an organization's question with its history, or null if not found.</summary>
     public Task<TeamItem?> Find(Guid user, Guid organization, string id, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
         {
@@ -46,7 +46,7 @@ public sealed class TeamItems
             return item with { Events = [.. await ItemEvents.List(work, row.Id, cancel)] };
         }, cancel);
 
-    /// <summary>A text that was sent to review, to compare with; null where there is none.</summary>
+    /// <summary>Returns the source of a question version that was sent for review, or null if not found.</summary>
     public Task<string?> Text(
         Guid user, Guid organization, string id, string contentHash, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
@@ -60,18 +60,14 @@ public sealed class TeamItems
                 : null;
         }, cancel);
 
-    /// <summary>Saves a new question, or the new text of one. An exercise has to be proved.</summary>
-    /// <param name="user">Who writes.</param>
-    /// <param name="organization">Whose question it is.</param>
-    /// <param name="question">What <see cref="OwnQuestions"/> read.</param>
+    /// <summary>Creates or updates a question. A coding exercise must pass the judge's validation.</summary>
+    /// <param name="question">The question parsed by <see cref="OwnQuestions"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public async Task<bool> Save(Guid user, Guid organization, Question question, CancellationToken cancel = default) =>
         await _proofs.AreValid(user, [question], cancel)
         && await _authorizer.Write(user, organization, TeamRight.Curate, work => SaveAndAudit(work, question), cancel);
 
-    /// <summary>Saves a new text of a question, unless someone has changed the one that it began as.</summary>
-    /// <param name="user">Who writes.</param>
-    /// <param name="organization">Whose question it is.</param>
+    /// <summary>Updates a question, unless it has changed since the member started editing.</summary>
     /// <param name="basis">The content hash of the text that the member began with.</param>
     /// <param name="question">The new text.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
@@ -86,13 +82,15 @@ public sealed class TeamItems
                 && await SaveAndAudit(work, question);
         }, cancel);
 
-    /// <summary>Takes a question a step further, or comments on it. Authors can't approve their own text.</summary>
-    /// <param name="user">Who does it.</param>
-    /// <param name="organization">Whose question it is.</param>
+    /// <summary>
+    /// Applies a workflow step to a question, or adds a comment. Authors can't approve their own text.
+    /// </summary>
     /// <param name="id">The question's id.</param>
-    /// <param name="contentHash">The text that the member has read: false where there is a newer one.</param>
+    /// <param name="contentHash">
+    /// The hash of the version that the member saw. The call fails if there's a newer version.
+    /// </param>
     /// <param name="step">Any but <see cref="ItemStep.Written"/>.</param>
-    /// <param name="comment">What to say to it; only a comment must not be empty.</param>
+    /// <param name="comment">The comment. Required only for <see cref="ItemStep.Commented"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Take(
         Guid user,
@@ -119,7 +117,7 @@ public sealed class TeamItems
                 await QuestionSnapshots.Save(work.Db, question);
             }
 
-            // Where somebody else has taken a step at the same moment, theirs counts.
+            // If another member applied a step concurrently, theirs wins.
             return await QueryRows(work)
                 .Where(it => it.Id == row.Id && it.ContentHash == contentHash && it.State == state)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(it => it.State, next)) == 1
@@ -127,7 +125,7 @@ public sealed class TeamItems
         }, cancel);
 
     /// <summary>Publishes all drafts and questions in review, unless the team requires approval.</summary>
-    /// <returns>How many were published.</returns>
+    /// <returns>The number of questions published.</returns>
     public Task<int?> PublishWaiting(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Write<int?>(user, organization, TeamRight.Curate, async work =>
         {

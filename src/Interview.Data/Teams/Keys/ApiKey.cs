@@ -2,16 +2,14 @@ using Interview.Data.Teams.Members;
 
 namespace Interview.Data.Teams.Keys;
 
-/// <summary>A key that works, as the owners of its organization see it.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Name">What it's for.</param>
-/// <param name="Scopes">What it lets a program do.</param>
-/// <param name="CreatedAt">Since when it works.</param>
-/// <param name="Maker">Who made it.</param>
+/// <summary>An active API key, as shown to the organization's owners.</summary>
+/// <param name="Name">A label that describes the key's purpose.</param>
+/// <param name="Scopes">The key's permissions.</param>
+/// <param name="Maker">The key's creator.</param>
 public sealed record ApiKey(Guid Id, string Name, ApiScopes Scopes, DateTimeOffset CreatedAt, Maker Maker);
 
-/// <summary>A program that shows a key.</summary>
-/// <param name="Key">The id of the key; services take it in the place of a member's.</param>
-/// <param name="Organization">The organization for which it works.</param>
-/// <param name="Scopes">What it may do.</param>
+/// <summary>A client authenticated with an API key.</summary>
+/// <param name="Key">The key's ID, which services accept instead of a member's ID.</param>
+/// <param name="Organization">The organization that owns the key.</param>
+/// <param name="Scopes">The key's permissions.</param>
 public sealed record ApiCaller(Guid Key, Guid Organization, ApiScopes Scopes);

@@ -4,16 +4,16 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Keys;
 
-/// <summary>The keys by which other programs work for organizations.</summary>
+/// <summary>Creates, validates, and revokes organizations' API keys.</summary>
 public sealed class ApiKeys
 {
-    /// <summary>The longest name, in characters.</summary>
+    /// <summary>The maximum length of a key's name, in characters.</summary>
     public const int NameMost = 100;
 
-    /// <summary>How many keys of an organization can work at the same time.</summary>
+    /// <summary>The maximum number of active keys per organization.</summary>
     public const int Most = 20;
 
-    /// <summary>Lets programs that look for leaked secrets recognize a key.</summary>
+    /// <summary>The prefix that lets secret scanners recognize a leaked key.</summary>
     private const string Prefix = "interview_";
 
     private const ApiScopes AllScopes = ApiScopes.ReadSets | ApiScopes.ManageCandidates | ApiScopes.ReadResults;
@@ -26,8 +26,10 @@ public sealed class ApiKeys
         (_authorizer, _contexts) = (authorizer, contexts);
     }
 
-    /// <summary>Creates a key; null without a good name or any scope, or where there are too many.</summary>
-    /// <returns>The key, which is told only here.</returns>
+    /// <summary>
+    /// Creates an API key. Returns null if the name or scopes are invalid or the key limit is reached.
+    /// </summary>
+    /// <returns>The secret key, which is returned only once.</returns>
     public Task<string?> Create(
         Guid user, Guid organization, string name, ApiScopes scopes, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
@@ -40,7 +42,7 @@ public sealed class ApiKeys
             return isGood && await Add(work, name.Trim(), scopes, key) is not null ? key : null;
         }, cancel);
 
-    /// <summary>The keys that work, the oldest first.</summary>
+    /// <summary>Lists an organization's active API keys, oldest first.</summary>
     public Task<IReadOnlyList<ApiKey>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<ApiKey>>(user, organization, TeamRight.Manage, async work =>
         {
@@ -50,11 +52,11 @@ public sealed class ApiKeys
                 row => new ApiKey(row.Id, row.Name, row.Scopes, row.CreatedAt, makers.GetCreator(row.Id)));
         }, cancel);
 
-    /// <summary>Withdraws a key: from now on it opens nothing.</summary>
+    /// <summary>Revokes an API key.</summary>
     public Task<bool> Withdraw(Guid user, Guid organization, Guid key, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, work => Withdraw(work, key), cancel);
 
-    /// <summary>Who shows a key; null where it does not work (any more).</summary>
+    /// <summary>Returns the caller for an API key, or null if the key is unknown, revoked, or suspended.</summary>
     public async Task<ApiCaller?> Find(string key, CancellationToken cancel = default)
     {
         var hash = LinkKey.Hash(key);
@@ -70,7 +72,7 @@ public sealed class ApiKeys
     /// <summary>Generates a unique key.</summary>
     internal static string Generate() => Prefix + LinkKey.Generate();
 
-    /// <summary>Makes a key work, and gives its id; null where there are too many.</summary>
+    /// <summary>Stores a key and returns its ID, or null if the key limit is reached.</summary>
     internal static async Task<Guid?> Add(TeamContext work, string name, ApiScopes scopes, string key)
     {
         if (await QueryActive(work).CountAsync() >= Most)
@@ -92,7 +94,7 @@ public sealed class ApiKeys
         return row.Id;
     }
 
-    /// <summary>The applicant tracking system that has the key is no longer called either.</summary>
+    /// <summary>Revokes a key, and stops callbacks to any applicant tracking system that uses it.</summary>
     internal static async Task<bool> Withdraw(TeamContext work, Guid key)
     {
         var own = QueryActive(work).Where(row => row.Id == key);

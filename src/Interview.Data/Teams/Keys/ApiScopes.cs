@@ -1,10 +1,9 @@
 namespace Interview.Data.Teams.Keys;
 
-/// <summary>What a key lets another program do.</summary>
+/// <summary>The permissions that an API key grants.</summary>
 [Flags]
 public enum ApiScopes
 {
-    /// <summary>Nothing.</summary>
     None = 0,
 
     /// <summary>See question sets.</summary>
@@ -13,6 +12,6 @@ public enum ApiScopes
     /// <summary>Invite candidates, see who is invited, and withdraw invitations.</summary>
     ManageCandidates = 2,
 
-    /// <summary>See how candidates did.</summary>
+    /// <summary>See candidates' results.</summary>
     ReadResults = 4,
 }

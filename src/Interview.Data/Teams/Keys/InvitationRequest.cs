@@ -3,38 +3,37 @@ using Interview.Data.Teams.Assessing;
 
 namespace Interview.Data.Teams.Keys;
 
-/// <summary>Whom to invite, and how.</summary>
-/// <param name="People">Whom.</param>
+/// <summary>A request to invite a batch of people to an assessment.</summary>
 public sealed record InvitationRequest(IReadOnlyList<NewCandidate> People)
 {
-    /// <summary>Whether those who are invited already get another attempt.</summary>
+    /// <summary>Whether people who are already invited get another attempt.</summary>
     public bool InvitesAgain { get; init; }
 
-    /// <summary>Whether they are colleagues who try the questions, outside of the ranking.</summary>
+    /// <summary>Whether the invitees are colleagues trying out the questions, excluded from the ranking.</summary>
     public bool AreColleagues { get; init; }
 
-    /// <summary>Whether they are to get their links by email.</summary>
+    /// <summary>Whether to email the invitation links.</summary>
     public bool WantsEmails { get; init; }
 
-    /// <summary>Writes to a person, given the secret part of their link; null where no email can be sent.</summary>
+    /// <summary>Builds a person's email from their link's key, or null if email isn't available.</summary>
     public Func<NewCandidate, string, Email>? Write { get; init; }
 
-    /// <summary>Names a request that may come again, with a secret that only the one who asks knows; or null.</summary>
+    /// <summary>The idempotency key, which includes a secret known only to the caller, or null for none.</summary>
     public string? Name { get; init; }
 }
 
-/// <summary>What becomes of a request to invite people.</summary>
+/// <summary>The result of an invitation request.</summary>
 /// <param name="Links">
-/// Their links, in the order in which they are given. Null where nobody is invited: some are <see cref="Known"/>, or
-/// the same request came with other people before.
+/// The links, in request order. Null if no one was invited, because some people are in <see cref="Known"/> or the
+/// idempotency key was already used for different people.
 /// </param>
-/// <param name="IsRepeated">Whether this is the answer to an earlier request.</param>
-/// <param name="Emails">What became of their emails at first; null where none was wanted.</param>
+/// <param name="IsRepeated">Whether this is a replay of an earlier request's result.</param>
+/// <param name="Emails">The emails' initial delivery status, or null if no emails were requested.</param>
 public sealed record InvitationAnswer(IReadOnlyList<CandidateLink>? Links, bool IsRepeated, EmailState? Emails = null)
 {
-    /// <summary>The addresses that are invited already or named twice, as the request writes them.</summary>
+    /// <summary>The email addresses that are already invited or duplicated, as written in the request.</summary>
     public IReadOnlyList<string> Known { get; init; } = [];
 
-    /// <summary>The assessment that they are invited to.</summary>
+    /// <summary>The assessment's ID.</summary>
     public Guid Assessment { get; init; }
 }

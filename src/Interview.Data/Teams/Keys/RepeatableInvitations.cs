@@ -9,8 +9,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Keys;
 
 /// <summary>
-/// Invites people once, however often a member or a program asks: they may not know what became of an earlier request.
-/// The emails and the answer are stored in the transaction that invites.
+/// Creates invitations idempotently, so that callers can retry when they don't know a request's outcome. The emails and
+/// the result are stored in the same transaction as the invitations.
 /// </summary>
 public sealed class RepeatableInvitations
 {
@@ -25,13 +25,9 @@ public sealed class RepeatableInvitations
         (_authorizer, _emails, _sets) = (authorizer, emails, sets);
     }
 
-    /// <summary>Invites people, or gives the same answer as to the same request within the last 24 hours.</summary>
-    /// <param name="user">Who invites.</param>
-    /// <param name="organization">Whose assessment it is.</param>
-    /// <param name="assessment">The assessment.</param>
-    /// <param name="inviting">Whom to invite, and how.</param>
+    /// <summary>Invites people, or replays the result of the same request from the last 24 hours.</summary>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>Null where <see cref="Candidates.Invite"/> gives null.</returns>
+    /// <returns>The result, or null in the same cases as <see cref="Candidates.Invite"/>.</returns>
     public Task<InvitationAnswer?> Invite(
         Guid user, Guid organization, Guid assessment, InvitationRequest inviting, CancellationToken cancel = default)
     {
@@ -42,11 +38,11 @@ public sealed class RepeatableInvitations
                 : await FindReplay(work, batch) ?? await Add(work, assessment, batch), cancel);
     }
 
-    /// <summary>Publishes a set, sets up its assessment, and invites people to it: all, or nothing and null.</summary>
-    /// <param name="user">Who invites.</param>
-    /// <param name="organization">Their organization. If it requires approval, the set has to have it.</param>
+    /// <summary>
+    /// Atomically publishes a set, creates its assessment, and invites people. Returns null on failure.
+    /// </summary>
+    /// <param name="organization">The organization. If it requires approval, the set must already be approved.</param>
     /// <param name="first">The set and the terms.</param>
-    /// <param name="inviting">Whom to invite, and how.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public async Task<InvitationAnswer?> InviteFirst(
         Guid user,
@@ -74,7 +70,7 @@ public sealed class RepeatableInvitations
     /// <summary>The response to an earlier request with the same idempotency key, or null.</summary>
     private static async Task<InvitationAnswer?> FindReplay(TeamContext work, Batch batch)
     {
-        // Of two who invite the same person at the same moment, the second finds them.
+        // The lock lets a concurrent request for the same person see this invitation.
         await work.Lock();
         return await FindStoredResponse(work, batch.Request.Name) is { } stored
             ? new InvitationAnswer(stored.Body == batch.Body ? stored.Links : null, IsRepeated: true, stored.Emails)
@@ -101,7 +97,9 @@ public sealed class RepeatableInvitations
         return new InvitationAnswer(links, IsRepeated: false, state) { Assessment = assessment };
     }
 
-    /// <summary>Ignores withdrawn invitations. Also ignores the case of addresses, as mail servers do.</summary>
+    /// <summary>
+    /// Lists duplicate or already invited emails, ignoring withdrawn invitations and, as mail servers do, case.
+    /// </summary>
     private static async Task<List<string>> ListAlreadyInvited(
         TeamContext work, Guid assessment, IReadOnlyList<NewCandidate> people)
     {
@@ -148,7 +146,7 @@ public sealed class RepeatableInvitations
         }
     }
 
-    /// <summary>Does before the transaction what takes long; null where these people can't be invited.</summary>
+    /// <summary>Does the slow work before the transaction. Returns null if the invitees are invalid.</summary>
     private Batch? Prepare(InvitationRequest inviting, string target)
     {
         if (!Candidates.AreValid(inviting.People))

@@ -4,11 +4,12 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Keys;
 
 /// <summary>
-/// A key's creator may still know it, so it's suspended while they're blocked, unless an owner chose to keep it.
+/// Finds API keys that are suspended because their creator, who may still know them, is blocked. An owner can choose to
+/// keep a key active.
 /// </summary>
 internal static class SuspendedKeys
 {
-    /// <summary>The audit entries for the creation of these keys.</summary>
+    /// <summary>Queries the audit entries that record the creation of suspended keys.</summary>
     public static IQueryable<AuditEntryRow> QueryCreationEntries(InterviewDb db) => db.AuditEntries.Where(made =>
         made.Act == TeamAct.CreatedKey
         && db.Accounts.Any(maker => maker.Id == made.By && maker.BlockedAt != null)
@@ -17,7 +18,7 @@ internal static class SuspendedKeys
             && kept.Subject == made.Subject
             && db.Accounts.Any(owner => owner.Id == kept.By && owner.BlockedAt == null)));
 
-    /// <summary>Withdraws those of someone who is about to be deleted: they'd work again otherwise.</summary>
+    /// <summary>Revokes the suspended keys of a user who's being deleted, which would otherwise reactivate.</summary>
     public static async Task Withdraw(InterviewDb db, Guid maker)
     {
         var keys =

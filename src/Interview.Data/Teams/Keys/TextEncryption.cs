@@ -11,7 +11,6 @@ internal static class TextEncryption
     private const int KeyBytes = 32;
 
     /// <summary>Encrypts with AES-GCM and returns the nonce, the tag, and the ciphertext.</summary>
-    /// <param name="text">The text.</param>
     /// <param name="secret">Random, and too long to be guessed.</param>
     public static byte[] Encrypt(string text, string secret)
     {
@@ -25,7 +24,7 @@ internal static class TextEncryption
     }
 
     /// <summary>Returns the original text.</summary>
-    /// <exception cref="AuthenticationTagMismatchException">The secret is another one.</exception>
+    /// <exception cref="AuthenticationTagMismatchException">The secret is wrong.</exception>
     public static string Decrypt(ReadOnlySpan<byte> locked, string secret)
     {
         var plain = new byte[locked.Length - NonceBytes - TagBytes];

@@ -3,16 +3,18 @@ using Interview.Practice.Hiring;
 
 namespace Interview.Data.Teams.Leaks;
 
-/// <summary>How many candidates have seen a question, in any assessment of a team, and how they did.</summary>
-/// <param name="Seen">How many were asked it.</param>
-/// <param name="Answers">The answers of the latest candidates, the oldest first; none where reviewers mark.</param>
+/// <summary>A question's usage and results across all of a team's assessments.</summary>
+/// <param name="Seen">The number of candidates who were asked the question.</param>
+/// <param name="Answers">
+/// The most recent candidates' answers, oldest first; empty for manually graded questions.
+/// </param>
 /// <param name="Leak">The signs that its answer has leaked, or null.</param>
 public sealed record Exposure(int Seen, ImmutableArray<TimedAnswer> Answers, Leak? Leak)
 {
-    /// <summary>The fewest answers in which a leak can be seen.</summary>
+    /// <summary>The minimum number of answers needed to detect a leak.</summary>
     public const int AnswersLeast = Drift.AnswersLeast;
 
-    /// <summary>Whether another question should take its place.</summary>
+    /// <summary>Whether the question should be replaced, because it has leaked or is overexposed.</summary>
     public bool NeedsSuccessor => Leak is not null || Seen >= Drift.ExposureMost;
 
     internal static Exposure Of(int seen, List<(TimedAnswer Answer, double Others)> answers)
@@ -32,20 +34,20 @@ public sealed record Exposure(int Seen, ImmutableArray<TimedAnswer> Answers, Lea
         new(period.Answers, period.Correct, TimeSpan.FromSeconds(period.MedianSeconds));
 }
 
-/// <summary>An answer without a name.</summary>
+/// <summary>The score and timing of an anonymous answer.</summary>
 /// <param name="At">When its attempt began.</param>
-/// <param name="Score">From 0 to 1.</param>
+/// <param name="Score">The score, from 0 to 1.</param>
 /// <param name="Took">How long the candidate looked at the question.</param>
 public sealed record TimedAnswer(DateTimeOffset At, double Score, TimeSpan Took);
 
-/// <summary>A question has become easier, and takes less than half the time.</summary>
+/// <summary>Evidence of a leak: a question became easier and now takes less than half the time.</summary>
 /// <param name="Since">When the first of the later answers was given.</param>
-/// <param name="Earlier">The answers before.</param>
-/// <param name="Later">The 20 from then on.</param>
+/// <param name="Earlier">The answers before the suspected leak.</param>
+/// <param name="Later">The first 20 answers after the suspected leak.</param>
 public sealed record Leak(DateTimeOffset Since, LeakPeriod Earlier, LeakPeriod Later);
 
-/// <summary>Some answers in a row.</summary>
-/// <param name="Answers">How many.</param>
-/// <param name="Correct">How many are correct.</param>
-/// <param name="MedianTime">The median time of the correct ones.</param>
+/// <summary>Statistics for a run of consecutive answers.</summary>
+/// <param name="Answers">The number of answers.</param>
+/// <param name="Correct">The number of correct answers.</param>
+/// <param name="MedianTime">The median time of the correct answers.</param>
 public sealed record LeakPeriod(int Answers, int Correct, TimeSpan MedianTime);

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Caching.Memory;
 
 namespace Interview.Data.Teams.Leaks;
 
-/// <summary>Counts how often a team asked each question, again only after an attempt starts or is deleted.</summary>
+/// <summary>Caches how often a team has asked each question, until an attempt starts or is deleted.</summary>
 internal sealed class ExposureCounts : IDisposable
 {
     private const int MaxCachedQuestions = 50_000;

@@ -4,10 +4,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Leaks;
 
-/// <summary>Finds out how well known a team's questions are, from the attempts at all its assessments.</summary>
+/// <summary>Measures question exposure and detects leaks across all of a team's assessments.</summary>
 public sealed class Exposures
 {
-    /// <summary>How many of the team's latest attempts are searched for a leak.</summary>
+    /// <summary>The maximum number of a team's recent attempts that are checked for a leak.</summary>
     public const int AttemptsMost = 300;
 
     private readonly TeamAuthorizer _authorizer;
@@ -19,7 +19,10 @@ public sealed class Exposures
         _counts = counts;
     }
 
-    /// <summary>Each question that candidates were asked, by its id; those of one assessment with answers.</summary>
+    /// <summary>
+    /// Returns the exposure of each question that the team has asked, keyed by ID. Answers are included only for the
+    /// given assessment's questions.
+    /// </summary>
     public Task<IReadOnlyDictionary<string, Exposure>?> Of(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyDictionary<string, Exposure>?>(user, organization, TeamRight.Read, async work =>
@@ -46,7 +49,9 @@ public sealed class Exposures
     /// <summary>
     /// Loads the answers to the given questions, each with the candidate's score on the rest of them.
     /// </summary>
-    /// <remarks>What stays of a deleted candidate has no time, so it has no place in the order.</remarks>
+    /// <remarks>
+    /// Deleted candidates' anonymous copies have no timestamps, so they can't be ordered and are skipped.
+    /// </remarks>
     private static async Task<ILookup<string, (TimedAnswer Answer, double Others)>> LoadAnswers(
         TeamContext work, IQueryable<SessionRow> attempts, List<string> questions, CancellationToken cancel)
     {

@@ -26,7 +26,9 @@ public sealed class ModelAnswerMatches
     public ModelAnswerMatch? Find(Question question, string? response) =>
         response is not null && HasModelAnswer(question) ? GetIndex().Find(question, response) : null;
 
-    /// <summary>Lists those of the given candidates who have a match. It reads only their answers.</summary>
+    /// <summary>
+    /// Returns the given candidates who have an answer that matches a model answer. Reads only their answers.
+    /// </summary>
     public async Task<IReadOnlySet<Guid>?> ListFlagged(
         Guid user, Guid organization, Guid assessment, IEnumerable<Guid> candidates, CancellationToken cancel = default)
     {

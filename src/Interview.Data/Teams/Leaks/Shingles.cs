@@ -15,11 +15,11 @@ internal static partial class Shingles
         ("False None True and as break class continue def del elif else except finally for from if import in is "
         + "lambda not or pass raise return self try while with yield").Split(' '));
 
-    /// <summary>Ignores case and punctuation.</summary>
+    /// <summary>Returns the shingle hashes of prose, ignoring case and punctuation.</summary>
     public static HashSet<int> FromProse(string text) =>
         Hash([.. WordRegex().Matches(text.ToUpperInvariant()).Select(word => word.Value)], WordsPerShingle);
 
-    /// <summary>Ignores names, strings, comments, and layout.</summary>
+    /// <summary>Returns the shingle hashes of Python code, ignoring names, strings, comments, and layout.</summary>
     public static HashSet<int> FromPython(string code)
     {
         var tokens = CodeTokenRegex().Matches(CommentOrStringRegex().Replace(code, " "))

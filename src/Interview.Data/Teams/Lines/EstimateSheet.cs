@@ -5,26 +5,26 @@ using Interview.Questions;
 
 namespace Interview.Data.Teams.Lines;
 
-/// <summary>What a member estimates, and once everyone is done, what the others did.</summary>
-/// <param name="Slots">The questions that count, in the order of the set.</param>
-/// <param name="Others">The addresses of the others; none while their estimates are hidden.</param>
-/// <param name="Done">How many have estimated every question.</param>
-/// <param name="Busy">How many have begun, and aren't done.</param>
+/// <summary>A member's estimates for setting a passing score, plus the others' once everyone has finished.</summary>
+/// <param name="Slots">The scored questions, in set order.</param>
+/// <param name="Others">The other members' email addresses; empty while their estimates are hidden.</param>
+/// <param name="Done">The number of members who have estimated every question.</param>
+/// <param name="Busy">The number of members who have started but not finished.</param>
 public sealed record EstimateSheet(
     ImmutableArray<SlotEstimate> Slots, ImmutableArray<string?> Others, int Done, int Busy)
 {
-    /// <summary>An estimate says how many of this many people get a question right.</summary>
+    /// <summary>The scale of an estimate: the number of borderline candidates that it's out of.</summary>
     public const int OutOf = CutScore.OutOf;
 }
 
-/// <summary>A question to estimate.</summary>
+/// <summary>The difficulty estimates for one slot in a question set.</summary>
 /// <param name="Slot">Its slot in the set.</param>
-/// <param name="Questions">The question; for a draw, a few of those that it draws from.</param>
+/// <param name="Questions">The question, or a few examples from the pool for a random draw.</param>
 /// <param name="Own">The member's estimate, or null.</param>
-/// <param name="Others">Those of the others, in the order of the sheet.</param>
+/// <param name="Others">The other members' estimates, in the order of <see cref="EstimateSheet.Others"/>.</param>
 public sealed record SlotEstimate(
     SetSlot Slot, ImmutableArray<Question> Questions, int? Own, ImmutableArray<int> Others)
 {
-    /// <summary>Whether two estimates differ so much that they're worth a talk.</summary>
+    /// <summary>Whether any two estimates differ enough to warrant a discussion.</summary>
     public bool IsDisputed => Own is { } own && CutScore.AreFarApart(Others.Add(own));
 }

@@ -10,7 +10,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Lines;
 
-/// <summary>What colleagues, each alone, expect of people who are just good enough. The line follows from it.</summary>
+/// <summary>
+/// Stores members' independent estimates of how borderline candidates would do on each question. The passing score is
+/// derived from them.
+/// </summary>
 public sealed class Estimates
 {
     private const int MaxExamples = 3;
@@ -24,7 +27,9 @@ public sealed class Estimates
         (_authorizer, _papers) = (authorizer, papers);
     }
 
-    /// <summary>A member's estimates; with the others' once at least three, and all who began, are done.</summary>
+    /// <summary>
+    /// Returns a member's estimates, plus the others' once at least three members, and all who started, have finished.
+    /// </summary>
     public Task<EstimateSheet?> Sheet(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Review, async work =>
@@ -32,7 +37,7 @@ public sealed class Estimates
                 ? await BuildSheet(work, await LoadWithoutAttempts(work, row, cancel), cancel)
                 : null, cancel);
 
-    /// <summary>Saves one estimate. The log has each finished sheet, and each change of one.</summary>
+    /// <summary>Saves one estimate. Completing a sheet, or changing a completed sheet, is audited.</summary>
     public Task<bool> Save(
         Guid user, Guid organization, Guid assessment, int slot, int estimate, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
@@ -70,7 +75,7 @@ public sealed class Estimates
             return await LogIfComplete(work, assessment, slots, before);
         }, cancel);
 
-    /// <summary>Takes back a member's estimates that aren't finished: others wait for them.</summary>
+    /// <summary>Deletes a member's incomplete estimates, so that others no longer wait for them.</summary>
     public Task<bool> Withdraw(Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
@@ -89,7 +94,7 @@ public sealed class Estimates
             return true;
         }, cancel);
 
-    /// <summary>The latest active assessments where estimating has begun and still needs this member.</summary>
+    /// <summary>Lists recent active assessments where estimating has started and still needs this member.</summary>
     public Task<IReadOnlyList<(Guid Assessment, string Title)>?> ListPending(
         Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<(Guid Assessment, string Title)>>(

@@ -1,14 +1,14 @@
 namespace Interview.Data.Teams.Lines;
 
-/// <summary>Where a score stands beside the line. It suggests; a person decides.</summary>
+/// <summary>A score's position relative to the passing score. It's advisory; a person makes the decision.</summary>
 public enum ScoreGroup
 {
-    /// <summary>Above the line by more than the error.</summary>
+    /// <summary>Above the passing score by more than the margin of error.</summary>
     Above,
 
     /// <summary>Too close to call.</summary>
     Close,
 
-    /// <summary>Below the line by more than the error.</summary>
+    /// <summary>Below the passing score by more than the margin of error.</summary>
     Below,
 }

@@ -4,21 +4,23 @@ using Interview.Practice.Hiring;
 
 namespace Interview.Data.Teams.Lines;
 
-/// <summary>What the scores of an assessment mean: how sure they are, and how many points are enough.</summary>
-/// <param name="Highest">The most points that there are.</param>
+/// <summary>An assessment's maximum score, margin of error, and passing score.</summary>
+/// <param name="Highest">The maximum possible points.</param>
 /// <param name="Margin">The margin of error, in points.</param>
-/// <param name="LeastDifference">Two people whose scores differ by less may be equally good.</param>
-/// <param name="People">How many attempts these figures rest on.</param>
-/// <param name="Questions">And how many questions.</param>
+/// <param name="LeastDifference">The smallest score difference that reliably distinguishes two candidates.</param>
+/// <param name="People">The number of attempts that the statistics are based on.</param>
+/// <param name="Questions">The number of questions that the statistics are based on.</param>
 public sealed record ScoreScale(double Highest, double Margin, double LeastDifference, int People, int Questions)
 {
-    /// <summary>The fewest colleagues whose estimates make a line.</summary>
+    /// <summary>The minimum number of members whose estimates are needed for a passing score.</summary>
     public const int JudgesLeast = CutScore.JudgesLeast;
 
-    /// <summary>The fewest people whose reliability is told.</summary>
+    /// <summary>The minimum number of attempts needed to report reliability.</summary>
     public const int LeastForReliability = Precision.LeastForReliability;
 
-    /// <summary>The share of what sets people apart that is skill; null where they're too few or all equal.</summary>
+    /// <summary>
+    /// The fraction of score variance due to skill, or null if there are too few scores or all are equal.
+    /// </summary>
     public double? Reliability { get; init; }
 
     /// <summary>The passing score; null until it's typed or enough colleagues have estimated.</summary>
@@ -27,13 +29,13 @@ public sealed record ScoreScale(double Highest, double Margin, double LeastDiffe
     /// <summary>Whether the passing score was typed rather than estimated.</summary>
     public bool IsTyped { get; init; }
 
-    /// <summary>Each colleague's own line, the lowest first.</summary>
+    /// <summary>The passing score implied by each member's estimates, lowest first.</summary>
     public ImmutableArray<double> Lines { get; init; } = [];
 
-    /// <summary>How many colleagues have estimated every question.</summary>
+    /// <summary>The number of members who have estimated every question.</summary>
     public int Judges { get; init; }
 
-    /// <summary>Whether one of them estimated when there were scores to see.</summary>
+    /// <summary>Whether any member estimated after candidates' scores were available.</summary>
     public bool FollowsScores { get; init; }
 
     internal static ScoreScale Of(ImmutableArray<SetSlot> slots, Standings standings, StoredEstimates estimates)

@@ -6,12 +6,12 @@ using Interview.Practice.Statistics;
 
 namespace Interview.Data.Teams.Lines;
 
-/// <summary>Where attempts stand beside the line, and how sure that is. The trial group has no part in it.</summary>
+/// <summary>Compares attempts with the passing score, allowing for error. Colleagues' trials are excluded.</summary>
 internal sealed class Standings
 {
     private readonly Dictionary<string, double> _ease;
 
-    /// <summary>Works it out from the attempts whose answers all have a score.</summary>
+    /// <summary>Computes the standings from the fully scored attempts.</summary>
     public Standings(StoredAttempts stored, List<GradedAttempt> papers, StoredEstimates estimates)
     {
         var slots = stored.Slots;
@@ -26,7 +26,7 @@ internal sealed class Standings
         _ease = DrawLuck.Ease([.. scored.SelectMany(ComputeScoreDeltas)]);
     }
 
-    /// <summary>The most points that there are.</summary>
+    /// <summary>The maximum possible points.</summary>
     public double Highest { get; }
 
     public double? TypedPassingScore { get; }
@@ -43,7 +43,7 @@ internal sealed class Standings
         [.. slots.Select(slot => slot.Points)],
         papers.ConvertAll<IReadOnlyList<double>>(paper =>
         {
-            // A drawn question that is left out counts as much as the rest of the attempt.
+            // An excluded drawn question is given the attempt's average score.
             var shares = new double[slots.IsEmpty ? 0 : slots[^1].Number + 1];
             Array.Fill(shares, paper.Highest is > 0 and var highest ? Math.Min(1, paper.Points / highest) : 0);
             foreach (var item in paper.Items.Where(item => item is { IsLeftOut: false, Slot: not null }))

@@ -30,7 +30,6 @@ internal sealed record StoredEstimates(ImmutableArray<MemberEstimates> Judges)
 }
 
 /// <summary>One member's estimates.</summary>
-/// <param name="Member">Their id.</param>
-/// <param name="Estimates">Each by its slot.</param>
-/// <param name="FollowsScores">Whether a candidate had finished before one of them was given.</param>
+/// <param name="Estimates">The estimates, keyed by slot number.</param>
+/// <param name="FollowsScores">Whether any estimate was made after a candidate had finished.</param>
 internal sealed record MemberEstimates(Guid Member, Dictionary<int, int> Estimates, bool FollowsScores);

@@ -5,17 +5,19 @@ using Interview.Practice.Statistics;
 
 namespace Interview.Data.Teams.Lines;
 
-/// <summary>How colleagues did who took the assessment, without their names.</summary>
-/// <param name="Finished">How many have finished.</param>
-/// <param name="Points">Their scores, the lowest first; none until enough of them have one.</param>
-/// <param name="MedianTime">The time that half of them needed at most; null until enough have finished.</param>
-/// <param name="Reaching">How many of the scores reach the line; null without scores, or without a line.</param>
+/// <summary>The anonymous results of colleagues who tried out an assessment.</summary>
+/// <param name="Finished">The number of colleagues who have finished.</param>
+/// <param name="Points">The scores, lowest first; empty until enough colleagues have a score.</param>
+/// <param name="MedianTime">The median time taken, or null until enough colleagues have finished.</param>
+/// <param name="Reaching">
+/// The number of passing scores, or null if the scores or the passing score are unavailable.
+/// </param>
 public sealed record TrialGroup(int Finished, ImmutableArray<double> Points, TimeSpan? MedianTime, int? Reaching)
 {
-    /// <summary>The fewest colleagues whose results are shown.</summary>
+    /// <summary>The minimum number of colleagues needed to show results.</summary>
     public const int Least = TrialRule.Least;
 
-    /// <summary>Whether so few reach the line that it, or the questions, may be wrong.</summary>
+    /// <summary>Whether so few colleagues passed that the passing score or the questions may be wrong.</summary>
     public bool CastsDoubt => Reaching is { } reaching && TrialRule.Doubts(reaching, Points.Length);
 
     internal static TrialGroup Of(List<GradedAttempt> papers, double? line)

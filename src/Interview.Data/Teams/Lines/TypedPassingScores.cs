@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Lines;
 
-/// <summary>Stores the passing score that a team types. It overrides an estimated one.</summary>
+/// <summary>Stores a team's manually entered passing score, which overrides the estimated one.</summary>
 /// <remarks>It's stored out of the whole set's points, so excluding a question keeps the same percentage.</remarks>
 public sealed class TypedPassingScores
 {
@@ -18,7 +18,7 @@ public sealed class TypedPassingScores
         _attempts = attempts;
     }
 
-    /// <summary>Sets the passing score, or clears it. False unless it's above 0 and at most the top score.</summary>
+    /// <summary>Sets or clears the passing score. Returns false unless it's above 0 and at most the maximum.</summary>
     public Task<bool> Save(
         Guid user, Guid organization, Guid assessment, double? points, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>

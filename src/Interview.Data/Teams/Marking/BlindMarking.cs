@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Marking;
 
-/// <summary>Marking question by question, blind to names, scores, and the marks of others.</summary>
+/// <summary>Grades answers question by question, with names, scores, and others' grades hidden.</summary>
 public sealed class BlindMarking
 {
     /// <summary>Up to this size, reading assessments together is cheaper than checking each one's cache.</summary>
@@ -22,7 +22,7 @@ public sealed class BlindMarking
         (_authorizer, _papers, _written) = (authorizer, papers, written);
     }
 
-    /// <summary>The assessments in which answers wait for a member, the newest first.</summary>
+    /// <summary>Lists the assessments with answers that a member needs to grade, newest first.</summary>
     public Task<IReadOnlyList<WaitingMarks>?> Waiting(
         Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<WaitingMarks>>(user, organization, TeamRight.Review, async work =>
@@ -51,7 +51,7 @@ public sealed class BlindMarking
             ];
         }, cancel);
 
-    /// <summary>What a member has marked and can mark, in the order of the set.</summary>
+    /// <summary>Lists the answers that a member has graded or can grade, grouped by question in set order.</summary>
     public Task<IReadOnlyList<MarkingPile>?> Piles(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<MarkingPile>?>(user, organization, TeamRight.Review, async work =>
@@ -59,12 +59,9 @@ public sealed class BlindMarking
                 ? GroupByQuestion(await _written.Load(work.Db, row, work.Now, cancel), user)
                 : null, cancel);
 
-    /// <summary>Marks one answer, or changes the member's mark of it. False where it needs no more marks.</summary>
-    /// <param name="user">Who marks; from now on, they're one of the assessment's markers.</param>
-    /// <param name="organization">The organization.</param>
-    /// <param name="assessment">The assessment.</param>
-    /// <param name="attempt">The attempt, as <see cref="BlindAnswer"/> names it.</param>
-    /// <param name="mark">The mark.</param>
+    /// <summary>Saves or updates a member's grade for one answer. Returns false if it needs no more grades.</summary>
+    /// <param name="user">The member, who becomes one of the assessment's graders.</param>
+    /// <param name="attempt">The attempt ID from <see cref="BlindAnswer"/>.</param>
     public Task<bool> Mark(
         Guid user,
         Guid organization,
@@ -79,7 +76,7 @@ public sealed class BlindMarking
                 return false;
             }
 
-            // Of two who give the last mark at the same moment, the second finds that it isn't needed.
+            // If two members submit the last grade concurrently, the lock lets the second see that it isn't needed.
             await work.Db.LockSession(attempt);
             return await _papers.Load(work.Db, row, attempt, work.Now, CancellationToken.None) is [var paper]
                 && ListGradable(paper, user).FirstOrDefault(item => item.Place == mark.Place) is { } item

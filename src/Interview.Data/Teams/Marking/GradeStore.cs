@@ -14,10 +14,8 @@ namespace Interview.Data.Teams.Marking;
 internal static class GradeStore
 {
     /// <summary>Adds to or replaces the member's earlier grades and writes an audit entry.</summary>
-    /// <param name="work">The member.</param>
-    /// <param name="paper">The attempt, without these marks.</param>
-    /// <param name="marks">The marks.</param>
-    /// <param name="comment">What the member says about the whole attempt; null leaves it as it is.</param>
+    /// <param name="paper">The attempt before these grades are applied.</param>
+    /// <param name="comment">The member's comment on the whole attempt, or null to leave it unchanged.</param>
     public static async Task<bool> Save(
         TeamContext work, GradedAttempt paper, IReadOnlyList<ReviewMark> marks, string? comment)
     {
@@ -45,7 +43,7 @@ internal static class GradeStore
         await RequestThirdGrade(work, paper, marks);
         await FinalResultPublisher.FlagCandidate(work, candidate.Id);
 
-        // The log has no points and no candidate: an owner who marks could learn there what they must not see.
+        // Omit the points and the candidate from the log, or an owner who grades could see what's meant to be blind.
         var isChange = marks.Any(mark => before.Exists(reviewMark => reviewMark.Place == mark.Place));
         var detail = marks is [var only] ? items[only.Place].Question.Title : "";
         return await work.WriteAuditEntry(

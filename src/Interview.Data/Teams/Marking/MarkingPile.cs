@@ -4,23 +4,21 @@ using Interview.Data.Teams.Reports;
 
 namespace Interview.Data.Teams.Marking;
 
-/// <summary>The answers to one question that a member has marked or can mark.</summary>
-/// <param name="ContentHash">The text that candidates were asked.</param>
-/// <param name="Answers">Those with the member's mark, then the others; each part in a random order that stays.</param>
+/// <summary>The answers to one question that a member has graded or can grade.</summary>
+/// <param name="ContentHash">The hash of the question text that candidates saw.</param>
+/// <param name="Answers">The member's graded answers, then the ungraded ones, each in a stable random order.</param>
 public sealed record MarkingPile(string ContentHash, ImmutableArray<BlindAnswer> Answers)
 {
-    /// <summary>How many wait for the member.</summary>
+    /// <summary>The number of answers awaiting the member's grade.</summary>
     public int Waiting => Answers.Count(answer => answer.Own is null);
 }
 
-/// <summary>An answer without a name, a score, or the mark of anyone else.</summary>
-/// <param name="Attempt">Stands for the attempt; no page shows whose it is.</param>
+/// <summary>An answer for blind grading, without the candidate's name, the score, or others' grades.</summary>
+/// <param name="Attempt">The attempt's ID. No page reveals which candidate it belongs to.</param>
 /// <param name="Item">The question and the answer.</param>
-/// <param name="Own">The member's own mark, or null.</param>
+/// <param name="Own">The member's own grade, if any.</param>
 public sealed record BlindAnswer(Guid Attempt, PaperItem Item, ReviewMark? Own);
 
-/// <summary>An assessment with answers that wait for a member's marks.</summary>
-/// <param name="Assessment">Its id.</param>
-/// <param name="Title">Its title.</param>
-/// <param name="Answers">How many answers wait.</param>
+/// <summary>An assessment with answers awaiting a member's grades.</summary>
+/// <param name="Answers">The number of answers awaiting the member's grade.</param>
 public sealed record WaitingMarks(Guid Assessment, string Title, int Answers);

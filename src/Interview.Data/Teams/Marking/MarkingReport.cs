@@ -5,42 +5,42 @@ using Interview.Questions;
 
 namespace Interview.Data.Teams.Marking;
 
-/// <summary>Who marks an assessment, how far they are, and how often they agree.</summary>
-/// <param name="HasOneReviewer">Whether an answer needs one mark, not two.</param>
-/// <param name="Members">Those who may mark.</param>
-/// <param name="Questions">The questions with answers to mark, in the order of the set.</param>
+/// <summary>An assessment's graders, their progress, and their rate of agreement.</summary>
+/// <param name="HasOneReviewer">Whether each answer needs one grade instead of two.</param>
+/// <param name="Members">The members who are eligible to grade.</param>
+/// <param name="Questions">The questions with answers to grade, in set order.</param>
 public sealed record MarkingReport(
     bool HasOneReviewer, ImmutableArray<Marker> Members, ImmutableArray<QuestionMarking> Questions)
 {
-    /// <summary>How many answers two have marked.</summary>
+    /// <summary>The number of answers graded by two reviewers.</summary>
     public int Compared => Questions.Sum(question => question.Compared);
 
-    /// <summary>How many rubric points those answers have.</summary>
+    /// <summary>The total number of rubric points in the double-graded answers.</summary>
     public int Points => Questions.Sum(question => question.Compared * question.Points.Length);
 
-    /// <summary>On how many of them the two agree.</summary>
+    /// <summary>The number of rubric points on which both reviewers agree.</summary>
     public int Agreed => Points - Questions.SelectMany(question => question.Points).Sum(point => point.Differences);
 
-    /// <summary>Whether they agree so often that one reviewer for each answer would do.</summary>
+    /// <summary>Whether agreement is high enough that one reviewer per answer would suffice.</summary>
     public bool IsOneEnough => DoubleMarking.IsOneEnough(Compared, Agreed, Points);
 }
 
-/// <summary>A member who may mark.</summary>
-/// <param name="Id">Their id.</param>
-/// <param name="Email">Their address.</param>
-/// <param name="Marks">Whether they mark this assessment.</param>
-/// <param name="Marked">How many answers they've marked.</param>
-/// <param name="Waiting">How many answers they could mark now.</param>
-/// <param name="Lead">How many rubric points they give more than the other reviewer, on average; or null.</param>
+/// <summary>A member who is eligible to grade, and their progress.</summary>
+/// <param name="Marks">Whether the member is a grader for this assessment.</param>
+/// <param name="Marked">The number of answers that the member has graded.</param>
+/// <param name="Waiting">The number of answers that the member could grade now.</param>
+/// <param name="Lead">The average number of rubric points awarded above the other reviewer, or null if unknown.</param>
 public sealed record Marker(Guid Id, string? Email, bool Marks, int Marked, int Waiting, double? Lead);
 
-/// <summary>How the answers to one question are marked.</summary>
+/// <summary>The grading progress and reviewer agreement for one question.</summary>
 /// <param name="Title">The question's title.</param>
-/// <param name="Answers">How many answers take marks.</param>
-/// <param name="Unfinished">How many of them need another.</param>
-/// <param name="Disputed">How many of those need a third reviewer.</param>
-/// <param name="Compared">How many answers two have marked.</param>
-/// <param name="Points">Each point of the rubric, and in how many of those only one of the two found it.</param>
+/// <param name="Answers">The number of manually graded answers.</param>
+/// <param name="Unfinished">The number of answers that need another grade.</param>
+/// <param name="Disputed">The number of answers that need a third reviewer.</param>
+/// <param name="Compared">The number of answers graded by two reviewers.</param>
+/// <param name="Points">
+/// Each rubric point, with the number of answers on which the two reviewers disagreed about it.
+/// </param>
 public sealed record QuestionMarking(
     string Title,
     int Answers,

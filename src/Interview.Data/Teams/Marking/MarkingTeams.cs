@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Marking;
 
-/// <summary>Who marks an assessment, and how many marks an answer needs.</summary>
+/// <summary>Manages an assessment's graders and the number of grades that each answer needs.</summary>
 public sealed class MarkingTeams
 {
     private readonly TeamAuthorizer _authorizer;
@@ -17,7 +17,7 @@ public sealed class MarkingTeams
         (_authorizer, _written) = (authorizer, written);
     }
 
-    /// <summary>How far the markers are, and how often they agree.</summary>
+    /// <summary>Returns the graders' progress and rate of agreement for an assessment.</summary>
     public Task<MarkingReport?> Report(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
@@ -25,7 +25,9 @@ public sealed class MarkingTeams
                 ? await BuildReport(work, row, cancel)
                 : null, cancel);
 
-    /// <summary>Says whether a member marks. Anyone who may mark can ask another; only the member can say no.</summary>
+    /// <summary>
+    /// Adds or removes a grader. Any eligible member can add another, but can remove only themselves.
+    /// </summary>
     public Task<bool> Ask(
         Guid user,
         Guid organization,
@@ -54,7 +56,7 @@ public sealed class MarkingTeams
             return await work.WriteAuditEntry(act, assessment);
         }, cancel);
 
-    /// <summary>Says whether one mark for each answer is enough. Marks that were given keep counting.</summary>
+    /// <summary>Sets whether one grade per answer is enough. Existing grades still count.</summary>
     public Task<bool> SetOneReviewer(
         Guid user, Guid organization, Guid assessment, bool isWanted, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>

@@ -28,7 +28,7 @@ internal static class ReviewScoring
         var found = marks.Select(given => (IReadOnlyCollection<int>)given.Mark.Found).ToList();
         var points = item.Rubric.Length;
 
-        // Nobody has to look twice at code, or at the answers of someone about whom the team has decided.
+        // One grade is enough for code, and for candidates whom the team has already decided on.
         var isSingle = hasOneReviewer
             || item.Question is not OpenQuestion
             || sitting.Candidate is not { Decision: Decision.Open };

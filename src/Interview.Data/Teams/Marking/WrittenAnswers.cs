@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Marking;
 
-/// <summary>Reads only the answers that reviewers may have to mark.</summary>
+/// <summary>Loads only the answers that may need manual grading.</summary>
 internal sealed class WrittenAnswers(GradedAttempts papers)
 {
     /// <summary>Loads an assessment's finished attempts, each with only the answers that may need grading.</summary>
@@ -13,9 +13,7 @@ internal sealed class WrittenAnswers(GradedAttempts papers)
         InterviewDb db, AssessmentRow assessment, DateTimeOffset now, CancellationToken cancel) =>
         Load(db, assessment, GradedAttempts.QueryFinishedIds(db, assessment.Id, now), cancel);
 
-    /// <summary>
-    /// The given candidates for whom the member can't see others' feedback until they've graded them.
-    /// </summary>
+    /// <summary>Returns the given candidates whom the member must grade before seeing others' feedback.</summary>
     public async Task<HashSet<Guid>> ListBlindCandidates(
         TeamContext work, IQueryable<CandidateRow> candidates, CancellationToken cancel)
     {
@@ -39,7 +37,9 @@ internal sealed class WrittenAnswers(GradedAttempts papers)
         return hidden;
     }
 
-    /// <summary>Sets from earlier releases don't record question kinds.</summary>
+    /// <summary>
+    /// Determines whether a question may need manual grading. Older sets don't record question kinds.
+    /// </summary>
     public static bool MayNeedGrading(FrozenItem item) => item.Kind is null or "open" or "code";
 
     private async Task<List<GradedAttempt>> Load(

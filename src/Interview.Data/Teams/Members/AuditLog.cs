@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Members;
 
-/// <summary>Who did what in an organization, and when. No one can edit it.</summary>
+/// <summary>An organization's log of who did what and when. Members can't edit it.</summary>
 public sealed class AuditLog
 {
     private readonly TeamAuthorizer _authorizer;
@@ -13,17 +13,15 @@ public sealed class AuditLog
         _authorizer = authorizer;
     }
 
-    /// <summary>A page of the log, the newest first.</summary>
-    /// <param name="user">Who reads.</param>
-    /// <param name="organization">The organization.</param>
-    /// <param name="page">The page, from 1.</param>
-    /// <param name="size">Entries a page, from 1 to 100.</param>
+    /// <summary>Returns a page of an organization's audit log, newest first.</summary>
+    /// <param name="page">The one-based page number.</param>
+    /// <param name="size">The page size, from 1 to 100.</param>
     public Task<IReadOnlyList<AuditEntry>?> Page(
         Guid user, Guid organization, int page, int size, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Manage, work =>
             LoadEntries(work, Paginate(QueryRows(work, assessment: null), page, size), cancel), cancel);
 
-    /// <summary>A page of what the log has about an assessment and its candidates, the newest first.</summary>
+    /// <summary>Returns a page of audit entries about an assessment and its candidates, newest first.</summary>
     public Task<IReadOnlyList<AuditEntry>?> PageAbout(
         Guid user, Guid organization, Guid assessment, int page, int size, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Manage, async work =>
@@ -31,7 +29,7 @@ public sealed class AuditLog
                 ? await LoadEntries(work, Paginate(QueryRows(work, assessment), page, size), cancel)
                 : null, cancel);
 
-    /// <summary>The whole log, or all about an assessment, the newest first. It notes that as a download.</summary>
+    /// <summary>Exports the whole audit log or one assessment's entries, newest first, and logs the download.</summary>
     public async Task<IReadOnlyList<AuditEntry>?> Take(
         Guid user, Guid organization, Guid? assessment, CancellationToken cancel = default) =>
         await _authorizer.Write(user, organization, TeamRight.Manage, async work =>
@@ -45,7 +43,7 @@ public sealed class AuditLog
                 cancel)
             : null;
 
-    /// <summary>Notes that a member downloads something of an assessment, or a question set.</summary>
+    /// <summary>Logs that a member downloaded an assessment's data or a question set.</summary>
     public Task<bool> NoteDownload(
         Guid user, Guid organization, Guid subject, Download download, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Read, async work =>
@@ -66,7 +64,7 @@ public sealed class AuditLog
         return rows.Skip((int)Math.Min((page - 1L) * size, int.MaxValue)).Take(size);
     }
 
-    /// <summary>Entries from earlier versions have only a subject.</summary>
+    /// <summary>Queries entries, newest first. Also matches by subject, which is all that older entries have.</summary>
     private static IQueryable<AuditEntryRow> QueryRows(TeamContext work, Guid? assessment) => work.Db.AuditEntries
         .Where(row => row.OrganizationId == work.Organization)
         .Where(row => assessment == null || row.AssessmentId == assessment || row.Subject == assessment

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Interview.Data.Teams.Members;
 
-/// <summary>Reads which company an email address belongs to.</summary>
+/// <summary>Extracts the company domain from an email address.</summary>
 internal static class CompanyDomain
 {
     /// <summary>Anyone can get an address at these domains, so they don't identify a company.</summary>
@@ -38,8 +38,8 @@ internal static class CompanyDomain
     }
 
     /// <summary>
-    /// Also returns null if the text maps to a different domain than it spells: the older IDN rules turn <c>ß</c> into
-    /// <c>ss</c>, which may be another company.
+    /// Converts a domain to ASCII. Returns null if it's invalid or doesn't round-trip: older IDN rules turn <c>ß</c>
+    /// into <c>ss</c>, which may be another company's domain.
     /// </summary>
     private static string? ToAscii(string domain)
     {

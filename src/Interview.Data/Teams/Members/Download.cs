@@ -1,6 +1,6 @@
 namespace Interview.Data.Teams.Members;
 
-/// <summary>What a member takes away as a file.</summary>
+/// <summary>The kinds of files that a member can download.</summary>
 public enum Download
 {
     /// <summary>The results of an assessment, with names.</summary>

@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Members;
 
-/// <summary>Which assessments viewers see. New viewers see none until an owner gives them some.</summary>
+/// <summary>Controls which assessments viewers can see. New viewers see none until an owner grants access.</summary>
 public sealed class GivenAssessments
 {
     /// <summary>An empty assessment list, as stored in a member's row.</summary>
@@ -17,11 +17,11 @@ public sealed class GivenAssessments
         _authorizer = authorizer;
     }
 
-    /// <summary>Says what a viewer sees; false for any other member.</summary>
-    /// <param name="user">Who says it.</param>
-    /// <param name="organization">The organization.</param>
+    /// <summary>Sets the assessments that a viewer can see. Returns false if the member isn't a viewer.</summary>
     /// <param name="member">The viewer.</param>
-    /// <param name="assessments">Null for all, now and later, and for the team's questions, too.</param>
+    /// <param name="assessments">
+    /// The assessment IDs, or null for all current and future assessments plus the team's questions.
+    /// </param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Give(
         Guid user,

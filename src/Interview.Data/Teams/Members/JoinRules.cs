@@ -7,8 +7,8 @@ namespace Interview.Data.Teams.Members;
 
 /// <summary>Lets people join an organization by signing in with their company's provider.</summary>
 /// <remarks>
-/// Only somebody who has signed in there with an address of the same domain can set a rule for it: nobody claims the
-/// domain of another company.
+/// A user can set a rule only for a provider and domain that they've signed in with, so no one can claim another
+/// company's domain.
 /// </remarks>
 public sealed class JoinRules
 {
@@ -21,7 +21,7 @@ public sealed class JoinRules
         (_transactions, _time, _authorizer) = (transactions, time, authorizer);
     }
 
-    /// <summary>The rules of an organization, the oldest first.</summary>
+    /// <summary>Lists an organization's join rules, oldest first.</summary>
     public Task<IReadOnlyList<JoinRule>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<JoinRule>>(user, organization, TeamRight.Manage, async work =>
             await QueryForTeam(work)
@@ -29,7 +29,7 @@ public sealed class JoinRules
                 .Select(row => new JoinRule(row.Id, new CompanySignIn(row.Provider, row.Domain), row.Role))
                 .ToListAsync(cancel), cancel);
 
-    /// <summary>For which companies this owner can set a rule.</summary>
+    /// <summary>Lists the provider and domain pairs for which this owner can set a join rule.</summary>
     public Task<IReadOnlyList<CompanySignIn>?> Offers(
         Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<CompanySignIn>>(user, organization, TeamRight.Manage, async work =>
@@ -47,11 +47,9 @@ public sealed class JoinRules
             ];
         }, cancel);
 
-    /// <summary>Sets a rule, in the place of an earlier one for the same company.</summary>
-    /// <param name="user">Who sets it.</param>
-    /// <param name="organization">Whom people join.</param>
+    /// <summary>Sets a join rule, replacing any existing rule for the same provider and domain.</summary>
     /// <param name="company">One of <see cref="Offers"/>.</param>
-    /// <param name="role">What they become: anything but an owner.</param>
+    /// <param name="role">The role for new members, which can't be owner.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Set(
         Guid user, Guid organization, CompanySignIn company, TeamRole role, CancellationToken cancel = default) =>
@@ -82,22 +80,22 @@ public sealed class JoinRules
             return await work.WriteAuditEntry(TeamAct.SetJoinRule, rule.Id, domain);
         }, cancel);
 
-    /// <summary>Removes a rule; those who have joined by it stay.</summary>
+    /// <summary>Removes a join rule. Members who joined through it stay.</summary>
     public Task<bool> Remove(Guid user, Guid organization, Guid rule, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, work => Remove(work, rule), cancel);
 
-    /// <summary>Notes with which company somebody has signed in, and lets them join where a rule says so.</summary>
-    /// <param name="signIn">The sign-in, as <see cref="Accounts.SignIns.Begin"/> gives it.</param>
+    /// <summary>Records a sign-in's verified company domain, and adds the user to teams with a matching rule.</summary>
+    /// <param name="signIn">The sign-in ID returned by <see cref="Accounts.SignIns.Begin"/>.</param>
     /// <param name="provider">The name of the provider in the settings.</param>
-    /// <param name="key">What identifies the person there.</param>
+    /// <param name="key">The user's ID at the provider.</param>
     /// <param name="email">The address that the provider has verified, or null.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>How many organizations they have joined.</returns>
+    /// <returns>The number of organizations joined.</returns>
     public Task<int> Apply(
         Guid signIn, string provider, string key, string? email, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
-            // What a provider said about one account says nothing about another.
+            // The provider's claim applies only to the account that owns this login.
             var logins = db.Set<IdentityUserLogin<Guid>>()
                 .Where(login => login.LoginProvider == provider && login.ProviderKey == key);
             var account = await db.SignIns
@@ -124,7 +122,7 @@ public sealed class JoinRules
             return joined;
         }, cancel);
 
-    /// <summary>Whoever was removed, or has left, comes back by an invitation only.</summary>
+    /// <summary>Adds a user under a rule. A user who left or was removed can rejoin only by invitation.</summary>
     private static async Task<bool> Join(InterviewDb db, Guid user, JoinRuleRow rule, DateTimeOffset now)
     {
         var organization = rule.OrganizationId;

@@ -1,12 +1,9 @@
 namespace Interview.Data.Teams.Members;
 
-/// <summary>Something that still works, though its maker has left or could no longer make it.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Kind">What it is.</param>
-/// <param name="Maker">Who made it.</param>
+/// <summary>An active key, link, webhook, or join rule whose creator left or lost the right to create it.</summary>
 public sealed record Leftover(Guid Id, LeftoverKind Kind, Maker Maker);
 
-/// <summary>What can outlast its maker's role.</summary>
+/// <summary>The kinds of access that can outlive their creator's role.</summary>
 public enum LeftoverKind
 {
     /// <summary>An API key.</summary>
@@ -15,9 +12,9 @@ public enum LeftoverKind
     /// <summary>A link to the results of an assessment.</summary>
     ReportLink,
 
-    /// <summary>An address that is told of events.</summary>
+    /// <summary>A webhook endpoint.</summary>
     Webhook,
 
-    /// <summary>A rule by which people join who sign in with an address of a company.</summary>
+    /// <summary>A rule that lets users join with a company sign-in.</summary>
     JoinRule,
 }

@@ -15,12 +15,16 @@ public sealed class Leftovers
         _authorizer = authorizer;
     }
 
-    /// <summary>The leftovers that no owner has decided about.</summary>
+    /// <summary>
+    /// Lists the keys, links, webhooks, and rules that outlived their creator's role and need an owner's decision.
+    /// </summary>
     public Task<IReadOnlyList<Leftover>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<Leftover>>(
             user, organization, TeamRight.Manage, async work => await ListUnresolved(work, cancel), cancel);
 
-    /// <summary>Withdraws the leftovers of a present or former member; false where there are none.</summary>
+    /// <summary>
+    /// Revokes the access that a former, demoted, or blocked member created. Returns false if there's none.
+    /// </summary>
     public Task<bool> Withdraw(Guid user, Guid organization, Guid member, CancellationToken cancel = default) =>
         _authorizer.Write(
             user,
@@ -35,7 +39,9 @@ public sealed class Leftovers
             }),
             cancel);
 
-    /// <summary>Keeps the leftovers of a present or former member; false where there are none.</summary>
+    /// <summary>
+    /// Approves keeping the access that a former, demoted, or blocked member created. Returns false if there's none.
+    /// </summary>
     public Task<bool> Keep(Guid user, Guid organization, Guid member, CancellationToken cancel = default) =>
         _authorizer.Write(
             user,

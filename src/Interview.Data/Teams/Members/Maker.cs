@@ -1,6 +1,6 @@
 namespace Interview.Data.Teams.Members;
 
-/// <summary>Who made something as a member; they may be one no more.</summary>
+/// <summary>The current or former member who created a key, link, webhook, or rule.</summary>
 /// <param name="Id">The account's id.</param>
-/// <param name="Email">The account's address; null where the account is gone.</param>
+/// <param name="Email">The account's email address, or null if the account was deleted.</param>
 public sealed record Maker(Guid Id, string? Email);

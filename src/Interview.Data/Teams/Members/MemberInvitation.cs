@@ -1,13 +1,10 @@
 namespace Interview.Data.Teams.Members;
 
-/// <summary>A link for a new member that was not used yet.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Role">What it makes of whoever uses it.</param>
-/// <param name="ExpiresAt">Until when it works.</param>
-/// <param name="Maker">Who made it.</param>
+/// <summary>An unused invitation to join a team.</summary>
+/// <param name="Role">The role that the new member gets.</param>
 public sealed record MemberInvitation(Guid Id, TeamRole Role, DateTimeOffset ExpiresAt, Maker Maker);
 
-/// <summary>What a link for a new member offers to whoever opens it.</summary>
+/// <summary>The details shown to someone who opens a team invitation link.</summary>
 /// <param name="Organization">The organization's name.</param>
-/// <param name="Role">What they would be in it.</param>
+/// <param name="Role">The role that the new member gets.</param>
 public sealed record MemberOffer(string Organization, TeamRole Role);

@@ -4,10 +4,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Members;
 
-/// <summary>Gives one account the place of another in all teams, present and former.</summary>
+/// <summary>Replaces one account with another in all of its current and former teams.</summary>
 /// <remarks>
-/// If both accounts have marked the same attempt or estimated the same question, both rows stay: the other one's then
-/// counts like that of a deleted account. So a merge changes no score.
+/// If both accounts graded the same attempt or estimated the same question, both rows are kept, and the merged
+/// account's row counts like a deleted account's. A merge therefore never changes a score.
 /// </remarks>
 internal static class MemberMerge
 {
@@ -46,7 +46,9 @@ internal static class MemberMerge
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => EF.Property<Guid>(row, column), to));
     }
 
-    /// <summary>Of two memberships in a team, the higher role stays, and all that either one could see.</summary>
+    /// <summary>
+    /// Moves a membership. If both accounts are members, keeps the higher role and their combined access.
+    /// </summary>
     private static async Task MoveMembership(InterviewDb db, Guid organization, Guid from, Guid to)
     {
         var members = db.Members.Where(row => row.OrganizationId == organization);

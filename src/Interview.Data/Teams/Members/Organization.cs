@@ -3,10 +3,8 @@ using System.Collections.Immutable;
 namespace Interview.Data.Teams.Members;
 
 /// <summary>An organization, as its members see it.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="Role">What the member is who sees it.</param>
-/// <param name="Members">Who belongs to it, the first to join first.</param>
+/// <param name="Role">The current user's role.</param>
+/// <param name="Members">The members, in the order they joined.</param>
 public sealed record Organization(Guid Id, string Name, TeamRole Role, ImmutableArray<Member> Members)
 {
     /// <summary>Whether a second person approves question sets before they are published.</summary>
@@ -19,19 +17,14 @@ public sealed record Organization(Guid Id, string Name, TeamRole Role, Immutable
     public bool SeesAll { get; init; } = true;
 }
 
-/// <summary>An organization in the list of somebody who belongs to it.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="Role">What they are in it.</param>
+/// <summary>An organization that a user belongs to, and their role in it.</summary>
 public sealed record Membership(Guid Id, string Name, TeamRole Role);
 
-/// <summary>Somebody who belongs to an organization.</summary>
+/// <summary>A member of an organization.</summary>
 /// <param name="Id">The account's id.</param>
 /// <param name="Email">The account's address.</param>
-/// <param name="Role">What they may do.</param>
-/// <param name="JoinedAt">Since when.</param>
 public sealed record Member(Guid Id, string? Email, TeamRole Role, DateTimeOffset JoinedAt)
 {
-    /// <summary>The only assessments that they see as a viewer; null for all.</summary>
+    /// <summary>The assessments that a viewer is restricted to, or null for all.</summary>
     public IReadOnlyList<Guid>? Assessments { get; init; }
 }

@@ -4,13 +4,15 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Members;
 
-/// <summary>Hiring teams and who belongs to them. Members have accounts: a lost cookie must not lose a team.</summary>
+/// <summary>
+/// Manages hiring teams and their members. Members need accounts, so a lost cookie can't lose a team.
+/// </summary>
 public sealed class Organizations
 {
-    /// <summary>The longest name, in characters.</summary>
+    /// <summary>The maximum length of an organization's name, in characters.</summary>
     public const int NameMost = 100;
 
-    /// <summary>Who owns this many organizations can't create another one.</summary>
+    /// <summary>The number of owned organizations at which a user can't create more.</summary>
     public const int OwnedMost = 10;
 
     private static readonly TimeSpan InvitationLifetime = TimeSpan.FromDays(7);
@@ -30,7 +32,10 @@ public sealed class Organizations
     }
 
     /// <summary>Creates an organization with its first owner.</summary>
-    /// <returns>Null without an account or a good name, and for the owner of <see cref="OwnedMost"/>.</returns>
+    /// <returns>
+    /// The ID, or null if the user has no account, the name is invalid, or they already own <see cref="OwnedMost"/>
+    /// organizations.
+    /// </returns>
     public Task<Guid?> Create(Guid user, string name, CancellationToken cancel = default) => _transactions.Run(
         async db =>
         {
@@ -52,7 +57,7 @@ public sealed class Organizations
         },
         cancel);
 
-    /// <summary>The organizations that somebody belongs to, by name.</summary>
+    /// <summary>Lists the organizations that a user belongs to, ordered by name.</summary>
     public async Task<IReadOnlyList<Membership>> Of(Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -68,7 +73,7 @@ public sealed class Organizations
             .ToListAsync(cancel);
     }
 
-    /// <summary>An organization with its members.</summary>
+    /// <summary>Returns an organization and its members, or null if the user can't access it.</summary>
     public Task<Organization?> Find(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
         {
@@ -117,7 +122,7 @@ public sealed class Organizations
                 .SetProperty(row => row.SkipsQuestionApproval, !isWanted)) == 1
             && await work.WriteAuditEntry(TeamAct.ChangedApproval, organization, isWanted ? "on" : "off"), cancel);
 
-    /// <summary>Sets approval for question sets only, as the form of earlier releases does.</summary>
+    /// <summary>Sets whether question sets alone require approval, for the form used by earlier releases.</summary>
     public Task<bool> ReviewSets(
         Guid user, Guid organization, bool isWanted, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
@@ -125,12 +130,12 @@ public sealed class Organizations
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ReviewsSets, isWanted)) == 1
             && await work.WriteAuditEntry(TeamAct.ChangedSetReviews, organization, isWanted ? "on" : "off"), cancel);
 
-    /// <summary>Makes a link that lets one account join within a week.</summary>
-    /// <returns>The secret part of the link, which is told only here.</returns>
+    /// <summary>Creates a single-use link to join the organization, valid for a week.</summary>
+    /// <returns>The link's secret key, which is returned only once.</returns>
     public Task<string?> Invite(Guid user, Guid organization, TeamRole role, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, work => Invite(work, role, LinkKey.Generate()), cancel);
 
-    /// <summary>The links for new members that still work, the newest last.</summary>
+    /// <summary>Lists an organization's valid member invitations, oldest first.</summary>
     public Task<IReadOnlyList<MemberInvitation>?> Invitations(
         Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<MemberInvitation>>(user, organization, TeamRight.Manage, async work =>
@@ -144,7 +149,7 @@ public sealed class Organizations
                 row => new MemberInvitation(row.Id, row.Role, row.ExpiresAt, makers.GetCreator(row.Id)));
         }, cancel);
 
-    /// <summary>Withdraws a link for a new member.</summary>
+    /// <summary>Revokes a member invitation.</summary>
     public Task<bool> Withdraw(Guid user, Guid organization, Guid invitation, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
             await work.Db.MemberInvitations
@@ -152,7 +157,7 @@ public sealed class Organizations
                 .ExecuteDeleteAsync() == 1
             && await work.WriteAuditEntry(TeamAct.WithdrewInvitation, invitation), cancel);
 
-    /// <summary>What a link offers; null where it does not work (any more).</summary>
+    /// <summary>Returns the organization and role for an invitation key, or null if it's invalid or expired.</summary>
     public async Task<MemberOffer?> Offer(string key, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -165,8 +170,8 @@ public sealed class Organizations
             .SingleOrDefaultAsync(cancel);
     }
 
-    /// <summary>Joins by a link, which then works no more. Whoever is a member already keeps their role.</summary>
-    /// <returns>The organization; null where the link does not work, or without an account.</returns>
+    /// <summary>Redeems an invitation link to join an organization. An existing member keeps their role.</summary>
+    /// <returns>The organization's ID, or null if the link is invalid or the user has no account.</returns>
     public Task<Guid?> Join(Guid user, string key, CancellationToken cancel = default) => _transactions.Run(
         async db =>
         {
@@ -183,7 +188,7 @@ public sealed class Organizations
                 return organization;
             }
 
-            // Of two who use it at the same moment, one deletes it.
+            // If two users redeem the link concurrently, only one deletes it.
             if (await db.MemberInvitations.Where(row => row.Id == invitation.Id).ExecuteDeleteAsync() == 0)
             {
                 return null;
@@ -196,7 +201,7 @@ public sealed class Organizations
         },
         cancel);
 
-    /// <summary>Gives a member another role; false also where no owner would be left.</summary>
+    /// <summary>Changes a member's role. Returns false if not allowed, including if no owner would remain.</summary>
     public Task<bool> ChangeRole(
         Guid user, Guid organization, Guid member, TeamRole role, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
@@ -213,7 +218,9 @@ public sealed class Organizations
                     new AuditDetails { Detail = $"{role}", Before = $"{before!.Role}", After = $"{role}" });
         }, cancel);
 
-    /// <summary>Removes a member, or leaves; false also where no owner would be left.</summary>
+    /// <summary>
+    /// Removes a member, who may be the caller. Returns false if not allowed or no owner would remain.
+    /// </summary>
     public Task<bool> Remove(Guid user, Guid organization, Guid member, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, member == user ? TeamRight.Read : TeamRight.Manage, async work =>
         {
@@ -223,7 +230,9 @@ public sealed class Organizations
                 && await work.WriteAuditEntry(TeamAct.RemovedMember, member);
         }, cancel);
 
-    /// <summary>Makes a link for a new member in the transaction of an owner; null for a role that isn't one.</summary>
+    /// <summary>
+    /// Creates a member invitation in the caller's transaction. Returns null if the role is undefined.
+    /// </summary>
     internal static async Task<string?> Invite(TeamContext work, TeamRole role, string key)
     {
         if (!Enum.IsDefined(role))

@@ -16,13 +16,13 @@ namespace Interview.Data.Teams.Members;
 /// </summary>
 /// <remarks>
 /// <list type="bullet">
-/// <item>Pages, forms, and downloads end with the right to them: <see cref="TeamAuthorizer"/> asks each time.</item>
-/// <item>Their invitations for new members end with the right to manage.</item>
-/// <item>Their seat in the rooms of the organization's candidates ends with the right to review.</item>
-/// <item>The assessments that a viewer was given end with the role: a new viewer sees none.</item>
-/// <item>Their trial runs, and their drafts on its pages, end with the membership.</item>
-/// <item>Keys and the like stay, as others depend on them. <see cref="Leftovers"/> asks an owner about them.</item>
-/// <item>Their marks, notes, and decisions stay, and so do the links of candidates.</item>
+/// <item>Page, form, and download access ends immediately: <see cref="TeamAuthorizer"/> checks each time.</item>
+/// <item>Losing the right to manage revokes their invitations to new members.</item>
+/// <item>Losing the right to review revokes their access to candidates' interview rooms.</item>
+/// <item>A role change clears a viewer's assigned assessments, so a new viewer sees none.</item>
+/// <item>Leaving deletes their trial runs and their drafts on the organization's pages.</item>
+/// <item>Keys and similar access stay, as others rely on them. <see cref="Leftovers"/> lets owners decide.</item>
+/// <item>Their grades, notes, and decisions are kept, as are candidates' links.</item>
 /// </list>
 /// </remarks>
 internal static class TeamOffboarding
@@ -51,7 +51,7 @@ internal static class TeamOffboarding
             && ReviewerRoles.Contains(member.Role))
         select interview.SessionId;
 
-    /// <summary>Gives a member another role; false where they are none.</summary>
+    /// <summary>Changes a member's role. Returns false if the user isn't a member.</summary>
     public static async Task<bool> ChangeRole(InterviewDb db, Guid organization, Guid member, TeamRole role)
     {
         if (await QueryMember(db, organization, member).ExecuteUpdateAsync(rows => rows
@@ -65,7 +65,7 @@ internal static class TeamOffboarding
         return true;
     }
 
-    /// <summary>Takes a member out of an organization; false where they are none.</summary>
+    /// <summary>Removes a member from an organization. Returns false if the user isn't a member.</summary>
     public static async Task<bool> Leave(InterviewDb db, Guid organization, Guid member)
     {
         if (await QueryMember(db, organization, member).ExecuteDeleteAsync() == 0)
@@ -81,8 +81,8 @@ internal static class TeamOffboarding
     }
 
     /// <summary>
-    /// Takes somebody out of all organizations. One that loses its last owner gets the member with the most rights, or
-    /// is deleted with its last member: nobody could reach what it holds about candidates.
+    /// Removes a user from all organizations. If one loses its last owner, its highest-ranking member is promoted. If
+    /// it loses its last member, it's deleted, because no one could reach its candidate data.
     /// </summary>
     public static async Task LeaveAll(InterviewDb db, Guid member)
     {
@@ -147,7 +147,7 @@ internal static class TeamOffboarding
         await CandidateInterviews.DeleteTeamHosted(
             db, db.Candidates.Where(row => assessments.Any(assessmentRow => assessmentRow.Id == row.AssessmentId)));
 
-        // Assessments hold on to the versions of sets, so they go first.
+        // Assessments reference set versions, so delete them first.
         await assessments.ExecuteDeleteAsync();
         await db.Organizations.Where(row => row.Id == organization).ExecuteDeleteAsync();
     }

@@ -8,7 +8,7 @@ namespace Interview.Data.Teams.Messages;
 /// <param name="Team">The name of the team.</param>
 /// <param name="Terms">The terms of their assessment.</param>
 /// <param name="Person">Their name, email address, extra time, and deadline.</param>
-/// <param name="Key">The secret part of their link; null where the site didn't email it.</param>
+/// <param name="Key">The link's secret key, or null if the site didn't email the link.</param>
 public sealed record Addressee(string Team, AssessmentTerms Terms, NewCandidate Person, string? Key)
 {
     /// <summary>Loads a candidate who still has a name and an email address.</summary>

@@ -33,12 +33,12 @@ public sealed class CandidateReminders
         _log = log;
     }
 
-    /// <summary>Whether a day or more lies between an invitation at a given time and its reminder.</summary>
+    /// <summary>Determines whether an invitation sent now would precede its reminder by at least a day.</summary>
     public static bool IsEarlyEnough(AssessmentTerms terms, DateTimeOffset now, DateTimeOffset? deadline = null) =>
         now.AddDays(1) <= terms.ClampDeadline(deadline ?? terms.ComputeDeadline(now)) - LeadTime;
 
-    /// <summary>Queues the reminders that are due. With several servers, one of them sends each.</summary>
-    /// <returns>How many there were.</returns>
+    /// <summary>Queues the reminders that are due, exactly once across all servers.</summary>
+    /// <returns>The number of reminders queued.</returns>
     public async Task<int> SendDue(Func<Addressee, Email> write, CancellationToken cancel = default)
     {
         var (now, sent) = (_time.GetNow(), 0);

@@ -4,50 +4,46 @@ using Interview.Data.Teams.Reports;
 
 namespace Interview.Data.Teams.Messages;
 
-/// <summary>What a team tells some candidates about whom it has decided the same.</summary>
-/// <param name="Decision">That decision.</param>
-/// <param name="Message">The team's words.</param>
+/// <summary>A message that announces the same hiring decision to a group of candidates.</summary>
+/// <param name="Message">The team's message text.</param>
 /// <param name="Candidates">The ids of the candidates.</param>
 public sealed record DecisionLetter(Decision Decision, string Message, IReadOnlyList<Guid> Candidates)
 {
-    /// <summary>Whether the next letter with this decision begins with these words.</summary>
+    /// <summary>Whether to save the message as the default for this decision.</summary>
     public bool IsKept { get; init; }
 
-    /// <summary>Writes the email; null where none can be sent.</summary>
+    /// <summary>Builds a candidate's email, or null if email isn't available.</summary>
     public Func<Addressee, Email>? Write { get; init; }
 
-    /// <summary>Whether it has a decision, and a message that can be emailed.</summary>
+    /// <summary>Whether the decision is advance or decline, and the message can be emailed.</summary>
     public bool IsValid => Decision is Decision.Advance or Decision.Decline
         && !string.IsNullOrWhiteSpace(Message)
         && EmailedNames.IsText(Message, DecisionMessages.MessageMost);
 }
 
-/// <summary>What became of a <see cref="DecisionLetter"/>.</summary>
-/// <param name="Told">How many were told. The others know already, or their decision has changed.</param>
-/// <param name="IsOverLimit">Whether none was told, as the team has emailed too many today.</param>
+/// <summary>The result of sending a <see cref="DecisionLetter"/>.</summary>
+/// <param name="Told">
+/// The number of candidates notified. The rest were already notified, or their decision changed.
+/// </param>
+/// <param name="IsOverLimit">Whether nothing was sent, because the team reached its daily email limit.</param>
 public sealed record SentLetter(int Told, bool IsOverLimit = false);
 
-/// <summary>Who has been told a decision, and who is still to be.</summary>
-/// <param name="Candidates">Those with a decision, or who were told one, by number.</param>
-/// <param name="AdvanceMessage">The team's usual words for those who advance, or null.</param>
-/// <param name="DeclineMessage">Its usual words for the others, or null.</param>
+/// <summary>An assessment's decided candidates and their notification status.</summary>
+/// <param name="Candidates">The candidates who have a decision or were sent one, ordered by number.</param>
+/// <param name="AdvanceMessage">The team's default message for advancing candidates, if any.</param>
+/// <param name="DeclineMessage">The team's default message for declined candidates, if any.</param>
 public sealed record DecisionList(
     ImmutableArray<DecidedCandidate> Candidates, string? AdvanceMessage, string? DeclineMessage);
 
-/// <summary>A candidate with what the team has decided, and what it has told them.</summary>
-/// <param name="Id">Their id.</param>
-/// <param name="Name">Their name.</param>
-/// <param name="Decision">The decision that counts.</param>
-/// <param name="Sent">What they were told last, or null.</param>
+/// <summary>A candidate's current decision and the last decision sent to them.</summary>
+/// <param name="Decision">The current decision.</param>
+/// <param name="Sent">The last decision sent to the candidate, if any.</param>
 public sealed record DecidedCandidate(Guid Id, string Name, Decision Decision, SentDecision? Sent)
 {
-    /// <summary>Whether there is a decision that they don't know yet.</summary>
+    /// <summary>Whether the current decision hasn't been sent to the candidate yet.</summary>
     public bool IsToBeTold => Decision != Decision.Open && Decision != Sent?.Decision;
 }
 
-/// <summary>What a candidate was told.</summary>
-/// <param name="Decision">Which decision.</param>
-/// <param name="Message">In which words.</param>
-/// <param name="At">When.</param>
-/// <param name="Email">What has become of the email.</param>
+/// <summary>A decision message that was sent to a candidate.</summary>
+/// <param name="Email">The email's delivery status.</param>
 public sealed record SentDecision(Decision Decision, string Message, DateTimeOffset At, EmailState? Email);

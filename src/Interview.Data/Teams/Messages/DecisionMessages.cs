@@ -7,10 +7,12 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Messages;
 
-/// <summary>Tells candidates a decision when their team says so, in its words and without its reason.</summary>
+/// <summary>
+/// Sends decisions to candidates at the team's request, with its message but not its internal reason.
+/// </summary>
 public sealed class DecisionMessages
 {
-    /// <summary>The longest message, in characters.</summary>
+    /// <summary>The maximum length of a decision message, in characters.</summary>
     public const int MessageMost = 4000;
 
     private readonly TeamAuthorizer _authorizer;
@@ -22,7 +24,9 @@ public sealed class DecisionMessages
         (_authorizer, _emails, _written) = (authorizer, emails, written);
     }
 
-    /// <summary>Who has been told, and who is still to be; not those whom the member has to mark first.</summary>
+    /// <summary>
+    /// Lists decided candidates and their notification status, except those the member must grade first.
+    /// </summary>
     public Task<DecisionList?> Of(Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Curate, async work =>
         {
@@ -39,7 +43,7 @@ public sealed class DecisionMessages
             return new DecisionList([.. rows.Select(ToDecidedCandidate)], own.AdvanceMessage, own.DeclineMessage);
         }, cancel);
 
-    /// <summary>How many candidates don't know their decision yet, by assessment.</summary>
+    /// <summary>Counts the candidates who haven't been sent their decision, keyed by assessment ID.</summary>
     public Task<IReadOnlyDictionary<Guid, int>?> Unsent(
         Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyDictionary<Guid, int>>(user, organization, TeamRight.Curate, async work =>
@@ -51,8 +55,10 @@ public sealed class DecisionMessages
                 .GroupBy(row => row.AssessmentId, (assessment, rows) => new { assessment, Count = rows.Count() })
                 .ToDictionaryAsync(item => item.assessment, item => item.Count, cancel), cancel);
 
-    /// <summary>Puts a message on the pages of candidates, and emails it. Said twice, it's sent once.</summary>
-    /// <returns>Null without a decision, or without words that can be emailed.</returns>
+    /// <summary>
+    /// Posts a decision message on candidates' pages and emails it. Repeating the call doesn't resend it.
+    /// </summary>
+    /// <returns>The result, or null if the decision or the message is invalid.</returns>
     public async Task<SentLetter?> Send(
         Guid user, Guid organization, Guid assessment, DecisionLetter letter, CancellationToken cancel = default)
     {

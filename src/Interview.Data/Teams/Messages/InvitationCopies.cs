@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Messages;
 
-/// <summary>Emails an invitation to oneself first, again with a new link, or to a colleague.</summary>
+/// <summary>Emails sample invitations, reissued candidate links, and invitations to new members.</summary>
 public sealed class InvitationCopies
 {
     private readonly TeamAuthorizer _authorizer;
@@ -16,7 +16,10 @@ public sealed class InvitationCopies
         (_authorizer, _emails) = (authorizer, emails);
     }
 
-    /// <summary>Sends members a sample. False for any address but their own confirmed one, or for too many.</summary>
+    /// <summary>
+    /// Emails a member a sample invitation. Returns false if the address isn't their own confirmed one, or the daily
+    /// limit is reached.
+    /// </summary>
     public Task<bool> Sample(Guid user, Guid organization, Email sample, CancellationToken cancel = default)
     {
         var (locked, address) = (_emails.Protect(sample), sample.Address);
@@ -34,10 +37,10 @@ public sealed class InvitationCopies
         }, cancel);
     }
 
-    /// <summary>Makes a link for a new member, and emails it. It counts toward the limit of invitations.</summary>
-    /// <param name="user">Who invites.</param>
-    /// <param name="organization">Their organization.</param>
-    /// <param name="role">What the new member will be.</param>
+    /// <summary>
+    /// Creates and emails an invitation to join the team. It counts toward the invitation email quota.
+    /// </summary>
+    /// <param name="role">The role that the new member gets.</param>
     /// <param name="write">Writes the email, given the secret part of the link.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<RenewedLink?> Colleague(
@@ -63,10 +66,7 @@ public sealed class InvitationCopies
         }, cancel);
     }
 
-    /// <summary>Gives a candidate another link, and emails it; the old one works no more.</summary>
-    /// <param name="user">Who does it.</param>
-    /// <param name="organization">Whose candidate it is.</param>
-    /// <param name="candidate">The candidate.</param>
+    /// <summary>Issues and emails a new link to a candidate. The old link stops working.</summary>
     /// <param name="write">Writes the email, given the secret part of the link.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<InvitationResult<RenewedLink>> Renew(
@@ -88,7 +88,7 @@ public sealed class InvitationCopies
     }
 }
 
-/// <summary>A new link.</summary>
-/// <param name="Key">Its secret part, which is told only here.</param>
-/// <param name="Email">What became of the email at first.</param>
+/// <summary>A newly issued invitation link and its email status.</summary>
+/// <param name="Key">The link's secret key, which is returned only once.</param>
+/// <param name="Email">The email's initial delivery status.</param>
 public sealed record RenewedLink(string Key, EmailState Email);

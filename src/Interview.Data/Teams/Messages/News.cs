@@ -1,16 +1,15 @@
 namespace Interview.Data.Teams.Messages;
 
-/// <summary>What a member can get emails about. The numbers are stored.</summary>
+/// <summary>The kinds of email notifications for team members. The numeric values are persisted.</summary>
 [Flags]
 public enum News
 {
-    /// <summary>Nothing.</summary>
     None = 0,
 
     /// <summary>A candidate has finished.</summary>
     Finished = 1,
 
-    /// <summary>Answers wait for the member's marks.</summary>
+    /// <summary>Answers are awaiting the member's grades.</summary>
     MarksDue = 2,
 
     /// <summary>A question or a question set waits for approval.</summary>

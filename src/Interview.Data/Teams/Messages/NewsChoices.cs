@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Messages;
 
-/// <summary>What each member wants emails about.</summary>
+/// <summary>Stores each member's email notification preferences.</summary>
 public sealed class NewsChoices
 {
     private const News ForReviewers = News.MarksDue | News.ApprovalDue;
@@ -16,19 +16,21 @@ public sealed class NewsChoices
         _authorizer = authorizer;
     }
 
-    /// <summary>What there is to tell members with a role.</summary>
+    /// <summary>Returns the notifications available to a role.</summary>
     public static News Offered(TeamRole role) => News.Finished
         | (role.Allows(TeamRight.Review) ? ForReviewers : News.None)
         | (role.Allows(TeamRight.Curate) ? ForCurators : News.None);
 
-    /// <summary>What a member gets.</summary>
+    /// <summary>Returns the notifications that a member is subscribed to, or null if they aren't a member.</summary>
     public Task<News?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
             await QueryCurrentMember(work).SingleOrDefaultAsync(cancel) is { } member
                 ? GetSubscriptions(member)
                 : (News?)null, cancel);
 
-    /// <summary>Says what a member wants. What only a higher role hears of stays on, in case they get one.</summary>
+    /// <summary>
+    /// Saves a member's subscriptions. Notifications for higher roles stay on, in case they're promoted.
+    /// </summary>
     public Task<bool> Choose(Guid user, Guid organization, News wanted, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Read, async work =>
         {
@@ -39,8 +41,8 @@ public sealed class NewsChoices
         }, cancel);
 
     /// <summary>
-    /// By default, members are notified of their pending work, and those who invite are notified of each finished
-    /// attempt.
+    /// Returns a member's subscriptions. The default is their pending work, plus finished attempts for members who can
+    /// invite.
     /// </summary>
     internal static News GetSubscriptions(MemberRow member) => Offered(member.Role)
         & (member.Wanted ?? (member.Role.Allows(TeamRight.Curate) ? Offered(member.Role) : ForReviewers));

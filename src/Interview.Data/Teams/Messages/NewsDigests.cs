@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Teams.Messages;
 
-/// <summary>Turns all that a member is still to be told into one email.</summary>
+/// <summary>Batches a member's pending notifications into one email.</summary>
 public sealed class NewsDigests
 {
     private readonly ITransactionRunner _transactions;
@@ -30,8 +30,10 @@ public sealed class NewsDigests
         _log = log;
     }
 
-    /// <summary>Queues an email for each member whose news is due. With several servers, one sends each.</summary>
-    /// <param name="write">Writes it; null where nothing is left to tell, or no email can be sent.</param>
+    /// <summary>Queues a digest for each member with due notifications, exactly once across all servers.</summary>
+    /// <param name="write">
+    /// Builds the email, or returns null if there's nothing left to report or email isn't available.
+    /// </param>
     public async Task SendDue(Func<Digest, Task<Email?>> write, CancellationToken cancel = default)
     {
         var now = _time.GetNow();
@@ -49,7 +51,7 @@ public sealed class NewsDigests
             var toldAt = await db.Members.Where(row => row.OrganizationId == organization && row.UserId == user)
                 .Select(row => row.ToldAt).SingleOrDefaultAsync(cancel);
 
-            // Asked again, because a notice may have been written at the same moment as the last email.
+            // Recheck the due time, because a notice may have been added concurrently with the last email.
             if (notices.Exists(notice => TeamNotifications.ComputeDueTime(notice.Kind, toldAt, now) <= now))
             {
                 var email = await LoadDigest(db, notices, cancel) is { } digest ? await write(digest) : null;
@@ -87,7 +89,7 @@ public sealed class NewsDigests
             var (first, ids, now) = (notices[0], notices.ConvertAll(notice => notice.Id), _time.GetNow());
             var included = QueryNotices(db, first.OrganizationId, first.UserId).Where(row => ids.Contains(row.Id));
 
-            // The member's row is locked until the transaction ends, so of two servers, the second finds nothing.
+            // Lock the member's row, so that if two servers race, the second finds nothing to send.
             await QueryRecipient(db, first)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ToldAt, row => row.ToldAt));
             if (await included.CountAsync() != ids.Count || await included.ExecuteDeleteAsync() == 0 || email is null)
@@ -102,15 +104,14 @@ public sealed class NewsDigests
         }, cancel);
 }
 
-/// <summary>What has happened in a team since a member's last email.</summary>
+/// <summary>A team's events since a member's last notification email.</summary>
 /// <param name="User">The member.</param>
 /// <param name="Organization">The team.</param>
 /// <param name="Address">The member's confirmed address.</param>
-/// <param name="Notices">What has happened, the oldest first.</param>
+/// <param name="Notices">The events, oldest first.</param>
 public sealed record Digest(Guid User, Guid Organization, string Address, ImmutableArray<Notice> Notices);
 
-/// <summary>Something that has happened in a team.</summary>
-/// <param name="Kind">What.</param>
+/// <summary>One kind of team event in an email digest, with its subject and count.</summary>
 /// <param name="Subject">The assessment, the question set, or the question.</param>
-/// <param name="Count">How often.</param>
+/// <param name="Count">The number of occurrences.</param>
 public sealed record Notice(News Kind, Guid Subject, int Count);

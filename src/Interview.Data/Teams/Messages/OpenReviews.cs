@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Messages;
 
-/// <summary>The questions and question sets that wait for a member: to approve them, or to change them.</summary>
+/// <summary>Finds the questions and question sets that a member needs to approve or revise.</summary>
 public sealed class OpenReviews
 {
     private readonly TeamAuthorizer _authorizer;
@@ -16,7 +16,7 @@ public sealed class OpenReviews
         (_authorizer, _own) = (authorizer, own);
     }
 
-    /// <summary>What waits for a member, sets first.</summary>
+    /// <summary>Lists the question sets, then the questions, that a member needs to approve or revise.</summary>
     public Task<IReadOnlyList<OpenReview>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<OpenReview>>(user, organization, TeamRight.Review, async work =>
         {
@@ -71,9 +71,8 @@ public sealed class OpenReviews
     }
 }
 
-/// <summary>A question or a question set that waits for a member.</summary>
+/// <summary>A question or question set that a member needs to approve or revise.</summary>
 /// <param name="Kind"><see cref="News.ApprovalDue"/> or <see cref="News.ChangesWanted"/>.</param>
 /// <param name="Id">The id of the set, or the key of the question.</param>
-/// <param name="Title">Its title.</param>
 /// <param name="IsSet">Whether it's a set.</param>
 public sealed record OpenReview(News Kind, Guid Id, string Title, bool IsSet);

@@ -4,90 +4,89 @@ using Interview.Data.Teams.Reports;
 
 namespace Interview.Data.Teams.Records;
 
-/// <summary>All that a team keeps about a candidate, as far as the reader may know it.</summary>
+/// <summary>An export of a team's data about a candidate, limited to what the reader may see.</summary>
 /// <param name="Team">The name of the organization.</param>
-/// <param name="Terms">What the candidate agreed to.</param>
 /// <param name="Number">The candidate's number.</param>
-/// <param name="Name">Their name; null where they deleted it.</param>
-/// <param name="Email">Their address; null as above.</param>
-/// <param name="ExternalId">The team's own id for them, or null.</param>
-/// <param name="ExtraMinutes">How much longer they had than others.</param>
+/// <param name="Name">The name, or null if the candidate deleted their data.</param>
+/// <param name="Email">The email address, or null if the candidate deleted their data.</param>
+/// <param name="ExternalId">The candidate's ID in the team's own system, if any.</param>
+/// <param name="ExtraMinutes">The extra time added to the time limit.</param>
 public sealed record CandidateFile(
     string Team, AssessmentTerms Terms, int Number, string? Name, string? Email, string? ExternalId, int ExtraMinutes)
 {
-    /// <summary>When they took the assessment; null before the end.</summary>
+    /// <summary>The attempt's timing, or null until it ends.</summary>
     public AttemptTime? Time { get; init; }
 
-    /// <summary>Their points, and the most that there are; null where they aren't told.</summary>
+    /// <summary>The earned and maximum points, or null if they're withheld.</summary>
     public (double Points, double Highest)? Score { get; init; }
 
-    /// <summary>Whether every answer has all its marks.</summary>
+    /// <summary>Whether every answer has all of its required grades.</summary>
     public bool IsFinal { get; init; }
 
-    /// <summary>Whether marks, notes, and decisions are left out until the team sends its decision.</summary>
+    /// <summary>Whether grades, notes, and decisions are withheld until the team sends its decision.</summary>
     public bool AwaitsDecision { get; init; }
 
-    /// <summary>What they answered, in order.</summary>
+    /// <summary>The candidate's answers, in order.</summary>
     public ImmutableArray<FiledAnswer> Answers { get; init; } = [];
 
-    /// <summary>What reviewers said about the whole attempt.</summary>
+    /// <summary>The reviewers' comments on the whole attempt.</summary>
     public ImmutableArray<string> Comments { get; init; } = [];
 
     /// <summary>The notes on each live interview, the oldest first; may be empty.</summary>
     public ImmutableArray<string> Interviews { get; init; } = [];
 
-    /// <summary>What else was recorded, in order.</summary>
+    /// <summary>The other events recorded during the attempt, in order.</summary>
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 
     /// <summary>The decisions, the oldest first. The candidate's copy doesn't say who made them.</summary>
     public ImmutableArray<DecisionEntry> Decisions { get; init; } = [];
 
-    /// <summary>What the team wrote to them with its decision, and when; or null.</summary>
+    /// <summary>The time and text of the decision message sent to the candidate, if any.</summary>
     public (DateTimeOffset At, string? Text)? Message { get; init; }
 
-    /// <summary>When they asked for their data to be deleted, or null.</summary>
+    /// <summary>When the candidate requested deletion of their data, or null if they haven't.</summary>
     public DateTimeOffset? DeletionAskedAt { get; init; }
 
-    /// <summary>Who got the data.</summary>
+    /// <summary>The recipients of the candidate's data.</summary>
     public FileRecipients Recipients { get; init; } = new(0, [], []);
 }
 
 /// <summary>An answer in a candidate's file.</summary>
 /// <param name="Title">The question's title.</param>
-/// <param name="Answer">The answer in words; null where there is none.</param>
+/// <param name="Answer">The answer as plain text, or null if unanswered.</param>
 /// <param name="SavedAt">When it was last saved, or null.</param>
 /// <param name="Took">How long the candidate looked at the question.</param>
 public sealed record FiledAnswer(string Title, string? Answer, DateTimeOffset? SavedAt, TimeSpan Took)
 {
-    /// <summary>What they typed that doesn't count as the answer, or null.</summary>
+    /// <summary>Typed text that doesn't count as the answer, if any.</summary>
     public string? Uncounted { get; init; }
 
-    /// <summary>The question and its correct answer; null where they are left out.</summary>
+    /// <summary>The question's text and correct answer, or null if they're withheld.</summary>
     public (string Text, string Key)? Question { get; init; }
 
-    /// <summary>Its points, and the most that it's worth; null before its marks, and where they're left out.</summary>
+    /// <summary>The earned and maximum points, or null if ungraded or withheld.</summary>
     public (double Points, double Highest)? Score { get; init; }
 
-    /// <summary>Whether the team left the question out of all scores.</summary>
+    /// <summary>Whether the team excluded the question from scoring.</summary>
     public bool IsLeftOut { get; init; }
 
-    /// <summary>The mark of each reviewer, without their names.</summary>
+    /// <summary>Each reviewer's grade, without their names.</summary>
     public ImmutableArray<FiledMark> Marks { get; init; } = [];
 }
 
-/// <summary>How a reviewer marked an answer.</summary>
-/// <param name="Found">How many points of the rubric they found.</param>
-/// <param name="Most">How many it has.</param>
-/// <param name="Points">The texts of those found; empty where the question is left out.</param>
-/// <param name="Comment">What they said, or null.</param>
+/// <summary>A reviewer's grade in a candidate's data export.</summary>
+/// <param name="Found">The number of rubric points met.</param>
+/// <param name="Most">The total number of rubric points.</param>
+/// <param name="Points">The text of each rubric point met; empty if the question is withheld.</param>
+/// <param name="Comment">The reviewer's comment, if any.</param>
 public sealed record FiledMark(int Found, int Most, ImmutableArray<string> Points, string? Comment);
 
-/// <summary>Whom a candidate's file is for.</summary>
+/// <summary>The audience of a candidate's data export.</summary>
 public enum FileCopy
 {
-    /// <summary>The team: it has everything.</summary>
+    /// <summary>The team's copy, which includes everything.</summary>
     Team,
 
-    /// <summary>The candidate: it leaves out the questions that are still in use, and the names of members.</summary>
+    /// <summary>The candidate's copy, which omits members' names and the questions still in use.</summary>
     Candidate,
 }

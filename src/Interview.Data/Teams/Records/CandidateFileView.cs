@@ -7,24 +7,25 @@ using Interview.Questions.Kinds.Code;
 namespace Interview.Data.Teams.Records;
 
 /// <summary>How much of a candidate's file a viewer can see.</summary>
-/// <param name="NamesMembers">Whether it says who decided, and who downloaded it.</param>
+/// <param name="NamesMembers">Whether the file names the members who made decisions or downloaded it.</param>
 /// <param name="InUse">The questions that other candidates may still get.</param>
 internal sealed record CandidateFileView(bool NamesMembers, IReadOnlySet<string> InUse)
 {
-    /// <summary>Whether it has the texts and keys of reserved questions, as only the team's copy does.</summary>
+    /// <summary>Whether to include reserved questions' text and answer keys, as only the team's copy does.</summary>
     public bool HasReserved { get; init; }
 
-    /// <summary>Whether it has the total.</summary>
+    /// <summary>Whether to include the total score.</summary>
     public bool HasScore { get; private init; } = true;
 
-    /// <summary>Whether it has the texts and keys of the questions that are no longer in use.</summary>
+    /// <summary>Whether to include the text and answer keys of questions no longer in use.</summary>
     public bool HasQuestions { get; private init; } = true;
 
-    /// <summary>Until when it has the decisions; null to leave them out, and all marks and notes.</summary>
+    /// <summary>The cutoff time for included decisions, or null to omit all decisions, grades, and notes.</summary>
     public DateTimeOffset? JudgedUntil { get; private init; } = DateTimeOffset.MaxValue;
 
     /// <summary>
-    /// What candidates can get without asking: what their page shows, plus more once they have the decision.
+    /// Returns the view for self-service downloads: what the candidate's page shows, plus more once the decision is
+    /// sent.
     /// </summary>
     public CandidateFileView ToSelfService(CandidateRow row, AssessmentTerms terms, bool isScoreShown) => this with
     {
