@@ -3,8 +3,8 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>Which links between processes carry nothing; each direction is a link of its own.</summary>
-/// <remarks>For at most 64 processes.</remarks>
+/// <summary>A set of cut network links between processes. Each direction is a separate link.</summary>
+/// <remarks>Supports up to 64 processes.</remarks>
 public readonly record struct Cuts
 {
     private readonly Sequence<ulong> _unheard;
@@ -14,15 +14,15 @@ public readonly record struct Cuts
         _unheard = unheard;
     }
 
-    /// <summary>Every link works.</summary>
+    /// <summary>The empty set, with no links cut.</summary>
     public static Cuts None => default;
 
     /// <summary>Whether every link works.</summary>
     public bool IsNone => _unheard.Count == 0;
 
-    /// <summary>Cuts the links for which a rule says so.</summary>
-    /// <param name="processes">How many processes there are; from 1 to 64.</param>
-    /// <param name="isCut">Takes sender and receiver; not asked about the link of a process to itself.</param>
+    /// <summary>Creates a set that cuts every link matching a predicate.</summary>
+    /// <param name="processes">The number of processes; from 1 to 64.</param>
+    /// <param name="isCut">Takes the sender and receiver. It isn't called for a process's link to itself.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="processes"/> is out of range.</exception>
     public static Cuts Where(int processes, Func<int, int, bool> isCut)
     {
@@ -44,14 +44,14 @@ public readonly record struct Cuts
         return Array.TrueForAll(unheard, mask => mask == 0) ? None : new([.. unheard]);
     }
 
-    /// <summary>Whether a link carries nothing.</summary>
-    /// <param name="from">The number of the sender.</param>
-    /// <param name="to">The number of the receiver.</param>
+    /// <summary>Determines whether the link from one process to another is cut.</summary>
+    /// <param name="from">The sender's process index.</param>
+    /// <param name="to">The receiver's process index.</param>
     public bool IsCut(int from, int to) => to < _unheard.Count && (_unheard[to] >> from & 1) != 0;
 
-    /// <summary>How many processes a process hears, itself counted.</summary>
-    /// <param name="process">The number of the process.</param>
-    /// <param name="processes">How many processes there are.</param>
+    /// <summary>Returns the number of processes that a process can receive from, including itself.</summary>
+    /// <param name="process">The process index.</param>
+    /// <param name="processes">The total number of processes.</param>
     public int Heard(int process, int processes) =>
         process < _unheard.Count ? processes - BitOperations.PopCount(_unheard[process]) : processes;
 

@@ -3,9 +3,11 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>Collects what a process does in one step; the driver carries it out when the step is over.</summary>
-/// <typeparam name="TMessage">A message.</typeparam>
-/// <remarks>One instance serves many steps; it is emptied between them.</remarks>
+/// <summary>
+/// Collects a process's side effects during one step, such as sends and timers. The driver applies them afterward.
+/// </summary>
+/// <typeparam name="TMessage">The message type.</typeparam>
+/// <remarks>An instance is cleared and reused for each step.</remarks>
 public sealed class Effects<TMessage>
 {
     private readonly List<(int To, TMessage Message)> _sent = [];
@@ -19,27 +21,26 @@ public sealed class Effects<TMessage>
     /// <summary>The timers to set and to cancel, in order.</summary>
     public IReadOnlyList<TimerRequest> Timers => _timers;
 
-    /// <summary>The operations of clients that begin and end in this step, in order.</summary>
+    /// <summary>The client invocations and returns in this step, in order.</summary>
     public IReadOnlyList<ClientEvent> Client => _client;
 
-    /// <summary>What the trace should say about the step, as sentences; not part of the state.</summary>
+    /// <summary>The sentences to add to the trace for this step. They aren't part of the state.</summary>
     public IReadOnlyList<string> Notes => _notes;
 
-    /// <summary>Whether nothing was done that another process or the history could tell.</summary>
+    /// <summary>Whether the step has no messages, timer changes, or client events.</summary>
     public bool IsEmpty => _sent.Count + _timers.Count + _client.Count == 0;
 
     /// <summary>Sends a message.</summary>
-    /// <param name="to">The number of the receiver.</param>
-    /// <param name="message">The message.</param>
+    /// <param name="to">The receiver's process index.</param>
     public void Send(int to, TMessage message) => _sent.Add((to, message));
 
-    /// <summary>Sets a timer, or sets it anew.</summary>
-    /// <param name="timer">Its number, chosen by the node's code.</param>
+    /// <summary>Starts or resets a timer.</summary>
+    /// <param name="timer">The node-defined timer ID.</param>
     /// <param name="shortestMicroseconds">
-    /// The shortest time until it fires, at least 0; in a run without time it fires whenever.
+    /// The minimum delay; at least 0. In an untimed run, the timer can fire at any step.
     /// </param>
     /// <param name="longestMicroseconds">
-    /// The longest, less than 2^31 longer; a timed run draws uniformly between the two.
+    /// The maximum delay, less than 2^31 above the minimum. A timed run samples the range uniformly.
     /// </param>
     /// <exception cref="ArgumentOutOfRangeException">A time is out of range.</exception>
     public void SetTimer(int timer, long shortestMicroseconds, long longestMicroseconds)
@@ -51,19 +52,19 @@ public sealed class Effects<TMessage>
         _timers.Add(new TimerRequest(timer, IsSet: true, shortestMicroseconds, longestMicroseconds));
     }
 
-    /// <summary>Cancels a timer; one that is not set stays so.</summary>
-    /// <param name="timer">Its number.</param>
+    /// <summary>Cancels a timer, if it is set.</summary>
+    /// <param name="timer">The node-defined timer ID.</param>
     public void CancelTimer(int timer) => _timers.Add(new TimerRequest(timer, IsSet: false, 0, 0));
 
-    /// <summary>Records that the process, as a client, begins an operation.</summary>
-    /// <param name="operation">The operation, such as <c>write(A)</c>, encoded as the model likes.</param>
+    /// <summary>Records in the history that this client invokes an operation.</summary>
+    /// <param name="operation">The operation, such as <c>write(A)</c>, in a model-defined encoding.</param>
     public void Invoke(long operation) => _client.Add(new ClientEvent(IsReturn: false, operation));
 
-    /// <summary>Records that the operation under way returns.</summary>
-    /// <param name="result">What it returned, encoded as the model likes.</param>
+    /// <summary>Records in the history that this client's pending operation completes.</summary>
+    /// <param name="result">The result, in a model-defined encoding.</param>
     public void Return(long result) => _client.Add(new ClientEvent(IsReturn: true, result));
 
-    /// <summary>Whether anybody reads the notes; otherwise they are not kept.</summary>
+    /// <summary>Whether the run is being traced. If not, notes are discarded.</summary>
     public bool KeepsNotes { get; internal set; }
 
     /// <summary>Adds a sentence to the trace.</summary>
@@ -76,8 +77,8 @@ public sealed class Effects<TMessage>
         }
     }
 
-    /// <summary>Adds a sentence to the trace; it is put together only where somebody reads it.</summary>
-    /// <param name="sentence">What the step means, with its numbers in place.</param>
+    /// <summary>Adds a sentence to the trace, formatting it only if the run is being traced.</summary>
+    /// <param name="sentence">An interpolated string that describes the step.</param>
     public void Note([InterpolatedStringHandlerArgument("")] ref NoteText<TMessage> sentence)
     {
         if (KeepsNotes)
@@ -86,32 +87,32 @@ public sealed class Effects<TMessage>
         }
     }
 
-    /// <summary>The index of the note that a story can point at, and its name; a step has at most one.</summary>
+    /// <summary>The index and name of the note that stories can refer to; at most one per step.</summary>
     internal (int Index, string Name)? NamedNote { get; private set; }
 
     /// <summary>Gives the latest note its <see cref="Traces.TraceEvent.Name"/>.</summary>
     internal void NameNote(string name) => NamedNote = (_notes.Count - 1, name);
 
-    /// <summary>The messages to send, without an enumerator on the heap.</summary>
+    /// <summary>The messages to send, for allocation-free enumeration.</summary>
     internal ReadOnlySpan<(int To, TMessage Message)> SentSpan => CollectionsMarshal.AsSpan(_sent);
 
-    /// <summary>The timers to set and to cancel, without an enumerator on the heap.</summary>
+    /// <summary>The timer requests, for allocation-free enumeration.</summary>
     internal ReadOnlySpan<TimerRequest> TimerSpan => CollectionsMarshal.AsSpan(_timers);
 
-    /// <summary>The operations that begin and end, without an enumerator on the heap.</summary>
+    /// <summary>The client events, for allocation-free enumeration.</summary>
     internal ReadOnlySpan<ClientEvent> ClientSpan => CollectionsMarshal.AsSpan(_client);
 
-    /// <summary>The notes, without an enumerator on the heap.</summary>
+    /// <summary>The notes, for allocation-free enumeration.</summary>
     internal ReadOnlySpan<string> NoteSpan => CollectionsMarshal.AsSpan(_notes);
 
-    /// <summary>Whether all that was done is to set one timer.</summary>
-    /// <param name="timer">The number of the timer.</param>
+    /// <summary>Whether the only effect is to set the given timer.</summary>
+    /// <param name="timer">The node-defined timer ID.</param>
     internal bool OnlySets(int timer) =>
         _sent.Count + _client.Count == 0
         && _timers.Count > 0
         && _timers.TrueForAll(one => one.IsSet && one.Timer == timer);
 
-    /// <summary>Empties it for the next step; for a driver of your own, not for the code of a node.</summary>
+    /// <summary>Clears the effects for the next step. Intended for custom drivers, not for nodes.</summary>
     public void Clear()
     {
         _sent.Clear();
@@ -122,15 +123,15 @@ public sealed class Effects<TMessage>
     }
 }
 
-/// <summary>A timer to set or to cancel.</summary>
-/// <param name="Timer">Its number.</param>
-/// <param name="IsSet">Whether to set it; otherwise it is cancelled.</param>
-/// <param name="ShortestMicroseconds">The shortest time until it fires.</param>
-/// <param name="LongestMicroseconds">The longest.</param>
+/// <summary>A request to set or cancel a timer.</summary>
+/// <param name="Timer">The node-defined timer ID.</param>
+/// <param name="IsSet">True to set the timer; false to cancel it.</param>
+/// <param name="ShortestMicroseconds">The minimum delay.</param>
+/// <param name="LongestMicroseconds">The maximum delay.</param>
 public readonly record struct TimerRequest(
     int Timer, bool IsSet, long ShortestMicroseconds, long LongestMicroseconds);
 
-/// <summary>The beginning or the end of an operation of a client.</summary>
-/// <param name="IsReturn">Whether it is the end.</param>
+/// <summary>The invocation or completion of a client operation.</summary>
+/// <param name="IsReturn">True for a completion; false for an invocation.</param>
 /// <param name="Value">The operation, or what it returned.</param>
 public readonly record struct ClientEvent(bool IsReturn, long Value);

@@ -2,16 +2,16 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>A message under way.</summary>
-/// <typeparam name="TMessage">A message.</typeparam>
-/// <param name="From">The number of the sender.</param>
-/// <param name="To">The number of the receiver.</param>
+/// <summary>An in-flight message with its sender and receiver.</summary>
+/// <typeparam name="TMessage">The message type.</typeparam>
+/// <param name="From">The sender's process index.</param>
+/// <param name="To">The receiver's process index.</param>
 /// <param name="Message">The message.</param>
-/// <param name="Digest">The digest of the message, by which actions name it.</param>
+/// <param name="Digest">The message's hash, which actions use to identify it.</param>
 public readonly record struct Envelope<TMessage>(int From, int To, TMessage Message, ulong Digest)
     where TMessage : IEquatable<TMessage>
 {
-    /// <summary>The order in which messages under way are listed: by receiver, sender and digest.</summary>
+    /// <summary>Compares by receiver, then sender, then digest.</summary>
     internal int CompareTo(in Envelope<TMessage> other)
     {
         var byReceiver = To.CompareTo(other.To);
@@ -21,7 +21,7 @@ public readonly record struct Envelope<TMessage>(int From, int To, TMessage Mess
 
     internal bool IsOnLinkOf(in Envelope<TMessage> other) => From == other.From && To == other.To;
 
-    /// <summary>Whether an action about a message means this one.</summary>
+    /// <summary>Whether an action refers to this message.</summary>
     internal bool IsMeantBy(ClusterAction action) =>
         Digest == action.Digest && From == action.Other && To == action.Process;
 

@@ -4,25 +4,25 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Clusters;
 
 /// <summary>
-/// How many faults of each sort may still happen; a part of the state, so that a search stays finite.
+/// The number of faults of each kind that can still occur. It is part of the state, which keeps a search finite.
 /// </summary>
-/// <param name="Drop">Messages that may be lost; at least 0.</param>
-/// <param name="Duplicate">Messages that may arrive once more; at least 0.</param>
-/// <param name="Crash">Processes that may crash, each crash counted; restarting one costs nothing.</param>
-/// <param name="Partition">How often links may be cut; healing costs nothing.</param>
-/// <param name="Pause">How often a process may be stopped for a while; going on costs nothing.</param>
-/// <param name="ClockJump">How often a local clock may jump.</param>
+/// <param name="Drop">The number of messages that can be lost; at least 0.</param>
+/// <param name="Duplicate">The number of messages that can be duplicated; at least 0.</param>
+/// <param name="Crash">The number of crashes. Restarts aren't counted.</param>
+/// <param name="Partition">The number of partitions. Healing isn't counted.</param>
+/// <param name="Pause">The number of process pauses. Resuming isn't counted.</param>
+/// <param name="ClockJump">The number of clock jumps.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct FaultBudget(
     int Drop = 0, int Duplicate = 0, int Crash = 0, int Partition = 0, int Pause = 0, int ClockJump = 0)
 {
-    /// <summary>As many as one likes; such a number is not counted down.</summary>
+    /// <summary>A fault count that is never decremented.</summary>
     public const int Unlimited = int.MaxValue;
 
-    /// <summary>No fault at all.</summary>
+    /// <summary>A budget that allows no faults.</summary>
     public static FaultBudget None => default;
 
-    /// <summary>Every sort of fault as often as one likes.</summary>
+    /// <summary>A budget that allows unlimited faults of every kind.</summary>
     public static FaultBudget Any => new(Unlimited, Unlimited, Unlimited, Unlimited, Unlimited, Unlimited);
 
     internal FaultBudget After(ClusterActionKind fault) => fault switch

@@ -3,52 +3,50 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>Puts the states and messages of a protocol in words; node code may implement it beside its steps.</summary>
+/// <summary>An optional interface for nodes that provides readable trace text for their states and messages.</summary>
 /// <typeparam name="TState">The state of one process.</typeparam>
-/// <typeparam name="TMessage">A message.</typeparam>
+/// <typeparam name="TMessage">The message type.</typeparam>
 public interface INarratedNode<TState, TMessage>
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
 {
-    /// <summary>The name and the role of a process.</summary>
-    /// <param name="self">The number of the process.</param>
+    /// <summary>Returns a process's name and role for the trace.</summary>
+    /// <param name="self">The process index.</param>
     Lane Lane(int self);
 
-    /// <summary>A message as an object of a sentence: "a vote in term 2".</summary>
-    /// <param name="message">The message.</param>
+    /// <summary>Describes a message as a noun phrase, such as "a vote in term 2".</summary>
     string Describe(in TMessage message);
 
     /// <summary>
-    /// Adds the variables of a process that a reader wants to see, always the same ones in the same order.
+    /// Adds the process variables to show in a trace. Always add the same variables in the same order.
     /// </summary>
-    /// <param name="self">The number of the process.</param>
-    /// <param name="state">Its state.</param>
-    /// <param name="into">Where to add them.</param>
+    /// <param name="self">The process index.</param>
+    /// <param name="state">The process's state.</param>
+    /// <param name="into">The collection that receives the variables.</param>
     void Describe(int self, in TState state, ICollection<StateChange> into);
 
-    /// <summary>A timer as a subject of a sentence: "the election timer".</summary>
-    /// <param name="timer">Its number.</param>
+    /// <summary>Describes a timer as a noun phrase, such as "the election timer".</summary>
+    /// <param name="timer">The node-defined timer ID.</param>
     string DescribeTimer(int timer) => string.Create(CultureInfo.InvariantCulture, $"timer {timer}");
 
-    /// <summary>An operation of a client as an object of a sentence: "write A".</summary>
-    /// <param name="operation">The operation, as the node's code encodes it.</param>
+    /// <summary>Describes a client operation as a short phrase, such as "write A".</summary>
+    /// <param name="operation">The operation, in a model-defined encoding.</param>
     string DescribeOperation(long operation) => string.Create(CultureInfo.InvariantCulture, $"operation {operation}");
 
-    /// <summary>What an operation returned, as an object of a sentence: "A".</summary>
-    /// <param name="operation">The operation.</param>
-    /// <param name="result">What it returned, as the node's code encodes it.</param>
+    /// <summary>Describes an operation's result as a short phrase, such as "A".</summary>
+    /// <param name="result">The result, in a model-defined encoding.</param>
     string DescribeResult(long operation, long result) => result.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>
-    /// Why a process ignores what reaches it, as a sentence; null where the protocol has nothing to say.
+    /// Returns a sentence that explains why a process ignores an input, or null for the default text.
     /// </summary>
-    /// <param name="self">The number of the process.</param>
-    /// <param name="state">Its state.</param>
-    /// <param name="input">What reaches it without effect.</param>
+    /// <param name="self">The process index.</param>
+    /// <param name="state">The process's state.</param>
+    /// <param name="input">The ignored input.</param>
     string? WhyIgnored(int self, in TState state, in Input<TMessage> input) => null;
 }
 
-/// <summary>The words for a protocol that has none of its own.</summary>
+/// <summary>Default trace text for nodes that don't provide their own.</summary>
 internal sealed class PlainWords<TState, TMessage> : INarratedNode<TState, TMessage>
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>

@@ -3,14 +3,14 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>Remembers what processes made of their inputs: in a search the same meet again and again.</summary>
-/// <remarks>Node code is a pure function, so a remembered reaction is as good as a new one.</remarks>
+/// <summary>Caches handler results, because a search sees the same state and input many times.</summary>
+/// <remarks>Caching is safe because handlers are pure functions.</remarks>
 internal sealed class KnownReactions<TState, TMessage>(
     ClusterReactions<TState, TMessage> reactions, ClusterDraft<TState, TMessage> draft)
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
 {
-    /// <summary>Starts anew when it is full: to forget a reaction costs time, never a result.</summary>
+    /// <summary>The cache is cleared at this size, which affects speed but not results.</summary>
     private const int Most = 1 << 16;
 
     private const int MostBytes = 32 << 20;
@@ -19,7 +19,7 @@ internal sealed class KnownReactions<TState, TMessage>(
     private readonly Effects<TMessage> _effects = new();
     private long _bytes;
 
-    /// <summary>What the process that an action concerns makes of it; null where no process handles anything.</summary>
+    /// <summary>Returns the target process's reaction to an action, or null if no handler runs.</summary>
     public Reaction<TState, TMessage>? Of(ClusterState<TState, TMessage> state, ClusterAction action)
     {
         if (action.Kind is not (ClusterActionKind.Deliver or ClusterActionKind.FireTimer or ClusterActionKind.Restart))
@@ -49,7 +49,7 @@ internal sealed class KnownReactions<TState, TMessage>(
         return known;
     }
 
-    /// <summary>All that a reaction depends on.</summary>
+    /// <summary>The cache key: everything that a reaction depends on.</summary>
     [StructLayout(LayoutKind.Auto)]
     private readonly record struct Input(ulong State, ClusterAction Action, int ClockJumps)
     {

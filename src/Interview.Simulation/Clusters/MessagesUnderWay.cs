@@ -3,13 +3,13 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>The messages of a cluster state in the making, in the order in which states list them.</summary>
+/// <summary>A mutable list of in-flight messages in canonical order, for building a cluster state.</summary>
 internal sealed class MessagesUnderWay<TMessage>(Network network)
     where TMessage : IEquatable<TMessage>
 {
     private readonly List<Part<Envelope<TMessage>>> _messages = [];
 
-    /// <summary>The place of the first message that an action means, or -1.</summary>
+    /// <summary>Returns the index of the first message that an action refers to, or -1.</summary>
     public static int IndexOf(ReadOnlySpan<Part<Envelope<TMessage>>> messages, ClusterAction action)
     {
         for (var i = 0; i < messages.Length; i++)
@@ -23,7 +23,7 @@ internal sealed class MessagesUnderWay<TMessage>(Network network)
         return -1;
     }
 
-    /// <summary>A message with the digest of all that is written on it.</summary>
+    /// <summary>Wraps an envelope with a digest of its sender, receiver, and message.</summary>
     public static Part<Envelope<TMessage>> Sealed(in Envelope<TMessage> message)
     {
         var digest = new Fingerprint();
@@ -60,7 +60,6 @@ internal sealed class MessagesUnderWay<TMessage>(Network network)
         _messages.Insert(place + 1, _messages[place]);
     }
 
-    /// <summary>The messages as a part of a state.</summary>
     public Part<Envelope<TMessage>>[] ToArray() => [.. _messages];
 
     private int IndexOf(ClusterAction action) => IndexOf(CollectionsMarshal.AsSpan(_messages), action);

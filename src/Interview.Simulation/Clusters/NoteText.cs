@@ -4,39 +4,34 @@ using System.Runtime.CompilerServices;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>Puts a sentence of a trace together, unless nobody would read it.</summary>
-/// <typeparam name="TMessage">A message.</typeparam>
-/// <remarks>The compiler uses it: a note costs nothing in a run that is not traced.</remarks>
+/// <summary>An interpolated string handler that formats a note only if the run is being traced.</summary>
+/// <typeparam name="TMessage">The message type.</typeparam>
+/// <remarks>Used by the compiler, so notes cost nothing in untraced runs.</remarks>
 [InterpolatedStringHandler]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public ref struct NoteText<TMessage>
 {
     private DefaultInterpolatedStringHandler _text;
 
-    /// <summary>Begins a sentence.</summary>
-    /// <param name="literalLength">The number of characters outside the holes.</param>
-    /// <param name="formattedCount">The number of holes.</param>
-    /// <param name="effects">What the note belongs to.</param>
-    /// <param name="isKept">Whether the sentence is to be put together.</param>
+    /// <summary>Creates the handler for an interpolated string.</summary>
+    /// <param name="literalLength">The number of literal characters.</param>
+    /// <param name="formattedCount">The number of interpolation expressions.</param>
+    /// <param name="effects">The effects that receive the note.</param>
+    /// <param name="isKept">Whether formatting should proceed.</param>
     public NoteText(int literalLength, int formattedCount, Effects<TMessage> effects, out bool isKept)
     {
         isKept = effects.KeepsNotes;
         _text = isKept ? new(literalLength, formattedCount, CultureInfo.InvariantCulture) : default;
     }
 
-    /// <summary>Adds what stands between the holes.</summary>
-    /// <param name="text">The text.</param>
+    /// <summary>Appends literal text.</summary>
     public void AppendLiteral(string text) => _text.AppendLiteral(text);
 
-    /// <summary>Fills a hole.</summary>
-    /// <param name="value">The value.</param>
-    /// <typeparam name="T">Its type.</typeparam>
+    /// <summary>Appends a formatted value.</summary>
     public void AppendFormatted<T>(T value) => _text.AppendFormatted(value);
 
-    /// <summary>Fills a hole.</summary>
-    /// <param name="value">The value.</param>
-    /// <param name="format">How to write it.</param>
-    /// <typeparam name="T">Its type.</typeparam>
+    /// <summary>Appends a formatted value.</summary>
+    /// <param name="format">The format string.</param>
     public void AppendFormatted<T>(T value, string? format) => _text.AppendFormatted(value, format);
 
     internal string ToText() => _text.ToStringAndClear();

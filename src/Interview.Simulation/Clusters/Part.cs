@@ -4,10 +4,10 @@ using Interview.Simulation.Kernel.Shapes;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>A part that many cluster states have in common, with its digest.</summary>
+/// <summary>A value shared by many cluster states, with its digest.</summary>
 /// <remarks>
-/// G. Holzmann, "State Compression in SPIN", 1997: a cluster has many states, but each of its processes has few, so a
-/// state that waits in a search only refers to its parts.
+/// G. Holzmann, "State Compression in SPIN", 1997: a cluster has many states but each process has few, so frontier
+/// states store only references to their parts.
 /// </remarks>
 internal sealed class Part<T>(T value, ulong digest) : IEquatable<Part<T>>
     where T : IEquatable<T>
@@ -18,18 +18,16 @@ internal sealed class Part<T>(T value, ulong digest) : IEquatable<Part<T>>
 
     public ulong Digest { get; } = digest;
 
-    /// <summary>The bytes that it takes; a part that wasn't weighed counts as small.</summary>
+    /// <summary>The estimated size in bytes, or just the overhead if the part wasn't measured.</summary>
     [field: NonSerialized]
     public int Bytes { get; private init; } = Alone;
 
-    /// <summary>The level of a search that counted it last, which only saves looking it up there again.</summary>
+    /// <summary>The search level that last counted this part, cached to avoid a lookup.</summary>
     [field: NonSerialized]
     public object? CountedIn { get; set; }
 
-    /// <summary>A part with its measured size.</summary>
-    /// <param name="value">The value.</param>
-    /// <param name="digest">Its digest.</param>
-    /// <param name="node">The code that made it, whose own objects exist only once.</param>
+    /// <summary>Creates a part and measures its size.</summary>
+    /// <param name="node">The node, whose own objects are shared and so aren't counted.</param>
     public static Part<T> Weighed(T value, ulong digest, object node) =>
         new(value, digest) { Bytes = Alone + Unsafe.SizeOf<T>() + Weight.Of(value, node, static node => node) };
 
@@ -44,11 +42,11 @@ internal sealed class Part<T>(T value, ulong digest) : IEquatable<Part<T>>
     public override int GetHashCode() => unchecked((int)Digest);
 }
 
-/// <summary>The parts met lately, so that equal ones are one object.</summary>
+/// <summary>Interns recently seen parts, so that equal values share one object.</summary>
 internal sealed class Parts<T>(object node)
     where T : IEquatable<T>
 {
-    /// <summary>Starts anew when it is full: to forget a part costs memory, never a result.</summary>
+    /// <summary>The cache is cleared at this size, which affects memory use but not results.</summary>
     private const int Most = 1 << 16;
 
     private const int MostBytes = 16 << 20;

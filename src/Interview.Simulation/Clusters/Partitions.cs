@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Clusters;
 
-/// <summary>The shapes of network partitions that tests of real systems use, as pure functions.</summary>
+/// <summary>Creates the network partition patterns commonly used in fault injection tests.</summary>
 /// <remarks>
 /// After the nemeses of K. Kingsbury's Jepsen (jepsen.nemesis: bisect, bridge, majorities-ring) and the partial
 /// partitions of M. Alfatafta et al., "Toward a Generic Fault Tolerance Technique for Partial Network Partitioning",
@@ -8,14 +8,14 @@ namespace Interview.Simulation.Clusters;
 /// </remarks>
 public static class Partitions
 {
-    /// <summary>Two sides that do not hear each other; the first has the smaller half.</summary>
-    /// <param name="processes">How many processes there are; from 1 to 64.</param>
+    /// <summary>Splits the processes into two disconnected halves. With an odd count, the first is smaller.</summary>
+    /// <param name="processes">The number of processes; from 1 to 64.</param>
     /// <returns>For five processes {0 1} and {2 3 4}.</returns>
     public static Cuts Halves(int processes) => Cuts.Where(
         processes, (from, to) => from < processes / 2 != to < processes / 2);
 
-    /// <summary>A side and the rest, which do not hear each other.</summary>
-    /// <param name="processes">How many processes there are; from 1 to 64.</param>
+    /// <summary>Disconnects a group of processes from the rest.</summary>
+    /// <param name="processes">The number of processes; from 1 to 64.</param>
     /// <param name="side">The numbers of the processes on one side.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is out of range.</exception>
     public static Cuts Split(int processes, params IReadOnlyCollection<int> side)
@@ -28,9 +28,9 @@ public static class Partitions
         return Cuts.Where(processes, (from, to) => side.Contains(from) != side.Contains(to));
     }
 
-    /// <summary>One process that hears nobody and that nobody hears.</summary>
-    /// <param name="processes">How many processes there are; from 1 to 64.</param>
-    /// <param name="process">Its number.</param>
+    /// <summary>Disconnects one process from all others, in both directions.</summary>
+    /// <param name="processes">The number of processes; from 1 to 64.</param>
+    /// <param name="process">The process index.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is out of range.</exception>
     public static Cuts Isolate(int processes, int process)
     {
@@ -38,8 +38,8 @@ public static class Partitions
         return Split(processes, process);
     }
 
-    /// <summary>Two halves that do not hear each other, and one process in the middle that hears both.</summary>
-    /// <param name="processes">How many processes there are; from 1 to 64.</param>
+    /// <summary>Splits the processes into two halves, with one middle process still connected to both.</summary>
+    /// <param name="processes">The number of processes; from 1 to 64.</param>
     /// <returns>For five processes {0 1} and {3 4}, with 2 between them.</returns>
     public static Cuts Bridge(int processes)
     {
@@ -47,12 +47,11 @@ public static class Partitions
         return Cuts.Where(processes, (from, to) => from != middle && to != middle && from < middle != to < middle);
     }
 
-    /// <summary>Every process hears a majority, itself counted, and no two hear the same one.</summary>
-    /// <param name="processes">How many processes there are; from 1 to 64.</param>
+    /// <summary>Cuts links so that every process receives from a different majority, including itself.</summary>
+    /// <param name="processes">The number of processes; from 1 to 64.</param>
     /// <remarks>
-    /// Of one or two processes the only majority is all of them, and nothing is cut.
-    /// The processes stand in a ring; each hears as many in a row as make a majority, with itself in the middle.
-    /// Where a majority is an even number, one link in the ring is heard in one direction only.
+    /// With one or two processes, nothing is cut. Otherwise the processes form a ring, and each receives from a
+    /// contiguous majority centered on itself. If a majority is an even number, its outermost link is one-way.
     /// </remarks>
     public static Cuts MajoritiesRing(int processes)
     {
@@ -61,10 +60,10 @@ public static class Partitions
             processes, (from, to) => ((from - to + (majority / 2)) % processes + processes) % processes >= majority);
     }
 
-    /// <summary>One direction of one link: the receiver does not hear the sender, who hears the receiver.</summary>
-    /// <param name="processes">How many processes there are; from 1 to 64.</param>
-    /// <param name="from">The number of the sender.</param>
-    /// <param name="to">The number of the receiver.</param>
+    /// <summary>Cuts the link from one process to another, leaving the reverse direction intact.</summary>
+    /// <param name="processes">The number of processes; from 1 to 64.</param>
+    /// <param name="from">The sender's process index.</param>
+    /// <param name="to">The receiver's process index.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is out of range.</exception>
     public static Cuts OneWay(int processes, int from, int to)
     {
@@ -73,7 +72,10 @@ public static class Partitions
         return Cuts.Where(processes, (sender, receiver) => sender == from && receiver == to);
     }
 
-    /// <summary>A cut that comes and goes: there in the first half of every period, gone in the second.</summary>
+    /// <summary>
+    /// Returns the links cut at a given time by a flapping partition, which is active for the first half of each
+    /// period.
+    /// </summary>
     /// <param name="cuts">The links that flap.</param>
     /// <param name="periodMicroseconds">The length of a period; at least 2.</param>
     /// <param name="atMicroseconds">A time since the first cut; at least 0.</param>

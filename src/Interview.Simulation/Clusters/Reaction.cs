@@ -1,12 +1,12 @@
 namespace Interview.Simulation.Clusters;
 
-/// <summary>What a process makes of one input.</summary>
-/// <param name="Before">Its state before; null at its start.</param>
-/// <param name="After">Its state after.</param>
+/// <summary>The state change and effects of a process handling one input.</summary>
+/// <param name="Before">The previous state, or null at startup.</param>
+/// <param name="After">The next state.</param>
 /// <param name="Sent">The messages that it sends.</param>
 /// <param name="Timers">The timers that it sets and cancels.</param>
-/// <param name="Client">The operations of clients that begin and end.</param>
-/// <param name="IsWithoutEffect">Whether nobody could tell that anything happened, so that this is no step.</param>
+/// <param name="Client">The client invocations and returns in this step, in order.</param>
+/// <param name="IsWithoutEffect">Whether the input had no observable effect, and so doesn't count as a step.</param>
 internal sealed record Reaction<TState, TMessage>(
     Part<TState>? Before,
     Part<TState> After,

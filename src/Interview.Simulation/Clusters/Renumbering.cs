@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Clusters;
 
-/// <summary>Other numbers for the processes of a cluster.</summary>
+/// <summary>A permutation of a cluster's process indexes.</summary>
 internal sealed class Renumbering
 {
     private readonly int[] _new;
@@ -12,13 +12,13 @@ internal sealed class Renumbering
         _old = [.. Enumerable.Range(0, numbers.Length).OrderBy(process => numbers[process])];
     }
 
-    /// <summary>For each process, its new number.</summary>
+    /// <summary>The new index of each process.</summary>
     public ReadOnlySpan<int> Numbers => _new;
 
-    /// <summary>Whether it swaps two neighbors, and nothing else; all others consist of such swaps.</summary>
+    /// <summary>Whether this only swaps two adjacent processes. Such swaps generate all permutations.</summary>
     public bool IsSwap => _new.Index().Sum(one => Math.Abs(one.Item - one.Index)) == 2;
 
-    /// <summary>All that move only some processes among each other; the first one moves none.</summary>
+    /// <summary>Returns all permutations of a range of processes, starting with the identity.</summary>
     public static Renumbering[] All(int processes, int first, int count)
     {
         int[] same = [.. Enumerable.Range(0, processes)];
@@ -29,7 +29,7 @@ internal sealed class Renumbering
         ];
     }
 
-    /// <summary>The process that gets a number.</summary>
+    /// <summary>Returns the original index of the process with a given new index.</summary>
     public int OldOf(int number) => _old[number];
 
     public ClientHistory HistoryOf(ClientHistory history) => new(

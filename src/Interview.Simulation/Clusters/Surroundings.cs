@@ -2,25 +2,25 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clusters;
 
-/// <summary>What there is around the processes of a cluster: their timers, the faults, and what these did.</summary>
+/// <summary>The cluster state outside the processes: timers, the fault budget, and active faults.</summary>
 internal sealed record Surroundings
 {
-    /// <summary>The timers that are set, by process and number.</summary>
+    /// <summary>The pending timers, sorted by process and timer ID.</summary>
     public Sequence<SetTimer> Timers { get; init; } = [];
 
-    /// <summary>The links that carry nothing.</summary>
+    /// <summary>The network links that are currently cut.</summary>
     public Cuts Cuts { get; init; } = Cuts.None;
 
     /// <summary>The faults that may still happen.</summary>
     public FaultBudget Faults { get; init; } = FaultBudget.None;
 
-    /// <summary>How often the local clock of each process has jumped; empty while none has.</summary>
+    /// <summary>The number of clock jumps for each process; empty until the first jump.</summary>
     public Sequence<int> ClockJumps { get; init; } = [];
 
-    /// <summary>The processes that are crashed, a bit for each.</summary>
+    /// <summary>A bitmask of the crashed processes.</summary>
     public ulong Down { get; init; }
 
-    /// <summary>The processes that are stopped for a while, a bit for each.</summary>
+    /// <summary>A bitmask of the paused processes.</summary>
     public ulong Paused { get; init; }
 
     public ulong Digest()
@@ -66,7 +66,7 @@ internal sealed record Surroundings
         };
     }
 
-    /// <summary>The surroundings with a timer set or not.</summary>
+    /// <summary>Returns a copy with a timer set or canceled.</summary>
     public Surroundings With(SetTimer timer, bool isSet)
     {
         var place = 0;

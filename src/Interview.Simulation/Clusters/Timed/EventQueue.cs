@@ -2,10 +2,10 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Clusters.Timed;
 
-/// <summary>A priority queue by time; entries of equal time come out in the order in which they went in.</summary>
+/// <summary>A priority queue ordered by time, with FIFO order for ties.</summary>
 /// <remarks>
-/// A heap with four children a node: shallower than one with two, and the children lie side by side. Only keys move;
-/// what they stand for stays in its place. D. B. Johnson, "Priority queues with update", IPL 4(3), 1975.
+/// A 4-ary heap is shallower than a binary one, and its children are contiguous. Only keys move; payloads stay in
+/// place. D. B. Johnson, "Priority queues with update", IPL 4(3), 1975.
 /// </remarks>
 internal sealed class EventQueue<TMessage>
 {
@@ -34,7 +34,7 @@ internal sealed class EventQueue<TMessage>
 
     public void Add(long at, in Pending<TMessage> entry) => Add(at, ++_order, entry);
 
-    /// <summary>Adds an entry that comes out before all others of its time.</summary>
+    /// <summary>Adds an entry ahead of all others with the same time.</summary>
     public void AddFirst(long at, in Pending<TMessage> entry) => Add(at, -++_order, entry);
 
     public Pending<TMessage> Take()
@@ -48,7 +48,7 @@ internal sealed class EventQueue<TMessage>
         return taken;
     }
 
-    /// <summary>All entries in the order in which they will come out.</summary>
+    /// <summary>Returns all entries in dequeue order.</summary>
     public IEnumerable<Pending<TMessage>> InOrder() =>
         _heap.Take(_count).OrderBy(key => key.At).ThenBy(key => key.Order).Select(key => _entries[key.Slot]);
 

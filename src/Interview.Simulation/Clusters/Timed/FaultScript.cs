@@ -3,14 +3,14 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clusters.Timed;
 
-/// <summary>Makes lists of faults: drawn from a seed, or regular.</summary>
+/// <summary>Creates random or periodic fault schedules.</summary>
 public static class FaultScript
 {
-    /// <summary>Crashes and partitions at random times, each of which ends again; all is well at the end.</summary>
-    /// <param name="seed">Equal seeds give equal lists.</param>
-    /// <param name="servers">How many processes, the first ones, crash and are parted; from 2 to 64.</param>
-    /// <param name="untilMicroseconds">When the last fault ends.</param>
-    /// <param name="meanBetweenMicroseconds">The mean time between two faults of a sort; at least 1.</param>
+    /// <summary>Creates a schedule of random crashes and partitions, all of which recover by the end time.</summary>
+    /// <param name="seed">The random seed. The same seed gives the same schedule.</param>
+    /// <param name="servers">The number of affected processes, starting at index 0; from 2 to 64.</param>
+    /// <param name="untilMicroseconds">The time by which all faults have ended.</param>
+    /// <param name="meanBetweenMicroseconds">The mean time between faults of the same kind; at least 1.</param>
     /// <param name="meanLengthMicroseconds">How long a fault lasts on average; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is out of range.</exception>
     public static ImmutableArray<ScheduledFault> Random(
@@ -37,11 +37,11 @@ public static class FaultScript
         return InOrder(faults);
     }
 
-    /// <summary>A cut that comes and goes.</summary>
+    /// <summary>Creates a schedule that repeatedly cuts and heals the same links.</summary>
     /// <param name="cuts">The links.</param>
-    /// <param name="fromMicroseconds">When they are cut first.</param>
-    /// <param name="untilMicroseconds">When they work for good.</param>
-    /// <param name="periodMicroseconds">From one cut to the next; at least 2. They are cut for half of it.</param>
+    /// <param name="fromMicroseconds">The time of the first cut.</param>
+    /// <param name="untilMicroseconds">The time by which all faults have ended.</param>
+    /// <param name="periodMicroseconds">The time between cuts; at least 2. Each cut lasts half a period.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is out of range.</exception>
     public static ImmutableArray<ScheduledFault> Flapping(
         Cuts cuts, long fromMicroseconds, long untilMicroseconds, long periodMicroseconds)
@@ -57,12 +57,12 @@ public static class FaultScript
         return [.. faults];
     }
 
-    /// <summary>Several lists as one, in the order of time.</summary>
+    /// <summary>Sorts faults chronologically, for example to merge several schedules.</summary>
     /// <param name="faults">The faults; at equal times they keep their order.</param>
     public static ImmutableArray<ScheduledFault> InOrder(IEnumerable<ScheduledFault> faults) =>
         [.. faults.OrderBy(fault => fault.AtMicroseconds)];
 
-    /// <summary>Spans of time that do not overlap.</summary>
+    /// <summary>Samples non-overlapping time intervals.</summary>
     private static List<(long From, long To)> Spans(Xoshiro256 random, long until, long meanBetween, long meanLength)
     {
         var spans = new List<(long From, long To)>();

@@ -7,14 +7,14 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Clusters.Protocols.AbdRegister;
 
 /// <summary>
-/// A register that is linearizable as long as a majority of its servers is up, without a leader: both reads and writes
-/// first ask a majority for the newest version and then hand the version that they settled on to a majority.
+/// The ABD leaderless, linearizable register, available while a majority is up. Reads and writes both query a majority
+/// for the latest version, then store a version on a majority.
 /// </summary>
-/// <param name="servers">How many servers there are; from 1 to 63.</param>
+/// <param name="servers">The number of servers; from 1 to 63.</param>
 /// <remarks>
 /// H. Attiya, A. Bar-Noy, D. Dolev, "Sharing Memory Robustly in Message-Passing Systems", JACM 42(1), 1995; with
-/// several writers as in N. Lynch, A. Shvartsman, FTCS 1997. The server that a client asks does both phases; the
-/// version and the value are durable, a phase is not.
+/// multiple writers as in N. Lynch, A. Shvartsman, FTCS 1997. The server that receives a request coordinates both
+/// phases. The version and value are durable, but the phase isn't.
 /// </remarks>
 public sealed class AbdNode(int servers) : RegisterNode<AbdServer, AbdMessage>(servers)
 {

@@ -3,74 +3,71 @@ using System.Runtime.InteropServices;
 namespace Interview.Simulation.Clusters.Protocols.AbdRegister;
 
 /// <summary>The state of a server of the ABD register.</summary>
-/// <param name="Sequencer">The version of its value.</param>
-/// <param name="Value">Its value.</param>
-/// <param name="Phase">What it is doing for a client, or null.</param>
+/// <param name="Sequencer">The version of the stored value.</param>
+/// <param name="Value">The stored value.</param>
+/// <param name="Phase">The phase of the request in progress, or null if idle.</param>
 public sealed record AbdServer(Sequencer Sequencer, char Value, AbdPhase? Phase)
 {
-    /// <summary>The state after a newer version was heard of; an older one changes nothing.</summary>
-    /// <param name="sequencer">The version.</param>
-    /// <param name="value">Its value.</param>
+    /// <summary>Returns the state with the given version and value if they are newer; otherwise unchanged.</summary>
     public AbdServer Adopt(Sequencer sequencer, char value) =>
         sequencer.IsAfter(Sequencer) ? this with { Sequencer = sequencer, Value = value } : this;
 }
 
-/// <summary>A version: a count, and the server that wrote it so that no two are equal.</summary>
-/// <param name="Clock">The count.</param>
-/// <param name="Server">The number of the server.</param>
+/// <summary>A unique ABD version: a counter, with the writing server as a tiebreaker.</summary>
+/// <param name="Clock">The version counter.</param>
+/// <param name="Server">The server's process index.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct Sequencer(int Clock, int Server)
 {
     /// <summary>Whether this version is newer than another.</summary>
-    /// <param name="other">The other version.</param>
     public bool IsAfter(Sequencer other) => Clock > other.Clock || (Clock == other.Clock && Server > other.Server);
 }
 
-/// <summary>What a server is doing for a client.</summary>
-/// <param name="Request">The number of the client's request.</param>
-/// <param name="Client">The number of the client.</param>
+/// <summary>The phase of a client request that an ABD server is coordinating.</summary>
+/// <param name="Request">The client's request ID.</param>
+/// <param name="Client">The client's process index.</param>
 public abstract record AbdPhase(int Request, int Client);
 
-/// <summary>Phase 1: it asks for the newest version.</summary>
-/// <param name="Request">The number of the client's request.</param>
-/// <param name="Client">The number of the client.</param>
+/// <summary>ABD phase 1: querying a majority for the latest version.</summary>
+/// <param name="Request">The client's request ID.</param>
+/// <param name="Client">The client's process index.</param>
 /// <param name="Write">The value to write, or null for a read.</param>
 /// <param name="Responses">What each server answered, or null.</param>
 public sealed record AbdQuery(int Request, int Client, char? Write, Sequence<AbdResponse?> Responses)
     : AbdPhase(Request, Client);
 
-/// <summary>Phase 2: it hands the version to a majority, for a read too.</summary>
-/// <param name="Request">The number of the client's request.</param>
-/// <param name="Client">The number of the client.</param>
+/// <summary>ABD phase 2: storing the version on a majority, even for a read.</summary>
+/// <param name="Request">The client's request ID.</param>
+/// <param name="Client">The client's process index.</param>
 /// <param name="Read">The value to return, or null for a write.</param>
-/// <param name="Acknowledged">The servers that have it, as a set of bits.</param>
+/// <param name="Acknowledged">A bitmask of the servers that have acknowledged the version.</param>
 public sealed record AbdRecord(int Request, int Client, char? Read, ulong Acknowledged) : AbdPhase(Request, Client);
 
-/// <summary>The version of a server and its value.</summary>
+/// <summary>A server's stored value and its version.</summary>
 /// <param name="Sequencer">The version.</param>
 /// <param name="Value">The value.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct AbdResponse(Sequencer Sequencer, char Value);
 
-/// <summary>What servers of the ABD register say to each other.</summary>
-/// <param name="Kind">What sort of message it is.</param>
-/// <param name="Request">The number of the client's request.</param>
-/// <param name="Version">The version that is told; the default for the other sorts.</param>
+/// <summary>A message between ABD servers.</summary>
+/// <param name="Kind">The message kind.</param>
+/// <param name="Request">The client's request ID.</param>
+/// <param name="Version">The versioned value, or the default for message kinds that carry none.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct AbdMessage(AbdMessageKind Kind, int Request, AbdResponse Version);
 
-/// <summary>The sorts of messages among servers.</summary>
+/// <summary>The kinds of messages between ABD servers.</summary>
 public enum AbdMessageKind
 {
-    /// <summary>Asks for the version.</summary>
+    /// <summary>Requests a server's current version.</summary>
     Query,
 
-    /// <summary>Tells it.</summary>
+    /// <summary>Replies with the current version and value.</summary>
     QueryAnswer,
 
-    /// <summary>Hands a version over.</summary>
+    /// <summary>Asks a server to store a version.</summary>
     Record,
 
-    /// <summary>Acknowledges it.</summary>
+    /// <summary>Acknowledges a request to store a version.</summary>
     RecordAnswer,
 }

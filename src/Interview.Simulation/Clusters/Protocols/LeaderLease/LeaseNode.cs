@@ -5,14 +5,13 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Clusters.Protocols.LeaderLease;
 
-/// <summary>A lease that makes one process at a time the leader, which may then answer reads alone.</summary>
-/// <param name="options">Who grants to whom, for how long, and how exact clocks are taken to be.</param>
+/// <summary>A leader lease protocol: one process at a time holds the lease and can serve reads locally.</summary>
+/// <param name="options">The lease protocol's process counts, lease duration, and clock drift bound.</param>
 /// <remarks>
 /// C. Gray, D. Cheriton, "Leases: An Efficient Fault-Tolerant Mechanism for Distributed File Cache Consistency", SOSP
-/// 1989, sections 2 and 5, with a majority of grantors. A holder counts from the moment it asked, a grantor from the
-/// moment it granted, so that the holder ends first wherever clocks are as exact as assumed. Without time there is no
-/// such order, and two can hold the lease: that safety rests on clocks is what a search shows. Left out: renewal before
-/// the end, and giving the lease back.
+/// 1989, sections 2 and 5, with a majority of grantors. A holder times the lease from its request and a grantor from
+/// its grant, so the holder's lease expires first if drift is within bounds. An untimed search has no such ordering and
+/// finds two holders, which shows that safety depends on clocks. Not modeled: early renewal and release.
 /// </remarks>
 public sealed class LeaseNode(LeaseOptions options)
     : INode<LeaseProcess, LeaseMessage>, INarratedNode<LeaseProcess, LeaseMessage>
@@ -20,17 +19,17 @@ public sealed class LeaseNode(LeaseOptions options)
     private const int Begin = 0;
     private const int End = 1;
 
-    /// <summary>Stands for the grants of a round that is over.</summary>
+    /// <summary>The grants value that marks a finished round.</summary>
     private const ulong Over = ulong.MaxValue;
 
-    /// <summary>Who grants to whom, for how long, and how exact clocks are taken to be.</summary>
+    /// <summary>The lease protocol's process counts, lease duration, and clock drift bound.</summary>
     public LeaseOptions Options { get; } = options.Checked();
 
-    /// <summary>At most one process takes itself for the leader.</summary>
+    /// <summary>The invariant that at most one process believes it holds the lease.</summary>
     public static Property<ClusterState<LeaseProcess, LeaseMessage>> IsExclusive { get; } =
         new("at most one holds the lease", PropertyKind.Always, state => Holding(state.Nodes) <= 1);
 
-    /// <summary>How many processes take themselves for the leader.</summary>
+    /// <summary>Returns the number of processes that believe they hold the lease.</summary>
     /// <param name="processes">The states of all processes.</param>
     public static int Holding(IEnumerable<LeaseProcess> processes) =>
         processes.Count(one => one is LeaseHolder { IsHolding: true });
@@ -145,7 +144,7 @@ public sealed class LeaseNode(LeaseOptions options)
         return new(state.Round + 1, 0, IsHolding: false);
     }
 
-    /// <summary>After the end of a round its grants count no more, however late they come.</summary>
+    /// <summary>Ends the round, so that late grants are ignored.</summary>
     private LeaseHolder Stop(LeaseHolder state, Effects<LeaseMessage> effects)
     {
         effects.SetTimer(Begin, 0, Options.RetryMicroseconds);

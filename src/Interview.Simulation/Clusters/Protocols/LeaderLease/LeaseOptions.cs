@@ -1,31 +1,33 @@
 namespace Interview.Simulation.Clusters.Protocols.LeaderLease;
 
-/// <summary>Who grants a lease to whom, for how long, and how exact clocks are taken to be.</summary>
-/// <param name="Grantors">How many processes, the first ones, grant; from 1 to 31. A majority makes a lease.</param>
-/// <param name="Holders">How many processes, the next ones, want to lead; from 1 to 31.</param>
+/// <summary>The lease protocol's process counts, lease duration, and clock drift bound.</summary>
+/// <param name="Grantors">
+/// The number of grantors, indexed first; from 1 to 31. A lease needs a majority of them.
+/// </param>
+/// <param name="Holders">The number of processes that compete for the lease, indexed next; from 1 to 31.</param>
 public sealed record LeaseOptions(int Grantors, int Holders)
 {
     private const long Million = 1_000_000;
 
-    /// <summary>For how long a grantor promises, in microseconds of its clock; from 1 to 10^9.</summary>
+    /// <summary>The lease duration on a grantor's clock, in microseconds; from 1 to 10^9.</summary>
     public long LengthMicroseconds { get; init; } = 1_000_000;
 
     /// <summary>
-    /// By how many parts in a million a clock may go wrong; from 0 to 500,000. A holder counts on the lease for so much
-    /// less that clocks within this bound never let two hold it.
+    /// The assumed clock drift bound; from 0 to 500,000 ppm. A holder shortens its lease enough that leases never
+    /// overlap within this bound.
     /// </summary>
     public int DriftPartsPerMillion { get; init; } = 1_000;
 
-    /// <summary>The longest wait of a process before it tries to get the lease, in microseconds; at least 0.</summary>
+    /// <summary>The maximum delay before a process requests the lease, in microseconds; at least 0.</summary>
     public long RetryMicroseconds { get; init; } = 200_000;
 
     /// <summary>Whether a grantor that has crashed waits for a whole lease before it grants again.</summary>
     public bool WaitsAfterCrash { get; init; } = true;
 
-    /// <summary>How many processes there are.</summary>
+    /// <summary>The total number of processes.</summary>
     public int Processes => Grantors + Holders;
 
-    /// <summary>How long a holder counts on the lease, in microseconds of its clock since it asked.</summary>
+    /// <summary>How long a holder uses the lease after requesting it, in microseconds on its own clock.</summary>
     /// <remarks>The holder's clock may be slow and a grantor's fast: length x (1 - drift) / (1 + drift).</remarks>
     public long UsableMicroseconds =>
         (long)((Int128)LengthMicroseconds * (Million - DriftPartsPerMillion) / (Million + DriftPartsPerMillion));

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Clusters.Protocols.LeaderLease;
 
-/// <summary>The state of a process around a lease; nothing of it is durable.</summary>
+/// <summary>The volatile state of a lease grantor or holder.</summary>
 public abstract record LeaseProcess;
 
 /// <summary>The state of a grantor.</summary>
@@ -10,21 +10,21 @@ public abstract record LeaseProcess;
 /// <see cref="Unknown"/>.</param>
 public sealed record LeaseGrantor(int Promised) : LeaseProcess
 {
-    /// <summary>Stands for no promise.</summary>
+    /// <summary>Indicates that the lease isn't granted to any process.</summary>
     public const int Nobody = -1;
 
-    /// <summary>Stands for a promise that a crash made it forget.</summary>
+    /// <summary>Indicates that a crash may have erased an active grant.</summary>
     public const int Unknown = -2;
 }
 
-/// <summary>The state of a process that wants to lead.</summary>
-/// <param name="Round">How often it has asked.</param>
-/// <param name="Grants">The grantors that granted in this round, as a set of bits.</param>
-/// <param name="IsHolding">Whether it takes itself for the leader, and answers reads without asking anybody.</param>
+/// <summary>The state of a process that competes for the lease.</summary>
+/// <param name="Round">The number of times that the process has requested the lease.</param>
+/// <param name="Grants">A bitmask of the grantors that granted the lease in this round.</param>
+/// <param name="IsHolding">Whether the process believes it holds the lease and can serve reads locally.</param>
 public sealed record LeaseHolder(int Round, ulong Grants, bool IsHolding) : LeaseProcess;
 
-/// <summary>A message about a lease.</summary>
-/// <param name="IsGrant">Whether it grants; otherwise it asks.</param>
-/// <param name="Round">The round of the one that asks.</param>
+/// <summary>A lease request or grant.</summary>
+/// <param name="IsGrant">True for a grant; false for a request.</param>
+/// <param name="Round">The requester's round number.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct LeaseMessage(bool IsGrant, int Round);

@@ -9,7 +9,7 @@ namespace Interview.Simulation.Clusters.Protocols.Paxos;
 /// A register that is written once: the servers agree on one of the clients' values by single-decree Paxos. A read
 /// before the decision is not answered.
 /// </summary>
-/// <param name="servers">How many servers there are; from 1 to 63.</param>
+/// <param name="servers">The number of servers; from 1 to 63.</param>
 /// <remarks>
 /// L. Lamport, "Paxos Made Simple", ACM SIGACT News 32(4), 2001, section 2. The server that a client asks proposes; it
 /// counts its own promise and acceptance without a message. All but the proposer's part of the state is durable.

@@ -3,10 +3,10 @@ using System.Runtime.InteropServices;
 namespace Interview.Simulation.Clusters.Protocols.Paxos;
 
 /// <summary>The state of a server of the Paxos register; proposer, acceptor and learner in one.</summary>
-/// <param name="Ballot">The highest ballot that it has heard of.</param>
-/// <param name="Proposal">What it proposes, or null.</param>
+/// <param name="Ballot">The highest ballot seen.</param>
+/// <param name="Proposal">The server's current proposal, or null.</param>
 /// <param name="Promises">What each server promised in its ballot, or null.</param>
-/// <param name="Accepts">The servers that accepted its proposal, as a set of bits.</param>
+/// <param name="Accepts">A bitmask of the servers that accepted this server's proposal.</param>
 /// <param name="Accepted">The proposal that it accepted last, or null.</param>
 /// <param name="IsDecided">Whether it knows that this proposal is chosen.</param>
 public sealed record PaxosServer(
@@ -17,20 +17,19 @@ public sealed record PaxosServer(
     AcceptedProposal? Accepted,
     bool IsDecided);
 
-/// <summary>The number of an attempt: a round, and the server so that no two are equal.</summary>
-/// <param name="Round">The round, from 0, which nobody leads.</param>
-/// <param name="Server">The number of the server.</param>
+/// <summary>A unique Paxos proposal number: a round, with the server as a tiebreaker.</summary>
+/// <param name="Round">The round number. Round 0 has no proposer.</param>
+/// <param name="Server">The server's process index.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct Ballot(int Round, int Server)
 {
     /// <summary>Whether this ballot is higher than another.</summary>
-    /// <param name="other">The other ballot.</param>
     public bool IsAfter(Ballot other) => Round > other.Round || (Round == other.Round && Server > other.Server);
 }
 
-/// <summary>A value together with the request that asked for it.</summary>
-/// <param name="Request">The number of the request.</param>
-/// <param name="Client">The number of the client.</param>
+/// <summary>A proposed value and the client request that it came from.</summary>
+/// <param name="Request">The client's request ID.</param>
+/// <param name="Client">The client's process index.</param>
 /// <param name="Value">The value.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct Proposal(int Request, int Client, char Value);
@@ -41,34 +40,34 @@ public readonly record struct Proposal(int Request, int Client, char Value);
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct AcceptedProposal(Ballot Ballot, Proposal Proposal);
 
-/// <summary>The promise to accept nothing in a lower ballot.</summary>
+/// <summary>An acceptor's promise to reject proposals with lower ballots.</summary>
 /// <param name="Accepted">The proposal that the acceptor accepted last, or null.</param>
 public readonly record struct Promise(AcceptedProposal? Accepted);
 
-/// <summary>What servers of the Paxos register say to each other.</summary>
-/// <param name="Kind">What sort of message it is.</param>
-/// <param name="Ballot">The ballot that it is about.</param>
-/// <param name="Accepted">What Prepared tells: the proposal accepted last, or null.</param>
-/// <param name="Proposal">What Accept and Decided are about.</param>
+/// <summary>A message between Paxos register servers.</summary>
+/// <param name="Kind">The message kind.</param>
+/// <param name="Ballot">The ballot that the message belongs to.</param>
+/// <param name="Accepted">For Prepared, the last accepted proposal, or null.</param>
+/// <param name="Proposal">For Accept and Decided, the proposal.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct PaxosMessage(
     PaxosMessageKind Kind, Ballot Ballot, AcceptedProposal? Accepted, Proposal? Proposal);
 
-/// <summary>The sorts of messages among servers.</summary>
+/// <summary>The kinds of Paxos messages.</summary>
 public enum PaxosMessageKind
 {
     /// <summary>Phase 1a: asks for a promise.</summary>
     Prepare,
 
-    /// <summary>Phase 1b: promises.</summary>
+    /// <summary>Phase 1b: promises, and reports the last accepted proposal.</summary>
     Prepared,
 
-    /// <summary>Phase 2a: asks to accept.</summary>
+    /// <summary>Phase 2a: asks an acceptor to accept a proposal.</summary>
     Accept,
 
-    /// <summary>Phase 2b: accepts.</summary>
+    /// <summary>Phase 2b: confirms that the proposal was accepted.</summary>
     Accepted,
 
-    /// <summary>Tells that a proposal is chosen.</summary>
+    /// <summary>Announces the chosen proposal.</summary>
     Decided,
 }

@@ -5,7 +5,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Clusters.Protocols.Paxos;
 
-/// <summary>Digests and words for the parts of Paxos.</summary>
+/// <summary>Hashing and trace text for the Paxos register.</summary>
 internal static class PaxosWords
 {
     public static void AddTo(Ballot ballot, Fingerprint digest) => digest.Add(ballot.Round).Add(ballot.Server);

@@ -5,14 +5,14 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Clusters.Protocols.Paxos;
 
 /// <summary>
-/// Single-decree Paxos with the roles apart: acceptors, and two proposers with a value each. It begins in the middle:
-/// some acceptors have accepted the value X of proposer 1 in round 1, then some have promised round 2 to proposer 2,
-/// whose value is Y. Their answers are under way, and so are the other requests of round 1.
+/// Single-decree Paxos with separate acceptors and two proposers, starting mid-run. Some acceptors have accepted
+/// proposer 1's value X in round 1, and some have then promised round 2 to proposer 2, whose value is Y. Their replies
+/// and the remaining round 1 requests are in flight.
 /// </summary>
 /// <remarks>
-/// L. Lamport, "Paxos Made Simple", ACM SIGACT News 32(4), 2001, section 2.2. An acceptor that refuses says so, which
-/// is an optimization there; a proposer that is refused begins a higher round only in a duel (section 2.4).
-/// Acceptors have the numbers 0 to n - 1, the proposers n and n + 1; proposer 1 has the odd rounds.
+/// L. Lamport, "Paxos Made Simple", ACM SIGACT News 32(4), 2001, section 2.2. Acceptors send explicit rejections, an
+/// optimization in the paper. A rejected proposer starts a higher round only if dueling is enabled (section 2.4).
+/// Acceptors are processes 0 to n - 1, and proposers are n and n + 1. Proposer 1 uses odd rounds.
 /// </remarks>
 public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode<SynodProcess, SynodMessage>
 {
@@ -26,8 +26,7 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
 
     private readonly SynodOptions _options;
 
-    /// <summary>Sets how far round 1 has come, and the rules.</summary>
-    /// <param name="options">The options.</param>
+    /// <summary>Creates the protocol with the given starting state and rules.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A number in the options is out of range.</exception>
     public SynodNode(SynodOptions options)
     {
@@ -35,13 +34,13 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
         _options = options;
     }
 
-    /// <summary>The number of proposer 1, which is also that of the acceptors.</summary>
+    /// <summary>The process index of proposer 1, which equals the number of acceptors.</summary>
     public int FirstProposer => _options.Acceptors;
 
-    /// <summary>The number of proposer 2.</summary>
+    /// <summary>The process index of proposer 2.</summary>
     public int SecondProposer => _options.Acceptors + 1;
 
-    /// <summary>How many processes there are.</summary>
+    /// <summary>The total number of processes.</summary>
     public int Processes => _options.Acceptors + 2;
 
     /// <inheritdoc/>
@@ -72,7 +71,7 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
     }
 
     /// <inheritdoc/>
-    /// <remarks>An acceptor has everything stored; a proposer that crashed takes no further part.</remarks>
+    /// <remarks>Acceptor state is durable. A crashed proposer stops participating.</remarks>
     public SynodProcess Restart(int self, in SynodProcess crashed, Effects<SynodMessage> effects) =>
         self < _options.Acceptors ? crashed : crashed with { Round = 0 };
 

@@ -1,24 +1,24 @@
 namespace Interview.Simulation.Clusters.Protocols.Paxos;
 
-/// <summary>How far round 1 has come, and by which rules the proposers go.</summary>
+/// <summary>The starting state and proposer rules of a Paxos synod run.</summary>
 /// <param name="Acceptors">How many acceptors there are; from 1 to 62.</param>
-/// <param name="AcceptedBy">How many of them, the first ones, have accepted X in round 1.</param>
+/// <param name="AcceptedBy">The number of acceptors, starting at index 0, that have accepted X in round 1.</param>
 /// <param name="Answering">
-/// The acceptors that have promised round 2, as bits. If they are a majority, proposers ask them in later rounds too;
-/// otherwise they ask all, since no proposer gets anywhere without a majority.
+/// A bitmask of the acceptors that have promised round 2. If they form a majority, proposers use them in later rounds
+/// too; otherwise proposers contact all acceptors.
 /// </param>
 /// <param name="Adopts">
-/// Whether a proposer takes over the value of the highest round among the promises; otherwise it proposes its own.
+/// Whether a proposer adopts the highest-round value in its promises, instead of proposing its own.
 /// </param>
-/// <param name="Duel">Whether a proposer that is refused begins a higher round.</param>
-/// <param name="BackOff">Whether it waits for a random time before.</param>
+/// <param name="Duel">Whether a rejected proposer retries with a higher round.</param>
+/// <param name="BackOff">Whether a proposer waits a random time before retrying.</param>
 public sealed record SynodOptions(
     int Acceptors, int AcceptedBy, ulong Answering, bool Adopts, bool Duel, bool BackOff)
 {
-    /// <summary>How many acceptors make a majority.</summary>
+    /// <summary>The number of acceptors in a majority.</summary>
     public int Majority => (Acceptors / 2) + 1;
 
-    /// <summary>All acceptors, as bits.</summary>
+    /// <summary>A bitmask of all acceptors.</summary>
     internal ulong Everybody => (1UL << Acceptors) - 1;
 
     internal void Check()

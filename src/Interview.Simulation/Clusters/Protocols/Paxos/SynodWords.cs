@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Clusters.Protocols.Paxos;
 
-/// <summary>Digests and words for Paxos with the roles apart.</summary>
+/// <summary>Hashing and trace text for the Paxos synod.</summary>
 internal static class SynodWords
 {
     public static void AddTo(in SynodProcess state, Fingerprint digest) => digest

@@ -4,12 +4,12 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Clusters.Protocols.PingPong;
 
-/// <summary>Two processes that send a ball to and fro and count: the smallest protocol there is.</summary>
+/// <summary>A minimal example protocol in which two processes exchange numbered pings and pongs.</summary>
 /// <remarks>
-/// Process 0 sends Ping(0). Process 1 answers Ping(k) with Pong(k) when it has counted to k, and counts on; process 0
-/// answers Pong(k) with Ping(k + 1) when it has counted to k, and counts on. Anything else is ignored, so neither
-/// repetition nor delay can make the two counts differ by more than one. They count for ever: a search needs a bound.
-/// The example of Stateright's book.
+/// Process 0 sends Ping(0). When its count is k, process 1 answers Ping(k) with Pong(k), and process 0 answers Pong(k)
+/// with Ping(k + 1); each then increments its count. Other messages are ignored, so duplicates and delays can't make
+/// the counts differ by more than one. The counts grow forever, so a search needs a bound. Based on the example in
+/// Stateright's book.
 /// </remarks>
 public sealed class PingPongNode : INode<int, Ball>, INarratedNode<int, Ball>
 {
@@ -63,6 +63,6 @@ public sealed class PingPongNode : INode<int, Ball>, INarratedNode<int, Ball>
 }
 
 /// <summary>A message of the ping-pong protocol.</summary>
-/// <param name="IsPong">Whether it is an answer.</param>
-/// <param name="Number">The number that the sender had reached.</param>
+/// <param name="IsPong">True for a pong; false for a ping.</param>
+/// <param name="Number">The sender's count.</param>
 public readonly record struct Ball(bool IsPong, int Number);

@@ -9,15 +9,14 @@ namespace Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 /// A register with a primary that ships its log to backups, and a monitor that promotes a backup when it suspects the
 /// primary.
 /// </summary>
-/// <param name="options">How the primary replicates, and how another takes its place.</param>
+/// <param name="options">The replication and failover settings of a primary-backup group.</param>
 /// <remarks>
 /// P. Alsberg, J. Day, "A Principle for Resilient Sharing of Distributed Resources", ICSE 1976; N. Budhiraja et al.,
 /// "The Primary-Backup Approach", in S. Mullender (ed.), "Distributed Systems", 2nd edition, 1993, chapter 8. The
-/// epochs that fence a replaced primary are the configuration numbers of Vertical Paxos II (L. Lamport, D. Malkhi,
-/// L. Zhou, PODC 2009). The monitor suspects by missing heartbeats and may be wrong; without time it suspects
-/// whenever. It is one process that never fails: in a real system it is itself replicated. A primary ships its whole
-/// log, so that the next write repairs a lost one; a replica that restarts is a backup. Left out: reads, and new
-/// replicas.
+/// epochs that fence a replaced primary are the configuration numbers of Vertical Paxos II (L. Lamport, D. Malkhi, L.
+/// Zhou, PODC 2009). The monitor relies on heartbeats and can be wrong; in an untimed run, it can suspect the primary
+/// at any step. It never fails here, whereas a real system would replicate it. A primary ships its whole log, so the
+/// next write repairs a lost one. A restarted replica is a backup. Not modeled: reads and adding replicas.
 /// </remarks>
 public sealed class PrimaryBackupNode(ReplicationOptions options)
     : INode<ReplicationProcess, ReplicationMessage>, INarratedNode<ReplicationProcess, ReplicationMessage>
@@ -28,7 +27,7 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
 
     private readonly Replication _replication = new(options.Checked());
 
-    /// <summary>How the primary replicates, and how another takes its place.</summary>
+    /// <summary>The replication and failover settings of a primary-backup group.</summary>
     public ReplicationOptions Options { get; } = options;
 
     /// <inheritdoc/>

@@ -2,7 +2,7 @@ using Interview.Simulation.Formulas;
 
 namespace Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 
-/// <summary>What a replica does.</summary>
+/// <summary>A replica's message and timer handlers.</summary>
 internal sealed class Replication(ReplicationOptions options)
 {
     public Replica Get(
@@ -19,7 +19,7 @@ internal sealed class Replication(ReplicationOptions options)
             _ => state,
         };
 
-    /// <summary>The replica as primary, before it has written anything.</summary>
+    /// <summary>Makes a replica the primary.</summary>
     public Replica Lead(Replica state, Effects<ReplicationMessage> effects)
     {
         var leads = state with
@@ -61,7 +61,9 @@ internal sealed class Replication(ReplicationOptions options)
         }
     }
 
-    /// <summary>A log of a newer epoch replaces the own one, which may have writes that nobody promised.</summary>
+    /// <summary>
+    /// Handles a shipped log. A newer epoch's log replaces the local one, which can have unacknowledged writes.
+    /// </summary>
     private static Replica Take(
         Replica state, int from, in ReplicationMessage message, Effects<ReplicationMessage> effects)
     {

@@ -2,16 +2,16 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 
-/// <summary>A message around a replicated log.</summary>
-/// <param name="Kind">What sort of message it is.</param>
-/// <param name="Epoch">The epoch that it is about, or that of a replica's log.</param>
+/// <summary>A message in the primary-backup protocol.</summary>
+/// <param name="Kind">The message kind.</param>
+/// <param name="Epoch">The message's epoch, or the epoch of a replica's log.</param>
 /// <param name="Number">The number of a write or a count of writes.</param>
 /// <param name="Log">In <see cref="ReplicationMessageKind.Ship"/> the primary's log.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct ReplicationMessage(
     ReplicationMessageKind Kind, int Epoch = 0, int Number = 0, Sequence<int> Log = default);
 
-/// <summary>The sorts of messages.</summary>
+/// <summary>The kinds of primary-backup messages.</summary>
 public enum ReplicationMessageKind
 {
     /// <summary>The client writes.</summary>
@@ -20,22 +20,22 @@ public enum ReplicationMessageKind
     /// <summary>The write is acknowledged.</summary>
     Written,
 
-    /// <summary>The primary hands its log to a backup.</summary>
+    /// <summary>The primary sends its log to a backup.</summary>
     Ship,
 
-    /// <summary>The backup has so many writes of it.</summary>
+    /// <summary>A backup reports how many writes it has stored.</summary>
     Holds,
 
-    /// <summary>The backup obeys a newer epoch.</summary>
+    /// <summary>A backup rejects a log because it has seen a newer epoch.</summary>
     Refuse,
 
-    /// <summary>The primary lives.</summary>
+    /// <summary>The primary tells the monitor that it is alive.</summary>
     Heartbeat,
 
-    /// <summary>The monitor begins an epoch and asks how far a replica is.</summary>
+    /// <summary>The monitor starts an epoch and requests a replica's log position.</summary>
     Seal,
 
-    /// <summary>The answer: the epoch of the log and its length.</summary>
+    /// <summary>A replica reports its log's epoch and length.</summary>
     Sealed,
 
     /// <summary>The monitor makes a replica the primary of an epoch.</summary>

@@ -1,8 +1,8 @@
 namespace Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 
-/// <summary>How a primary replicates, and how another replica takes its place.</summary>
-/// <param name="Replicas">How many replicas there are, the primary counted; from 2 to 16.</param>
-/// <remarks>First come the replicas, with the primary before the others; then the monitor, then the client.</remarks>
+/// <summary>The replication and failover settings of a primary-backup group.</summary>
+/// <param name="Replicas">The number of replicas, including the primary; from 2 to 16.</param>
+/// <remarks>Processes are indexed in this order: primary, backups, monitor, client.</remarks>
 public sealed record ReplicationOptions(int Replicas)
 {
     /// <summary>When a write is acknowledged.</summary>
@@ -11,11 +11,12 @@ public sealed record ReplicationOptions(int Replicas)
     /// <summary>Which replica is promoted.</summary>
     public Promotion Promotion { get; init; }
 
-    /// <summary>Whether replicas refuse what comes from a primary of an older epoch.</summary>
+    /// <summary>Whether replicas reject messages from a primary of an older epoch.</summary>
     public bool IsFenced { get; init; } = true;
 
     /// <summary>
-    /// From how many replicas the monitor hears before it promotes one, from 1; null for all but the suspected one.
+    /// The number of replies that the monitor awaits before promoting a replica; at least 1, or null for all but the
+    /// suspected primary.
     /// </summary>
     public int? Heard { get; init; }
 
@@ -31,10 +32,10 @@ public sealed record ReplicationOptions(int Replicas)
     /// <summary>How long after a heartbeat the monitor suspects the primary, in microseconds; at least 0.</summary>
     public long SuspicionMicroseconds { get; init; } = 200_000;
 
-    /// <summary>How often the monitor replaces a primary at most; at least 0.</summary>
+    /// <summary>The maximum number of failovers; at least 0.</summary>
     public int MostFailovers { get; init; } = 1;
 
-    /// <summary>How many processes there are.</summary>
+    /// <summary>The total number of processes.</summary>
     public int Processes => Replicas + 2;
 
     internal int Monitor => Replicas;
@@ -66,22 +67,22 @@ public sealed record ReplicationOptions(int Replicas)
 /// <summary>When a primary acknowledges a write.</summary>
 public enum Acknowledgement
 {
-    /// <summary>As soon as it has the write itself.</summary>
+    /// <summary>As soon as the primary has stored the write.</summary>
     Asynchronous,
 
-    /// <summary>When one other replica has it, whichever is first.</summary>
+    /// <summary>After any one backup has stored the write.</summary>
     SemiSynchronous,
 
-    /// <summary>When every other replica has it.</summary>
+    /// <summary>After every backup has stored the write.</summary>
     Synchronous,
 }
 
-/// <summary>Which replica takes the place of a primary, among those that the monitor hears from.</summary>
+/// <summary>The rule for choosing a new primary among the replicas that answer the monitor.</summary>
 public enum Promotion
 {
-    /// <summary>The one that has most: one that acknowledged, where any did.</summary>
+    /// <summary>Promotes the replica with the most up-to-date log.</summary>
     MostAdvanced,
 
-    /// <summary>The one that has least: what can happen where nobody compares.</summary>
+    /// <summary>Promotes the replica that is furthest behind: the worst case if logs aren't compared.</summary>
     LeastAdvanced,
 }

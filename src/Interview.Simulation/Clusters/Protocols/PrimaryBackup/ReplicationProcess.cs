@@ -1,21 +1,21 @@
 namespace Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 
-/// <summary>The state of a process around a replicated log.</summary>
+/// <summary>The state of a replica, monitor, or client in the primary-backup protocol.</summary>
 public abstract record ReplicationProcess;
 
-/// <summary>The state of a replica. The three parameters are durable; a crash takes the rest.</summary>
-/// <param name="Epoch">The newest epoch that it knows of; it obeys no primary of an older one.</param>
+/// <summary>The state of a replica. Only the constructor parameters survive a crash.</summary>
+/// <param name="Epoch">The latest known epoch. Primaries of older epochs are rejected.</param>
 /// <param name="LogEpoch">The epoch of the primary whose log it has.</param>
 /// <param name="Log">The numbers of the writes, oldest first; the register has the value of the last.</param>
 public sealed record Replica(int Epoch, int LogEpoch, Sequence<int> Log) : ReplicationProcess
 {
-    /// <summary>Whether it takes writes.</summary>
+    /// <summary>Whether this replica accepts writes as the primary.</summary>
     public bool IsPrimary { get; init; }
 
-    /// <summary>For each replica how many writes it has, as this primary knows; empty for a backup.</summary>
+    /// <summary>The number of writes that each replica has confirmed to this primary; empty for a backup.</summary>
     public Sequence<int> Held { get; init; }
 
-    /// <summary>How many of its writes, the first ones, it has acknowledged or left to its predecessor.</summary>
+    /// <summary>The length of the log prefix that this primary has acknowledged or inherited.</summary>
     public int Answered { get; init; }
 }
 
@@ -24,16 +24,16 @@ public sealed record Replica(int Epoch, int LogEpoch, Sequence<int> Log) : Repli
 /// <param name="Primary">The replica that it promoted last.</param>
 public sealed record Monitor(int Epoch, int Primary) : ReplicationProcess
 {
-    /// <summary>The replicas that have answered in this epoch, as a set of bits.</summary>
+    /// <summary>A bitmask of the replicas that have answered in this epoch.</summary>
     public ulong Heard { get; init; }
 
-    /// <summary>The replica to promote, as far as it knows, or -1.</summary>
+    /// <summary>The best replica to promote so far, or -1.</summary>
     public int Candidate { get; init; } = -1;
 
-    /// <summary>The epoch of that replica's log.</summary>
+    /// <summary>The epoch of the candidate's log.</summary>
     public int LogEpoch { get; init; }
 
-    /// <summary>How many writes that replica has.</summary>
+    /// <summary>The number of writes in the candidate's log.</summary>
     public int Count { get; init; }
 }
 

@@ -3,17 +3,17 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 
-/// <summary>What replication should keep, as predicates over the states of the processes at one moment.</summary>
+/// <summary>The safety properties of primary-backup replication.</summary>
 public static class ReplicationSafety
 {
-    /// <summary>Both promises, each to hold in every reachable state.</summary>
+    /// <summary>The invariants: acknowledged writes survive, and each epoch has at most one primary.</summary>
     public static ImmutableArray<Property<ClusterState<ReplicationProcess, ReplicationMessage>>> Properties { get; } =
     [
         new("acknowledged writes survive", PropertyKind.Always, state => Lost(state.Nodes) == 0),
         new("at most one primary in an epoch", PropertyKind.Always, state => HasOnePrimary(state.Nodes)),
     ];
 
-    /// <summary>How many acknowledged writes the replica promoted last does not have.</summary>
+    /// <summary>Returns the number of acknowledged writes missing from the latest primary.</summary>
     /// <param name="processes">The states of all processes.</param>
     public static int Lost(IReadOnlyList<ReplicationProcess> processes)
     {
@@ -22,7 +22,7 @@ public static class ReplicationSafety
         return acknowledged.Count == 0 ? 0 : acknowledged.Except(log).Count();
     }
 
-    /// <summary>Whether no two replicas take writes in the same epoch: otherwise the brain is split.</summary>
+    /// <summary>Determines whether each epoch has at most one primary (no split brain).</summary>
     /// <param name="processes">The states of all processes.</param>
     public static bool HasOnePrimary(IEnumerable<ReplicationProcess> processes)
     {

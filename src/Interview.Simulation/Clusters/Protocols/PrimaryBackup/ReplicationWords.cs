@@ -4,7 +4,7 @@ using static Interview.Simulation.InvariantText;
 
 namespace Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 
-/// <summary>Words for a replicated log.</summary>
+/// <summary>Trace text for the primary-backup protocol.</summary>
 internal static class ReplicationWords
 {
     public static string DescribeMessage(in ReplicationMessage message) => message.Kind switch

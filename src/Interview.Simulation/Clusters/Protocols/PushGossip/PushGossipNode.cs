@@ -5,12 +5,14 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Clusters.Protocols.PushGossip;
 
-/// <summary>A rumour: once a period, each member that knows it sends it, with the round, to one other.</summary>
+/// <summary>
+/// A push gossip protocol: each period, every informed member sends the rumor and round number to one random peer.
+/// </summary>
 /// <remarks>
-/// A. Demers et al., "Epidemic Algorithms for Replicated Database Maintenance", PODC 1987, section 1.3, push without
-/// end. Members count their periods from the start of the run, so with messages faster than a period the rounds are
-/// those of <see cref="Formulas.Detection.Gossip"/>. Whom a member tells in which round is drawn from the seed, since
-/// node code is a pure function. What a member knows is durable.
+/// A. Demers et al., "Epidemic Algorithms for Replicated Database Maintenance", PODC 1987, section 1.3, with members
+/// that never stop pushing. Periods start with the run, so if messages take less than a period, rounds match
+/// <see cref="Formulas.Detection.Gossip"/>. Peers are derived from the seed because handlers must be pure. Member state
+/// is durable.
 /// </remarks>
 public sealed class PushGossipNode : INode<GossipMember, int>, INarratedNode<GossipMember, int>
 {
@@ -20,10 +22,10 @@ public sealed class PushGossipNode : INode<GossipMember, int>, INarratedNode<Gos
     private readonly long _period;
     private readonly ulong _seed;
 
-    /// <summary>A group of which member 0 knows the rumour.</summary>
+    /// <summary>Creates a group in which only member 0 knows the rumor.</summary>
     /// <param name="members">How many members there are; from 2 to 64.</param>
     /// <param name="periodMicroseconds">The time between two rounds, in microseconds; at least 1.</param>
-    /// <param name="seed">Seed of who tells whom.</param>
+    /// <param name="seed">The random seed for peer selection.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public PushGossipNode(int members, long periodMicroseconds, ulong seed)
     {
@@ -92,7 +94,7 @@ public sealed class PushGossipNode : INode<GossipMember, int>, INarratedNode<Gos
     public string WhyIgnored(int self, in GossipMember state, in Input<int> input) =>
         $"{Lane(self).Id} already knows the rumor.";
 
-    /// <summary>Any member but the sender, each equally likely.</summary>
+    /// <summary>Picks a peer uniformly at random, excluding the sender.</summary>
     private int Target(int self, int round)
     {
         var drawn = new Xoshiro256(new Fingerprint().Add((long)_seed).Add(self).Add(round).Value).Below(_members - 1);
@@ -100,8 +102,8 @@ public sealed class PushGossipNode : INode<GossipMember, int>, INarratedNode<Gos
     }
 }
 
-/// <summary>The state of one member.</summary>
-/// <param name="Knows">Whether it knows the rumour.</param>
-/// <param name="Round">How many periods it has seen.</param>
+/// <summary>The state of a gossip group member.</summary>
+/// <param name="Knows">Whether the member has received the rumor.</param>
+/// <param name="Round">The number of elapsed periods.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct GossipMember(bool Knows, int Round);

@@ -1,11 +1,9 @@
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>
-/// Raft in which a request and its answer are one step, so that nothing is under way between two steps.
-/// </summary>
+/// <summary>Runs Raft with each RPC as one atomic step, so no messages are in flight between steps.</summary>
 /// <remarks>
-/// The servers run the code of <see cref="RaftNode"/>. What they send beside the call that is made gets lost; a call
-/// that never gets through is one that is never made.
+/// Servers run <see cref="RaftNode"/>. Messages outside the current RPC are dropped, and a lost RPC is modeled as one
+/// that is never made.
 /// </remarks>
 internal sealed class RaftCalls(RaftOptions options)
 {
@@ -13,7 +11,7 @@ internal sealed class RaftCalls(RaftOptions options)
 
     public RaftNode Node { get; } = new(options);
 
-    /// <summary>A leader hands a follower what it lacks, until it has all or does not follow.</summary>
+    /// <summary>Replicates the leader's log until the follower catches up or rejects the leader.</summary>
     public Sequence<RaftServer> Copy(Sequence<RaftServer> servers, int leader, int follower)
     {
         servers = Fire(servers, leader, RaftNode.HeartbeatTimer);
@@ -26,11 +24,11 @@ internal sealed class RaftCalls(RaftOptions options)
         return servers;
     }
 
-    /// <summary>A server stands for election in its next term.</summary>
+    /// <summary>Starts an election in the server's next term.</summary>
     public Sequence<RaftServer> Stand(Sequence<RaftServer> servers, int candidate) =>
         Fire(servers, candidate, RaftNode.ElectionTimer);
 
-    /// <summary>A candidate asks a server for its vote.</summary>
+    /// <summary>Runs one RequestVote RPC.</summary>
     public Sequence<RaftServer> Ask(Sequence<RaftServer> servers, int candidate, int voter)
     {
         var (term, log) = (servers[candidate].Term, servers[candidate].Log);
@@ -39,7 +37,7 @@ internal sealed class RaftCalls(RaftOptions options)
         return SentTo(candidate) is { } answer ? Deliver(servers, voter, candidate, answer) : servers;
     }
 
-    /// <summary>A client's command reaches a server.</summary>
+    /// <summary>Delivers a client's command to a server.</summary>
     public Sequence<RaftServer> Order(Sequence<RaftServer> servers, int server, RaftCommand command) =>
         Deliver(servers, command.Client, server, new ClientRequest(command));
 
@@ -55,7 +53,7 @@ internal sealed class RaftCalls(RaftOptions options)
         return servers.With(server, (RaftServer)Node.On(server, servers[server], input, _effects));
     }
 
-    /// <summary>What the server that acted last sent to another one, or null.</summary>
+    /// <summary>Returns the message that the last step sent to a server, or null.</summary>
     private RaftMessage? SentTo(int server)
     {
         foreach (var (to, message) in _effects.SentSpan)

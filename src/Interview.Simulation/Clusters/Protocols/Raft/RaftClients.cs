@@ -1,8 +1,6 @@
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>
-/// Clients: each carries out its plan, one operation after the other, and asks again with the same serial number.
-/// </summary>
+/// <summary>Raft client logic: runs each plan's operations in order, retrying with the same serial number.</summary>
 internal sealed class RaftClients(RaftOptions options)
 {
     public RaftClient Start(int self, Effects<RaftMessage> effects) =>
@@ -61,7 +59,7 @@ internal sealed class RaftClients(RaftOptions options)
             effects.SetTimer(RaftNode.PatienceTimer, plan.Patience, plan.Patience);
         }
 
-        // Where tries are not bounded they are not counted either: states that differ in nothing else are the same.
+        // Unlimited retries aren't counted, so that they don't create distinct states.
         return plan.MostTries == int.MaxValue ? client : client with { Tries = client.Tries + 1 };
     }
 

@@ -2,7 +2,7 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>Adds the values of Raft to digests.</summary>
+/// <summary>Hashes Raft states and messages.</summary>
 internal static class RaftDigest
 {
     public static void Add(Fingerprint digest, RaftProcess process)

@@ -2,10 +2,10 @@ using System.Numerics;
 
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>Who leads: timeouts, votes and trials of votes.</summary>
+/// <summary>Raft leader election: timeouts, votes, and pre-votes.</summary>
 internal sealed class RaftElections(RaftOptions options, RaftReplication replication)
 {
-    /// <summary>The election timer has fired.</summary>
+    /// <summary>Handles an election timeout.</summary>
     public RaftServer TimeOut(int self, RaftServer server, long at, Effects<RaftMessage> effects)
     {
         if (server.Role == RaftRole.Leader)
@@ -15,7 +15,7 @@ internal sealed class RaftElections(RaftOptions options, RaftReplication replica
 
         if (server.HearsLeader)
         {
-            // The shortest timeout is over: from now on it may help another, and after the rest it stands itself.
+            // The minimum timeout has passed, so the server can now vote for others. It campaigns after the remainder.
             effects.SetTimer(RaftNode.ElectionTimer, 0, options.LongestTimeout - options.ShortestTimeout);
             return server with { HearsLeader = false };
         }
@@ -25,14 +25,14 @@ internal sealed class RaftElections(RaftOptions options, RaftReplication replica
             : Stand(self, server, at, effects);
     }
 
-    /// <summary>Starts to wait for a leader.</summary>
+    /// <summary>Starts the election timer.</summary>
     public RaftServer Wait(RaftServer server, Effects<RaftMessage> effects)
     {
         RaftReplication.SetElectionTimer(options, server.HearsLeader, effects);
         return server;
     }
 
-    /// <summary>Another server asks for a vote.</summary>
+    /// <summary>Handles a vote request.</summary>
     public RaftServer Asked(RaftStep step, RaftServer server, VoteRequest request)
     {
         if (request.IsTrial)
@@ -63,7 +63,7 @@ internal sealed class RaftElections(RaftOptions options, RaftReplication replica
         return server.VotedFor == step.From ? server : server with { VotedFor = step.From };
     }
 
-    /// <summary>Another server answers for its vote.</summary>
+    /// <summary>Handles a vote reply.</summary>
     public RaftServer Answered(RaftStep step, RaftServer server, VoteReply reply)
     {
         var wanted = reply.IsTrial ? RaftRole.Trial : RaftRole.Candidate;

@@ -2,39 +2,39 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>One entry of a log.</summary>
-/// <param name="Term">The term in which a leader made it; at least 1.</param>
-/// <param name="Command">What to do to the register.</param>
+/// <summary>A Raft log entry.</summary>
+/// <param name="Term">The term in which a leader created the entry; at least 1.</param>
+/// <param name="Command">The command to apply to the register.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct RaftEntry(int Term, RaftCommand Command);
 
-/// <summary>A command to the replicated register, and who sent it.</summary>
-/// <param name="Kind">What it does.</param>
-/// <param name="Value">What it writes or adds; 0 where it does neither.</param>
+/// <summary>A command for the replicated register, with its client and serial number.</summary>
+/// <param name="Kind">The operation.</param>
+/// <param name="Value">The value to write or add; otherwise 0.</param>
 /// <param name="Client">The number of the client's process; -1 for a command that no client sent.</param>
-/// <param name="Serial">The client's number for it, from 1: a repeated command has the same one.</param>
+/// <param name="Serial">The client's one-based serial number, which stays the same on retries.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct RaftCommand(RaftCommandKind Kind, long Value, int Client, int Serial)
 {
-    /// <summary>The command of an entry that only says that its leader leads.</summary>
+    /// <summary>The empty command that a new leader appends to start its term.</summary>
     public static RaftCommand NoOp { get; } = new(RaftCommandKind.NoOp, 0, -1, 0);
 
-    /// <summary>The command as an operation in a recorded history, told apart by kind and value.</summary>
+    /// <summary>The command's kind and value, encoded as an operation for client histories.</summary>
     public long Code => (Value << 2) | (long)Kind;
 }
 
-/// <summary>What a command does. The numbers stand in histories and digests.</summary>
+/// <summary>The kinds of register commands. Histories and digests include the numeric values.</summary>
 public enum RaftCommandKind
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>Does nothing.</summary>
     NoOp,
 
     /// <summary>Sets the register, and returns what it was set to.</summary>
     Write,
 
-    /// <summary>Adds to the register, and returns the sum: not safe to run twice.</summary>
+    /// <summary>Adds to the register and returns the sum. Not idempotent.</summary>
     Add,
 
-    /// <summary>Returns the register; never in a log.</summary>
+    /// <summary>Returns the register's value. Reads are never logged.</summary>
     Read,
 }

@@ -4,9 +4,9 @@ using Interview.Simulation.Kernel.Commands;
 
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>The servers of a group between two calls, and how far its only client is with its only command.</summary>
-/// <param name="Servers">The servers; one that is down with its state at the crash.</param>
-/// <param name="Down">The servers that are down, bit 0 for the first.</param>
+/// <summary>The state of a Raft group between RPCs, with one client and one command.</summary>
+/// <param name="Servers">The servers' states. A crashed server keeps its state as of the crash.</param>
+/// <param name="Down">A bitmask of the crashed servers.</param>
 /// <param name="Asked">The server to which the client has sent its command last, or -1.</param>
 /// <param name="IsAnswered">Whether the client has its answer.</param>
 internal sealed record RaftGroup(Sequence<RaftServer> Servers, uint Down, int Asked, bool IsAnswered) : IDigested

@@ -3,9 +3,9 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>A group that runs Raft call by call, up to a last term; see <see cref="RaftCalls"/>.</summary>
-/// <param name="options">How the group runs; where it begins is in <see cref="RaftOptions.Begin"/>.</param>
-/// <param name="lastTerm">The term after which nobody stands for election any more.</param>
+/// <summary>A Raft model that takes one RPC per step, up to a maximum term. See <see cref="RaftCalls"/>.</summary>
+/// <param name="options">The group's settings, with the initial states in <see cref="RaftOptions.Begin"/>.</param>
+/// <param name="lastTerm">The last term in which an election can start.</param>
 internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : GuardedSystem<RaftGroup>(
     [
         .. Enumerable.Range(0, options.Servers).Select(i => new Lane(Name(i), "server")),
@@ -42,13 +42,13 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
 
     protected static string Name(int server) => $"S{server + 1}";
 
-    /// <summary>Why a leader does not copy its log to another server now, as a sentence; null if it does.</summary>
+    /// <summary>Returns why a leader can't replicate to a follower now, or null if it can.</summary>
     protected abstract string? WhyNotCopy(RaftGroup group, int leader, int follower);
 
-    /// <summary>Why a server does not stand for election now, as a sentence; null if it does.</summary>
+    /// <summary>Returns why a server can't start an election now, or null if it can.</summary>
     protected abstract string? WhyNotStand(RaftGroup group, int server);
 
-    /// <summary>What leaders and candidates can do.</summary>
+    /// <summary>Returns the replication and election commands of the live servers.</summary>
     protected IEnumerable<GuardedCommand<RaftGroup>> Calling(RaftGroup group) =>
         Enumerable.Range(0, options.Servers).Where(group.IsUp).SelectMany(server => group.Servers[server].Role switch
         {

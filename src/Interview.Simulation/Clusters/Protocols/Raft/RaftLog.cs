@@ -3,10 +3,10 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>A log: an immutable list of entries, counted from 1.</summary>
+/// <summary>An immutable Raft log with one-based indexes.</summary>
 /// <remarks>
-/// Each log is an entry and the log before it, so that appending and cutting share everything that stays. The end is
-/// at hand; looking further back takes a step an entry, and the protocol seldom looks far.
+/// A persistent linked list, so appending and truncating share the unchanged prefix. Access takes time proportional to
+/// the distance from the end, and Raft rarely looks far back.
 /// </remarks>
 public sealed class RaftLog : IEquatable<RaftLog>
 {
@@ -26,7 +26,7 @@ public sealed class RaftLog : IEquatable<RaftLog>
             .Value;
     }
 
-    /// <summary>The log without entries; it counts as ending at index 0 in term 0.</summary>
+    /// <summary>The empty log, whose last index and term are 0.</summary>
     public static RaftLog Empty { get; } = new(before: null, last: default);
 
     /// <summary>The index of the last entry, which is also the number of entries; at least 0.</summary>
@@ -43,20 +43,22 @@ public sealed class RaftLog : IEquatable<RaftLog>
     /// <exception cref="ArgumentOutOfRangeException">There is no such entry.</exception>
     public RaftEntry this[int index] => Find(index, from: 1)._last;
 
-    /// <summary>A log of entries that do nothing, known by their terms: the way in which papers draw logs.</summary>
+    /// <summary>Creates a log of no-op entries with the given terms, as papers draw logs.</summary>
     /// <param name="terms">The terms of the entries, in order; each at least 1 and not below the one before.</param>
-    /// <exception cref="ArgumentOutOfRangeException">A term is smaller than the one before it, or than 1.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">A term is less than 1 or less than the previous term.</exception>
     public static RaftLog OfTerms(params IEnumerable<int> terms) =>
         terms.Aggregate(Empty, (log, term) => log.Append(new RaftEntry(term, RaftCommand.NoOp)));
 
-    /// <summary>The term of the entry at an index; 0 at index 0, where every log begins.</summary>
+    /// <summary>Returns the term of the entry at an index, or 0 for index 0.</summary>
     /// <param name="index">From 0 to <see cref="LastIndex"/>.</param>
     /// <exception cref="ArgumentOutOfRangeException">The index is outside the log.</exception>
     public int TermAt(int index) => Find(index, from: 0).LastTerm;
 
-    /// <summary>The log with one more entry.</summary>
+    /// <summary>Returns the log with an entry appended.</summary>
     /// <param name="entry">The entry; its term is at least 1 and not below that of the last one.</param>
-    /// <exception cref="ArgumentOutOfRangeException">The term is smaller: terms never fall along a log.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">
+    /// The term is less than 1 or less than the last entry's term.
+    /// </exception>
     public RaftLog Append(RaftEntry entry)
     {
         var least = Math.Max(1, LastTerm);
@@ -66,12 +68,12 @@ public sealed class RaftLog : IEquatable<RaftLog>
                 nameof(entry), entry.Term, $"The term of the next entry must be at least {least}.");
     }
 
-    /// <summary>The first part of the log.</summary>
+    /// <summary>Returns the prefix of the log up to and including an index.</summary>
     /// <param name="index">The last index to keep, from 0 to <see cref="LastIndex"/>.</param>
     /// <exception cref="ArgumentOutOfRangeException">The index is outside the log.</exception>
     public RaftLog UpTo(int index) => Find(index, from: 0);
 
-    /// <summary>The entries behind an index, first to last.</summary>
+    /// <summary>Returns the entries after an index, in order.</summary>
     /// <param name="index">From 0 to <see cref="LastIndex"/>.</param>
     /// <exception cref="ArgumentOutOfRangeException">The index is outside the log.</exception>
     public Sequence<RaftEntry> After(int index)
@@ -92,13 +94,13 @@ public sealed class RaftLog : IEquatable<RaftLog>
         return Sequence.Over(entries.MoveToImmutable());
     }
 
-    /// <summary>Takes entries of a leader over, if they fit on what the log holds already.</summary>
-    /// <param name="previousIndex">The index before the first of them; at least 0.</param>
+    /// <summary>Applies a leader's AppendEntries to this log, or returns null if the consistency check fails.</summary>
+    /// <param name="previousIndex">The index that precedes the new entries; at least 0.</param>
     /// <param name="previousTerm">The leader's term at that index.</param>
     /// <param name="entries">The entries; may be empty.</param>
     /// <returns>
-    /// Null where the log has no entry of that term at that index. Otherwise the log with the entries in it: what
-    /// agrees stays, also beyond them; from the first entry that differs in term the rest is replaced.
+    /// Null if the log has no entry with that index and term. Otherwise the updated log: existing entries are kept up
+    /// to the first conflicting term, if any, and replaced from there on.
     /// </returns>
     /// <remarks>Ongaro and Ousterhout 2014, section 5.3, and rules 2 to 4 for receivers in figure 2.</remarks>
     public RaftLog? TakeOver(int previousIndex, int previousTerm, Sequence<RaftEntry> entries)
@@ -149,10 +151,10 @@ public sealed class RaftLog : IEquatable<RaftLog>
     /// <inheritdoc/>
     public override int GetHashCode() => unchecked((int)_digest);
 
-    /// <summary>The terms of the entries, such as <c>1 1 2 4</c>.</summary>
+    /// <summary>Formats the entries' terms, such as <c>1 1 2 4</c>.</summary>
     public override string ToString() => LastTerms(LastIndex);
 
-    /// <summary>The terms of the last entries; looking at no others, it is cheap for a long log.</summary>
+    /// <summary>Formats the terms of the last few entries without traversing the whole log.</summary>
     internal string LastTerms(int entries)
     {
         var terms = new int[Math.Min(entries, LastIndex)];

@@ -3,7 +3,9 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>Raft: servers that keep equal logs under an elected leader, and their clients.</summary>
+/// <summary>
+/// The Raft consensus protocol: servers that replicate a log under an elected leader, and their clients.
+/// </summary>
 /// <remarks>
 /// <para>
 /// D. Ongaro, J. Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX ATC 2014, and its extended
@@ -18,13 +20,13 @@ namespace Interview.Simulation.Clusters.Protocols.Raft;
 /// </remarks>
 public sealed class RaftNode : INode<RaftProcess, RaftMessage>, INarratedNode<RaftProcess, RaftMessage>
 {
-    /// <summary>The number of the timer with which a server waits for a leader.</summary>
+    /// <summary>The ID of a server's election timer.</summary>
     public const int ElectionTimer = 0;
 
-    /// <summary>The number of the timer with which a leader sends heartbeats.</summary>
+    /// <summary>The ID of a leader's heartbeat timer.</summary>
     public const int HeartbeatTimer = 1;
 
-    /// <summary>The number of the timer with which a client waits for an answer.</summary>
+    /// <summary>The ID of a client's request timeout timer.</summary>
     public const int PatienceTimer = 2;
 
     private readonly RaftReplication _replication;
@@ -33,10 +35,10 @@ public sealed class RaftNode : INode<RaftProcess, RaftMessage>, INarratedNode<Ra
     private readonly RaftClients _clients;
     private readonly RaftWords _words;
 
-    /// <summary>Raft under some options.</summary>
-    /// <param name="options">How the group runs, and what its clients do.</param>
+    /// <summary>Creates a Raft node with the given options.</summary>
+    /// <param name="options">The settings of a Raft group and its client workloads.</param>
     /// <exception cref="ArgumentOutOfRangeException">
-    /// The shortest timeout is not from 1 to the longest, or the time between heartbeats is not at least 1.
+    /// The minimum election timeout is less than 1 or exceeds the maximum, or the heartbeat interval is less than 1.
     /// </exception>
     public RaftNode(RaftOptions options)
     {
@@ -62,7 +64,7 @@ public sealed class RaftNode : INode<RaftProcess, RaftMessage>, INarratedNode<Ra
         _words = new RaftWords(options);
     }
 
-    /// <summary>How the group runs, and what its clients do.</summary>
+    /// <summary>The settings of a Raft group and its client workloads.</summary>
     public RaftOptions Options { get; }
 
     /// <inheritdoc/>
@@ -120,8 +122,8 @@ public sealed class RaftNode : INode<RaftProcess, RaftMessage>, INarratedNode<Ra
             return crashed;
         }
 
-        // What it heard before the crash is forgotten. A promise to a leader must not be, so it keeps quiet for long
-        // enough to have kept any that it made.
+        // The server may have granted a leader lease before the crash, so it withholds votes until any such lease has
+        // expired.
         return _elections.Wait(
             new RaftServer(server.Term, server.VotedFor, server.Log) { HearsLeader = Options.SticksToLeader }, effects);
     }
@@ -153,5 +155,5 @@ public sealed class RaftNode : INode<RaftProcess, RaftMessage>, INarratedNode<Ra
         RaftWords.WhyIgnored(state, input);
 }
 
-/// <summary>The circumstances in which a server handles a message.</summary>
+/// <summary>The context in which a server handles a message.</summary>
 internal readonly record struct RaftStep(int Self, int From, long At, Effects<RaftMessage> Effects);

@@ -2,15 +2,15 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>How a group of servers runs Raft, and what its clients do.</summary>
-/// <remarks>The times are those of the paper, sections 5.2 and 9.3: timeouts drawn from 150 to 300 ms.</remarks>
+/// <summary>The settings of a Raft group and its client workloads.</summary>
+/// <remarks>The defaults follow the Raft paper, sections 5.2 and 9.3: random timeouts of 150 to 300 ms.</remarks>
 public sealed record RaftOptions
 {
-    /// <summary>The most servers of one group: votes are kept as bits.</summary>
+    /// <summary>The maximum group size, limited by the bitmask that stores votes.</summary>
     public const int MostServers = 31;
 
-    /// <summary>Options for a group.</summary>
-    /// <param name="servers">How many servers there are; from 1 to 31.</param>
+    /// <summary>Creates default options for a group of the given size.</summary>
+    /// <param name="servers">The number of servers, from 1 to 31. Their process indexes start at 0.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="servers"/> is outside its range.</exception>
     public RaftOptions(int servers)
     {
@@ -19,43 +19,45 @@ public sealed record RaftOptions
             : throw new ArgumentOutOfRangeException(nameof(servers), servers, $"Must be from 1 to {MostServers}.");
     }
 
-    /// <summary>How many servers there are, from 1 to 31; they are the processes from 0.</summary>
+    /// <summary>The number of servers, from 1 to 31. Their process indexes start at 0.</summary>
     public int Servers { get; }
 
-    /// <summary>The shortest time without a leader after which a server calls an election, in microseconds.</summary>
+    /// <summary>The minimum election timeout, in microseconds.</summary>
     public long ShortestTimeout { get; init; } = 150_000;
 
     /// <summary>
-    /// The longest such time, in microseconds; not below the shortest. Each is drawn uniformly between the two.
+    /// The maximum election timeout in microseconds; at least the minimum. Timeouts are sampled uniformly.
     /// </summary>
     public long LongestTimeout { get; init; } = 300_000;
 
     /// <summary>The time between two heartbeats of a leader, in microseconds; well below the timeouts.</summary>
     public long Heartbeat { get; init; } = 50_000;
 
-    /// <summary>Whether a server first asks if it would be elected (Ongaro's thesis, section 9.6).</summary>
+    /// <summary>
+    /// Whether a server checks that it could win before starting an election (Ongaro's thesis, section 9.6).
+    /// </summary>
     public bool PreVote { get; init; }
 
-    /// <summary>Whether a new leader begins its term with an entry that does nothing (section 8).</summary>
+    /// <summary>Whether a new leader starts its term with a no-op entry (Raft paper, section 8).</summary>
     public bool NoOpAtStart { get; init; }
 
-    /// <summary>Which entries a leader calls committed when it counts their copies.</summary>
+    /// <summary>The rule for which entries a leader can commit by counting replicas.</summary>
     public CommitRule CommitRule { get; init; } = CommitRule.CurrentTerm;
 
-    /// <summary>Whether a command with a serial number that was done already is not done again (section 8).</summary>
+    /// <summary>Whether commands with already applied serial numbers are skipped (Raft paper, section 8).</summary>
     public bool Deduplicate { get; init; } = true;
 
-    /// <summary>How a leader makes sure that what it reads is the newest.</summary>
+    /// <summary>How a leader ensures that reads aren't stale.</summary>
     public ReadMode Reads { get; init; } = ReadMode.ReadIndex;
 
     /// <summary>
-    /// How long a majority's answer lets a leader read without asking again, in microseconds of its own clock; at
-    /// most <see cref="ShortestTimeout"/>, less what clocks may drift apart in that time.
+    /// How long a leader can serve reads after a majority responds, in microseconds on its own clock; at most
+    /// <see cref="ShortestTimeout"/> minus the possible clock drift.
     /// </summary>
     public long Lease { get; init; } = 150_000;
 
-    /// <summary>The states in which the servers begin, in order; empty for new ones.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">There is not one for each server.</exception>
+    /// <summary>The servers' initial states in order, or empty to start fresh.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The array is neither empty nor one state per server.</exception>
     public ImmutableArray<RaftServer> Begin
     {
         get;
@@ -65,20 +67,20 @@ public sealed record RaftOptions
                 nameof(value), value.Length, $"The number of states must be 0 or {Servers}.");
     } = [];
 
-    /// <summary>What each client does; the clients are the processes behind the servers.</summary>
+    /// <summary>Each client's workload. Client process indexes follow those of the servers.</summary>
     public ImmutableArray<RaftClientPlan> Clients { get; init; } = [];
 
     /// <summary>
-    /// Whether servers that hear a leader refuse to help another to power. A lease rests on it, and PreVote asks it
-    /// (thesis, sections 4.2.3 and 9.6).
+    /// Whether servers that recently heard from a leader reject vote requests. Leases and PreVote require this
+    /// (Ongaro's thesis, sections 4.2.3 and 9.6).
     /// </summary>
     internal bool SticksToLeader => PreVote || Reads == ReadMode.Lease;
 }
 
-/// <summary>What one client does, in order; it begins an operation when it has the answer to the one before.</summary>
+/// <summary>A client's workload: operations that it runs in order, one at a time.</summary>
 /// <param name="Operations">The operations; their clients and serial numbers are filled in.</param>
-/// <param name="Patience">How long it waits before it asks the next server, in microseconds.</param>
-/// <param name="MostTries">How often it sends one operation at most; at least 1.</param>
+/// <param name="Patience">The timeout before retrying on the next server, in microseconds.</param>
+/// <param name="MostTries">The maximum attempts per operation; at least 1.</param>
 public sealed record RaftClientPlan(
     ImmutableArray<RaftCommand> Operations, long Patience = 200_000, int MostTries = int.MaxValue);
 
@@ -86,12 +88,15 @@ public sealed record RaftClientPlan(
 /// <remarks>D. Ongaro, "Consensus: Bridging Theory and Practice", 2014, section 6.4.</remarks>
 public enum ReadMode
 {
-    /// <summary>From its memory, at once: wrong once another has been elected unknown to it.</summary>
+    /// <summary>Reads local state immediately. The result can be stale if another leader has been elected.</summary>
     Local,
 
-    /// <summary>After a majority has confirmed that it still leads.</summary>
+    /// <summary>Reads after a majority confirms that this server is still the leader.</summary>
     ReadIndex,
 
-    /// <summary>At once while its lease lasts, else as <see cref="ReadIndex"/>; trusts the speed of clocks.</summary>
+    /// <summary>
+    /// Reads immediately while the lease is valid, and otherwise uses <see cref="ReadIndex"/>. Assumes bounded clock
+    /// drift.
+    /// </summary>
     Lease,
 }

@@ -2,13 +2,12 @@ namespace Interview.Simulation.Clusters.Protocols.Raft;
 
 /// <summary>Reads that do not go through the log.</summary>
 /// <remarks>
-/// D. Ongaro's thesis, section 6.4. Entries are carried out as soon as they are known to be committed, so a read need
-/// not wait for that; it does wait until the leader has committed an entry of its own term, for only then does it
-/// know all that is committed.
+/// D. Ongaro's thesis, section 6.4. Entries are applied as soon as they commit, so reads don't wait for that. They do
+/// wait until the leader commits an entry in its own term, because only then is its commit index up to date.
 /// </remarks>
 internal static class RaftReads
 {
-    /// <summary>A client asks a leader to read.</summary>
+    /// <summary>Handles a client's read on the leader.</summary>
     public static RaftServer Asked(
         RaftOptions options, RaftStep step, RaftServer leader, int serial, RaftReplication replication)
     {
@@ -56,8 +55,8 @@ internal static class RaftReads
     }
 
     /// <summary>
-    /// Whether a majority answered a message that left less than a lease ago: until then none of them helps another to
-    /// power, if the clocks run equally fast.
+    /// Whether a majority answered a request sent within the lease duration. Until it ends, none of them votes for
+    /// another server, assuming equal clock rates.
     /// </summary>
     private static bool HasLease(RaftOptions options, RaftStep step, RaftServer leader)
     {

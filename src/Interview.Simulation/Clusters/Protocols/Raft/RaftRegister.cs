@@ -2,16 +2,16 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>The replicated state machine: one number, and what was done last for each client.</summary>
-/// <param name="Value">The number; 0 at first.</param>
-/// <param name="Sessions">The last command done for each client that has one, by client.</param>
+/// <summary>The replicated state machine: one integer, plus each client's last applied command.</summary>
+/// <param name="Value">The register's value; initially 0.</param>
+/// <param name="Sessions">Each client's last applied command, sorted by client.</param>
 public sealed record RaftRegister(long Value, Sequence<RaftSession> Sessions)
 {
     /// <summary>The register before any command.</summary>
     public static RaftRegister Empty { get; } = new(0, []);
 
-    /// <summary>The last command done for a client, or null.</summary>
-    /// <param name="client">The number of the client's process.</param>
+    /// <summary>Returns a client's last applied command, or null if it has none.</summary>
+    /// <param name="client">The client's process index.</param>
     public RaftSession? Find(int client)
     {
         foreach (var session in Sessions)
@@ -25,9 +25,8 @@ public sealed record RaftRegister(long Value, Sequence<RaftSession> Sessions)
         return null;
     }
 
-    /// <summary>The register after a command.</summary>
-    /// <param name="command">The command.</param>
-    /// <param name="deduplicate">Whether a serial number that was done already is not done again.</param>
+    /// <summary>Returns the register after applying a command.</summary>
+    /// <param name="deduplicate">Whether to skip a command whose serial number was already applied.</param>
     public RaftRegister Do(in RaftCommand command, bool deduplicate)
     {
         if (command.Kind == RaftCommandKind.NoOp
@@ -54,9 +53,9 @@ public sealed record RaftRegister(long Value, Sequence<RaftSession> Sessions)
     }
 }
 
-/// <summary>The last command done for a client.</summary>
-/// <param name="Client">The number of the client's process.</param>
+/// <summary>A client's last applied command and its result, used to deduplicate retries.</summary>
+/// <param name="Client">The client's process index.</param>
 /// <param name="Serial">The command's serial number.</param>
-/// <param name="Result">What it returned.</param>
+/// <param name="Result">The command's result.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct RaftSession(int Client, int Serial, long Result);

@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>How logs become equal and entries committed.</summary>
+/// <summary>Raft log replication and commitment.</summary>
 internal sealed class RaftReplication(RaftOptions options)
 {
     public static void SetElectionTimer(RaftOptions options, bool hearsLeader, Effects<RaftMessage> effects) =>
@@ -9,7 +9,7 @@ internal sealed class RaftReplication(RaftOptions options)
             options.ShortestTimeout,
             hearsLeader ? options.ShortestTimeout : options.LongestTimeout);
 
-    /// <summary>The server has been elected.</summary>
+    /// <summary>Makes a newly elected server the leader.</summary>
     public RaftServer Lead(int self, RaftServer server, long at, Effects<RaftMessage> effects)
     {
         effects.CancelTimer(RaftNode.ElectionTimer);
@@ -21,7 +21,7 @@ internal sealed class RaftReplication(RaftOptions options)
             : Heartbeat(self, leader, at, effects);
     }
 
-    /// <summary>Sends every follower what it lacks, or a sign of life, and sets the timer for the next time.</summary>
+    /// <summary>Sends each follower its missing entries or a heartbeat, and resets the heartbeat timer.</summary>
     public RaftServer Heartbeat(int self, RaftServer server, long at, Effects<RaftMessage> effects)
     {
         if (server.Leadership is null)
@@ -34,7 +34,7 @@ internal sealed class RaftReplication(RaftOptions options)
         return server;
     }
 
-    /// <summary>Sends every follower what it lacks; nothing changes in the leader.</summary>
+    /// <summary>Sends each follower its missing entries, without changing the leader's state.</summary>
     public void Spread(int self, RaftServer leader, long at, Effects<RaftMessage> effects)
     {
         AppendRequest? last = null;
@@ -45,7 +45,7 @@ internal sealed class RaftReplication(RaftOptions options)
                 continue;
             }
 
-            // Followers at the same place, as most are, share one message.
+            // Most followers are at the same index, so they share one message.
             var previous = leader.Leadership!.Progress[other].Next - 1;
             last = last?.PreviousIndex == previous ? last : Request(leader, previous, at);
             effects.Send(other, last);
@@ -57,7 +57,7 @@ internal sealed class RaftReplication(RaftOptions options)
         CountCopies(
             self, leader with { Log = leader.Log.Append(new RaftEntry(leader.Term, command)) }, effects);
 
-    /// <summary>A leader hands over entries.</summary>
+    /// <summary>Handles an AppendEntries request.</summary>
     public RaftServer Asked(RaftStep step, RaftServer server, AppendRequest request)
     {
         if (request.Term < server.Term)
@@ -92,7 +92,7 @@ internal sealed class RaftReplication(RaftOptions options)
         return CarryOut(server, Math.Min(request.Commit, reached));
     }
 
-    /// <summary>A follower answers.</summary>
+    /// <summary>Handles an AppendEntries reply.</summary>
     public RaftServer Answered(RaftStep step, RaftServer server, AppendReply reply)
     {
         if (reply.Term > server.Term)
@@ -125,7 +125,7 @@ internal sealed class RaftReplication(RaftOptions options)
         return RaftReads.Answer(options, step.Self, leader, step.Effects);
     }
 
-    /// <summary>Follows in a term that is not older than its own; a leader stops leading.</summary>
+    /// <summary>Makes the server a follower in the same or a later term.</summary>
     public RaftServer StepDown(RaftServer server, int term, Effects<RaftMessage> effects)
     {
         if (server.Role == RaftRole.Leader)
@@ -175,7 +175,7 @@ internal sealed class RaftReplication(RaftOptions options)
         return done;
     }
 
-    /// <summary>Carries out the entries up to an index; what is done stays done.</summary>
+    /// <summary>Applies entries up to an index. The commit index never decreases.</summary>
     private RaftServer CarryOut(RaftServer server, int commit)
     {
         if (commit <= server.Commit)
@@ -192,7 +192,7 @@ internal sealed class RaftReplication(RaftOptions options)
         return server with { Commit = commit, Register = register };
     }
 
-    /// <summary>The leader that took a command answers for it; of another leader the client asks it again.</summary>
+    /// <summary>Replies to the client if this leader created the entry. Otherwise the client has to retry.</summary>
     private static void Acknowledge(RaftServer leader, in RaftEntry entry, Effects<RaftMessage> effects)
     {
         if (entry.Term == leader.Term

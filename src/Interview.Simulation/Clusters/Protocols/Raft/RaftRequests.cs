@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>What a server does with the requests of clients.</summary>
+/// <summary>Handles client requests on a Raft server.</summary>
 internal sealed class RaftRequests(RaftOptions options, RaftReplication replication)
 {
     public RaftServer Asked(RaftStep step, RaftServer server, ClientRequest request)
@@ -31,13 +31,13 @@ internal sealed class RaftRequests(RaftOptions options, RaftReplication replicat
         var leader = replication.Append(step.Self, server, command, step.Effects);
         replication.Spread(step.Self, leader, step.At, step.Effects);
 
-        // Alone it commits at once, and reads may have waited for a first entry of its term.
+        // A single server commits immediately, which can unblock reads waiting for the term's first entry.
         return RaftReads.Answer(options, step.Self, leader, step.Effects);
     }
 
     /// <summary>
-    /// Whether the command is already on its way. An entry of an earlier leader does not count: only one of this term
-    /// can be committed, so the command is taken again, and done once.
+    /// Whether the command is already pending in this term. An earlier term's entry can't be committed directly, so the
+    /// command is appended again and applied once.
     /// </summary>
     private static bool IsWaiting(RaftServer leader, RaftCommand command)
     {

@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>The decisions of Raft on which its safety rests, as functions of plain values.</summary>
+/// <summary>Raft's safety-critical voting and commit rules, as pure functions.</summary>
 /// <remarks>
 /// D. Ongaro, J. Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX ATC 2014, and its extended
 /// version.
@@ -9,8 +9,8 @@ public static class RaftRules
 {
     private const int MostOnStack = 64;
 
-    /// <summary>The smallest number of servers that is more than half.</summary>
-    /// <param name="servers">How many there are; at least 1.</param>
+    /// <summary>Returns the smallest number of servers that is more than half.</summary>
+    /// <param name="servers">The number of servers; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="servers"/> is under 1.</exception>
     public static int Majority(int servers)
     {
@@ -18,7 +18,7 @@ public static class RaftRules
         return (servers / 2) + 1;
     }
 
-    /// <summary>Whether a candidate's log lets a voter vote for it: it must not end before the voter's.</summary>
+    /// <summary>Determines whether a candidate's log is at least as up-to-date as a voter's.</summary>
     /// <param name="voter">The voter's log.</param>
     /// <param name="lastTerm">The term of the candidate's last entry; 0 where it has none.</param>
     /// <param name="lastIndex">The index of the candidate's last entry; 0 where it has none.</param>
@@ -26,11 +26,13 @@ public static class RaftRules
     public static bool IsUpToDate(RaftLog voter, int lastTerm, int lastIndex) =>
         lastTerm > voter.LastTerm || (lastTerm == voter.LastTerm && lastIndex >= voter.LastIndex);
 
-    /// <summary>The largest value that a majority has reached, such as the last index stored on a majority.</summary>
-    /// <param name="reached">What each server has reached; its smallest value for a server not heard from.</param>
-    /// <typeparam name="T">An index, a number of a round, or a time.</typeparam>
+    /// <summary>
+    /// Returns the largest value that a majority has reached, such as the highest index stored on a majority.
+    /// </summary>
+    /// <param name="reached">Each server's value. Use the minimum for a server that hasn't responded.</param>
+    /// <typeparam name="T">The value type, such as a log index, round, or time.</typeparam>
     /// <exception cref="ArgumentException">There is no server.</exception>
-    /// <remarks>Section 5.3. Three servers at 12, 5 and nothing: 5.</remarks>
+    /// <remarks>Section 5.3. For servers at 12, 5, and 0, the result is 5.</remarks>
     public static T ReachedByMajority<T>(ReadOnlySpan<T> reached)
         where T : unmanaged, IComparable<T>
     {
@@ -45,12 +47,16 @@ public static class RaftRules
         return sorted[reached.Length - Majority(reached.Length)];
     }
 
-    /// <summary>The largest value that a majority of the old servers and a majority of the new have reached.</summary>
-    /// <param name="old">What each server of the old set has reached; empty where there is no change under way.</param>
-    /// <param name="next">What each server of the new set has reached; empty likewise.</param>
-    /// <typeparam name="T">An index, a number of a round, or a time.</typeparam>
+    /// <summary>Returns the largest value reached by majorities of both the old and new configurations.</summary>
+    /// <param name="old">
+    /// Each server's value in the old configuration; can be empty outside a membership change.
+    /// </param>
+    /// <param name="next">
+    /// Each server's value in the new configuration; can be empty outside a membership change.
+    /// </param>
+    /// <typeparam name="T">The value type, such as a log index, round, or time.</typeparam>
     /// <exception cref="ArgumentException">Both sets are empty.</exception>
-    /// <remarks>Section 6, joint consensus. A server of both sets stands in both.</remarks>
+    /// <remarks>Section 6, joint consensus. A server in both configurations appears in both spans.</remarks>
     public static T ReachedByBothMajorities<T>(ReadOnlySpan<T> old, ReadOnlySpan<T> next)
         where T : unmanaged, IComparable<T>
     {
@@ -63,10 +69,10 @@ public static class RaftRules
         return byOld.CompareTo(byNext) < 0 ? byOld : byNext;
     }
 
-    /// <summary>Whether a majority voted for a candidate.</summary>
-    /// <param name="votes">What each server said; null for one not heard from.</param>
+    /// <summary>Determines whether an election is won, lost, or still pending.</summary>
+    /// <param name="votes">Each server's vote, or null if it hasn't responded.</param>
     /// <exception cref="ArgumentException">There is no server.</exception>
-    /// <remarks>Section 5.2. Yes, no and nothing: the third one decides.</remarks>
+    /// <remarks>Section 5.2. With one yes, one no, and one missing vote, the result is pending.</remarks>
     public static VoteResult VoteOfMajority(ReadOnlySpan<bool?> votes)
     {
         if (votes.IsEmpty)
@@ -80,11 +86,13 @@ public static class RaftRules
             : yes + votes.Count((bool?)null) >= majority ? VoteResult.Pending : VoteResult.Lost;
     }
 
-    /// <summary>Whether a majority of the old servers and a majority of the new voted for a candidate.</summary>
-    /// <param name="old">What each server of the old set said; empty where there is no change under way.</param>
-    /// <param name="next">What each server of the new set said; empty likewise.</param>
+    /// <summary>
+    /// Determines the result of an election that needs majorities of both the old and new configurations.
+    /// </summary>
+    /// <param name="old">The votes in the old configuration; can be empty outside a membership change.</param>
+    /// <param name="next">The votes in the new configuration; can be empty outside a membership change.</param>
     /// <exception cref="ArgumentException">Both sets are empty.</exception>
-    /// <remarks>Section 6, joint consensus: lost with one of them, won only with both.</remarks>
+    /// <remarks>Section 6, joint consensus: the candidate must win both, and loses if it loses either.</remarks>
     public static VoteResult VoteOfBothMajorities(ReadOnlySpan<bool?> old, ReadOnlySpan<bool?> next)
     {
         if (old.IsEmpty || next.IsEmpty)
@@ -98,12 +106,12 @@ public static class RaftRules
             : byOld == VoteResult.Lost || byNext == VoteResult.Lost ? VoteResult.Lost : VoteResult.Pending;
     }
 
-    /// <summary>The index up to which a leader may call its log committed.</summary>
+    /// <summary>Returns a leader's new commit index.</summary>
     /// <param name="log">The leader's log.</param>
     /// <param name="term">The leader's term.</param>
-    /// <param name="commit">What it calls committed so far; from 0 to the log's end.</param>
+    /// <param name="commit">The current commit index; from 0 to the log's last index.</param>
     /// <param name="onMajority">The last index stored on a majority; from 0 to the log's end.</param>
-    /// <param name="rule">Which entries it may count.</param>
+    /// <param name="rule">The rule for which entries a leader can commit by counting replicas.</param>
     /// <remarks>
     /// Section 5.4.2: an entry of an earlier term is not committed by counting its copies; an entry of the leader's own
     /// term is, and commits all before it.
@@ -112,12 +120,12 @@ public static class RaftRules
         onMajority > commit && (rule == CommitRule.AnyTerm || log.TermAt(onMajority) == term) ? onMajority : commit;
 }
 
-/// <summary>Which entries a leader calls committed when it counts their copies.</summary>
+/// <summary>The rule for which entries a leader can commit by counting replicas.</summary>
 public enum CommitRule
 {
-    /// <summary>Only those of its own term, as Raft asks.</summary>
+    /// <summary>Commits only entries from the leader's current term, as Raft requires.</summary>
     CurrentTerm,
 
-    /// <summary>All: wrong, and here to show what it breaks (figure 8).</summary>
+    /// <summary>Commits entries from any term. This is unsafe, and demonstrates figure 8 of the Raft paper.</summary>
     AnyTerm,
 }

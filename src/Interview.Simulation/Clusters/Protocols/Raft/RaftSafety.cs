@@ -3,14 +3,16 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>What Raft promises always to hold, as predicates over the states of the processes at one moment.</summary>
+/// <summary>Raft's safety properties, as predicates over process states.</summary>
 /// <remarks>
-/// Ongaro and Ousterhout 2014, figure 3. A crashed server counts with its state at the moment of the crash, so that
-/// what it had called committed is not forgotten. Clients are left out.
+/// Ongaro and Ousterhout 2014, figure 3. A crashed server is checked with its state as of the crash, so its commit
+/// index still counts. Clients are ignored.
 /// </remarks>
 public static class RaftSafety
 {
-    /// <summary>All four promises, each to hold in every reachable state.</summary>
+    /// <summary>
+    /// The four invariants: election safety, log matching, leader completeness, and state machine safety.
+    /// </summary>
     public static ImmutableArray<Property<ClusterState<RaftProcess, RaftMessage>>> Properties { get; } =
     [
         Always("at most one leader in a term", HasOneLeaderATerm),
@@ -19,23 +21,25 @@ public static class RaftSafety
         Always("servers carry out the same commands in the same order", AgreesOnCommitted),
     ];
 
-    /// <summary>Election safety: at most one server leads a term.</summary>
+    /// <summary>Checks election safety: each term has at most one leader.</summary>
     /// <param name="processes">The states of all processes.</param>
     public static bool HasOneLeaderATerm(ReadOnlySpan<RaftProcess> processes) => ForPairs(
         processes,
         (one, other) => one.Term != other.Term || one.Role != RaftRole.Leader || other.Role != RaftRole.Leader);
 
-    /// <summary>Log matching: two logs with entries of the same index and term are equal up to that index.</summary>
+    /// <summary>
+    /// Checks log matching: logs that share an entry's index and term are identical up to that index.
+    /// </summary>
     /// <param name="processes">The states of all processes.</param>
     public static bool HasMatchingLogs(ReadOnlySpan<RaftProcess> processes) => ForPairs(
         processes, (one, other) => Match(one.Log, other.Log));
 
-    /// <summary>Leader completeness: a leader's log has all that is known to be committed by its term.</summary>
+    /// <summary>Checks leader completeness: a leader has every entry committed in its term or earlier.</summary>
     /// <param name="processes">The states of all processes.</param>
     public static bool HasCompleteLeaders(ReadOnlySpan<RaftProcess> processes) => ForPairs(
         processes, (one, other) => IsComplete(one, other) && IsComplete(other, one));
 
-    /// <summary>State machine safety: two servers agree on all entries that both have carried out.</summary>
+    /// <summary>Checks state machine safety: any two servers agree on the entries that both have applied.</summary>
     /// <param name="processes">The states of all processes.</param>
     public static bool AgreesOnCommitted(ReadOnlySpan<RaftProcess> processes) => ForPairs(
         processes,

@@ -2,8 +2,8 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>Leads a cluster of Raft through a chosen run and tells it.</summary>
-/// <remarks>Every step is one that the cluster without time offers.</remarks>
+/// <summary>Drives a Raft cluster through a scripted run and records its trace.</summary>
+/// <remarks>Every step must be valid in the untimed cluster.</remarks>
 internal sealed class RaftStory
 {
     private readonly ClusterSystem<RaftProcess, RaftMessage> _system;
@@ -23,7 +23,7 @@ internal sealed class RaftStory
     /// <summary>The state of a server now.</summary>
     public RaftServer this[int server] => (RaftServer)_state.Nodes[server];
 
-    /// <summary>A cluster in which messages arrive in any order and everything may go wrong.</summary>
+    /// <summary>Creates an unordered Raft cluster that allows message loss and server crashes.</summary>
     public static ClusterSystem<RaftProcess, RaftMessage> Cluster(RaftOptions options) => new(
         new RaftNode(options),
         new ClusterOptions(options.Servers + options.Clients.Length, Network.Unordered)
@@ -53,7 +53,7 @@ internal sealed class RaftStory
         throw new InvalidOperationException($"Nothing is in flight from process {from} to process {to}.");
     }
 
-    /// <summary>A question and its answer.</summary>
+    /// <summary>Delivers a request and then its reply.</summary>
     public RaftStory Exchange(int from, int to) => Deliver(from, to).Deliver(to, from);
 
     private RaftStory Take(ClusterAction action)

@@ -3,7 +3,7 @@ using static Interview.Simulation.InvariantText;
 
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>Puts Raft's states and messages in words.</summary>
+/// <summary>Trace text for Raft states and messages.</summary>
 internal sealed class RaftWords(RaftOptions options)
 {
     private const int MostShown = 12;
@@ -70,10 +70,10 @@ internal sealed class RaftWords(RaftOptions options)
         _ => "the patience",
     };
 
-    /// <summary>The serial number behind some words; nothing where the servers don't look at it.</summary>
+    /// <summary>Formats a serial number after a prefix, or returns empty if deduplication is off.</summary>
     private string Serial(string before, int serial) => options.Deduplicate ? Text($"{before} {serial}") : string.Empty;
 
-    /// <summary>The terms of a log; of a long one, which a trace shows at each change, only the last ones.</summary>
+    /// <summary>Formats a log's terms, truncating a long log to its last entries.</summary>
     private static string Ending(RaftLog log) => log.LastIndex switch
     {
         0 => "empty",

@@ -1,12 +1,12 @@
 namespace Interview.Simulation.Clusters.Protocols.Raft;
 
-/// <summary>Where an election stands.</summary>
+/// <summary>The status of an election.</summary>
 public enum VoteResult
 {
-    /// <summary>Votes that are missing decide it.</summary>
+    /// <summary>The outcome depends on outstanding votes.</summary>
     Pending,
 
-    /// <summary>No majority can be reached any more.</summary>
+    /// <summary>A majority is no longer possible.</summary>
     Lost,
 
     /// <summary>A majority voted yes.</summary>

@@ -5,25 +5,27 @@ using Interview.Simulation.Histories.Models;
 
 namespace Interview.Simulation.Clusters.Protocols.Registers;
 
-/// <summary>Turns what the clients of a register recorded into a history that a checker reads.</summary>
+/// <summary>Converts recorded register operations into histories for the consistency checker.</summary>
 public static class RegisterHistory
 {
     private const string Register = "x";
 
-    /// <summary>By digest; a verdict replaces another as a whole, so threads can share them.</summary>
+    /// <summary>A cache indexed by digest. Entries are replaced atomically, so threads can share it.</summary>
     private static readonly Verdict?[] Verdicts = new Verdict?[1 << 14];
 
-    /// <summary>The register as one client at a time sees it.</summary>
+    /// <summary>The register's sequential specification.</summary>
     public static RegisterModel Model { get; } = new(RegisterValue.Empty.ToString());
 
-    /// <summary>The reads and writes of one register.</summary>
-    /// <param name="operations">What was recorded: a write is its letter, a read is 0 and returns a letter.</param>
+    /// <summary>Converts recorded operations to a history of register reads and writes.</summary>
+    /// <param name="operations">
+    /// The recorded operations. A write is encoded as its letter, and a read as 0 with a letter as its result.
+    /// </param>
     public static ImmutableArray<Operation<Request, string>> Of(IEnumerable<RecordedOperation> operations) =>
         [.. operations.Select(OperationOf)];
 
-    /// <summary>Whether one register can have answered the clients of a cluster as they recorded it.</summary>
-    /// <param name="history">What they recorded, such as <see cref="ClusterState{TState, TMessage}.History"/>.</param>
-    /// <remarks>Many states of a search have the same history, so it remembers its latest verdicts.</remarks>
+    /// <summary>Determines whether a cluster's client history is linearizable for a single register.</summary>
+    /// <param name="history">The history, such as <see cref="ClusterState{TState, TMessage}.History"/>.</param>
+    /// <remarks>Recent results are cached, because many states in a search share a history.</remarks>
     public static bool IsLinearizable(ClientHistory history)
     {
         ref var slot = ref Verdicts[history.Digest % (ulong)Verdicts.Length];

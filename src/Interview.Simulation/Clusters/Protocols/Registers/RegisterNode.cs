@@ -5,16 +5,16 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Clusters.Protocols.Registers;
 
 /// <summary>
-/// Servers that together keep one value, and clients that each write a letter of their own and then read. A protocol
-/// adds what the servers do.
+/// The base class for replicated register protocols. Each client writes a unique letter and then reads; subclasses
+/// implement the servers.
 /// </summary>
 /// <typeparam name="TServer">The state of a server.</typeparam>
-/// <typeparam name="TInternal">What servers say to each other.</typeparam>
+/// <typeparam name="TInternal">The type of server-to-server messages.</typeparam>
 /// <remarks>
-/// Servers have the numbers 0 to S - 1, clients the next ones. Client c starts by sending Put(request c) to server
-/// c mod S; on the PutOk that it awaits it sends Get(request 2c) to server (c + 1) mod S; on the GetOk that it awaits
-/// it is done. Any other message has no effect on it. The clients of Stateright's register models.
-/// In the history a write is recorded as its letter and returns 0; a read is 0 and returns the letter.
+/// Servers are processes 0 to S - 1, followed by clients. Client c sends Put(request c) to server c mod S. On the
+/// matching PutOk, it sends Get(request 2c) to server (c + 1) mod S, and finishes on the matching GetOk. It ignores
+/// other messages, like the clients in Stateright's register models. In the history, a write is its letter and returns
+/// 0; a read is 0 and returns the letter.
 /// </remarks>
 public abstract class RegisterNode<TServer, TInternal>
     : INode<RegisterProcess<TServer>, RegisterMessage<TInternal>>,
@@ -24,8 +24,8 @@ public abstract class RegisterNode<TServer, TInternal>
 {
     private const int Read = 0;
 
-    /// <summary>Sets the number of servers.</summary>
-    /// <param name="servers">How many processes, the first ones, are servers; from 1 to 63.</param>
+    /// <summary>Initializes a register with the given number of servers.</summary>
+    /// <param name="servers">The number of servers, which are indexed first; from 1 to 63.</param>
     /// <exception cref="ArgumentOutOfRangeException">The number is out of range.</exception>
     protected RegisterNode(int servers)
     {
@@ -33,10 +33,10 @@ public abstract class RegisterNode<TServer, TInternal>
         Servers = servers;
     }
 
-    /// <summary>How many servers there are.</summary>
+    /// <summary>The number of servers.</summary>
     public int Servers { get; }
 
-    /// <summary>How many servers make a majority.</summary>
+    /// <summary>The number of servers in a majority.</summary>
     protected int Majority => (Servers / 2) + 1;
 
     /// <inheritdoc/>
@@ -66,7 +66,7 @@ public abstract class RegisterNode<TServer, TInternal>
         };
 
     /// <inheritdoc/>
-    /// <remarks>A client that crashed gives up on what it waited for.</remarks>
+    /// <remarks>A crashed client abandons its pending request.</remarks>
     public RegisterProcess<TServer> Restart(
         int self, in RegisterProcess<TServer> crashed, Effects<RegisterMessage<TInternal>> effects) =>
         crashed.Server is { } server
@@ -127,33 +127,32 @@ public abstract class RegisterNode<TServer, TInternal>
             ? WhyIgnored(server, input.Message)
             : $"{Lane(self).Id} is waiting for a different response.";
 
-    /// <summary>The state in which a server starts for the first time.</summary>
-    /// <param name="self">Its number.</param>
+    /// <summary>Returns a server's initial state.</summary>
+    /// <param name="self">The server's process index.</param>
     protected abstract TServer StartServer(int self);
 
     /// <summary>Starts a server for the first time; override it to set timers or to send first messages.</summary>
-    /// <param name="self">Its number.</param>
-    /// <param name="effects">Takes what the server does.</param>
+    /// <param name="self">The server's process index.</param>
+    /// <param name="effects">Collects the step's outgoing messages, timers, and other effects.</param>
     protected virtual TServer StartServer(int self, Effects<RegisterMessage<TInternal>> effects) => StartServer(self);
 
     /// <summary>Handles a timer that a server has set.</summary>
-    /// <param name="self">The number of the server.</param>
-    /// <param name="state">Its state.</param>
-    /// <param name="timer">The number of the timer, which is no longer set.</param>
-    /// <param name="effects">Takes what the server does.</param>
-    /// <returns>The state after.</returns>
+    /// <param name="self">The server's process index.</param>
+    /// <param name="state">The server's current state.</param>
+    /// <param name="timer">The ID of the timer that expired.</param>
+    /// <param name="effects">Collects the step's outgoing messages, timers, and other effects.</param>
+    /// <returns>The server's next state.</returns>
     /// <remarks>Unless it's overridden, <see cref="OnServer"/> gets the timer, with null as its message.</remarks>
     protected virtual TServer OnTimer(
         int self, TServer state, int timer, Effects<RegisterMessage<TInternal>> effects) =>
         OnServer(self, state, self, null!, effects);
 
     /// <summary>Handles a message to a server.</summary>
-    /// <param name="self">The number of the server.</param>
-    /// <param name="state">Its state.</param>
-    /// <param name="from">The number of the sender.</param>
-    /// <param name="message">The message.</param>
-    /// <param name="effects">Takes what the server does.</param>
-    /// <returns>The state after.</returns>
+    /// <param name="self">The server's process index.</param>
+    /// <param name="state">The server's current state.</param>
+    /// <param name="from">The sender's process index.</param>
+    /// <param name="effects">Collects the step's outgoing messages, timers, and other effects.</param>
+    /// <returns>The server's next state.</returns>
     protected abstract TServer OnServer(
         int self,
         TServer state,
@@ -161,45 +160,41 @@ public abstract class RegisterNode<TServer, TInternal>
         in RegisterMessage<TInternal> message,
         Effects<RegisterMessage<TInternal>> effects);
 
-    /// <summary>What a server has stored durably.</summary>
+    /// <summary>Returns a server's state after a restart, keeping only durable data.</summary>
     /// <param name="crashed">Its state at the moment of the crash.</param>
     protected abstract TServer RestartServer(TServer crashed);
 
-    /// <summary>Starts a server after a crash, which has taken its timers; override it to set them again.</summary>
-    /// <param name="self">Its number.</param>
+    /// <summary>Restarts a crashed server. A crash cancels all timers, so override this to set them again.</summary>
+    /// <param name="self">The server's process index.</param>
     /// <param name="crashed">Its state at the moment of the crash.</param>
-    /// <param name="effects">Takes what the server does.</param>
+    /// <param name="effects">Collects the step's outgoing messages, timers, and other effects.</param>
     protected virtual TServer RestartServer(int self, TServer crashed, Effects<RegisterMessage<TInternal>> effects) =>
         RestartServer(crashed);
 
     /// <summary>Adds the state of a server to a digest.</summary>
-    /// <param name="server">The state.</param>
-    /// <param name="digest">The digest.</param>
     protected abstract void AddServerTo(TServer server, Fingerprint digest);
 
-    /// <summary>Adds what servers say to each other to a digest.</summary>
-    /// <param name="message">What they say; the default value in a message from or to a client.</param>
-    /// <param name="digest">The digest.</param>
+    /// <summary>Adds a server-to-server message to a digest.</summary>
+    /// <param name="message">The server-to-server payload, or the default in a client request or reply.</param>
     protected abstract void AddInternalTo(in TInternal message, Fingerprint digest);
 
-    /// <summary>What servers say to each other as an object of a sentence.</summary>
-    /// <param name="message">What they say.</param>
+    /// <summary>Describes a server-to-server message as a noun phrase for the trace.</summary>
     protected abstract string DescribeInternal(in TInternal message);
 
-    /// <summary>Adds the variables of a server that a reader wants to see.</summary>
-    /// <param name="server">Its state.</param>
-    /// <param name="into">Where to add them.</param>
+    /// <summary>Adds the server variables to show in a trace.</summary>
+    /// <param name="server">The server's current state.</param>
+    /// <param name="into">The collection that receives the variables.</param>
     protected abstract void DescribeServer(TServer server, ICollection<StateChange> into);
 
-    /// <summary>Why a server ignores a message, as a sentence.</summary>
-    /// <param name="server">Its state.</param>
-    /// <param name="message">The message.</param>
+    /// <summary>
+    /// Returns a sentence that explains why a server ignores a message, or null for the default text.
+    /// </summary>
+    /// <param name="server">The server's current state.</param>
     protected virtual string? WhyIgnored(TServer server, in RegisterMessage<TInternal> message) => null;
 
     /// <summary>Sends a message to all other servers.</summary>
-    /// <param name="self">The number of the sender.</param>
-    /// <param name="message">What to say.</param>
-    /// <param name="effects">Takes the messages.</param>
+    /// <param name="self">The sender's process index.</param>
+    /// <param name="effects">Collects the step's outgoing messages, timers, and other effects.</param>
     protected void Broadcast(int self, in TInternal message, Effects<RegisterMessage<TInternal>> effects)
     {
         for (var other = 0; other < Servers; other++)
@@ -211,19 +206,17 @@ public abstract class RegisterNode<TServer, TInternal>
         }
     }
 
-    /// <summary>A message to a server.</summary>
-    /// <param name="message">What to say.</param>
+    /// <summary>Wraps a payload in a server-to-server message.</summary>
     protected static RegisterMessage<TInternal> ToServer(in TInternal message) =>
         new(RegisterMessageKind.Internal, 0, RegisterValue.Empty, message);
 
-    /// <summary>Tells a client that its write is done.</summary>
-    /// <param name="request">The number of the request.</param>
+    /// <summary>Creates the reply that acknowledges a client's write.</summary>
+    /// <param name="request">The client's request ID.</param>
     protected static RegisterMessage<TInternal> Written(int request) =>
         new(RegisterMessageKind.PutOk, request, RegisterValue.Empty, default);
 
-    /// <summary>Tells a client the value.</summary>
-    /// <param name="request">The number of the request.</param>
-    /// <param name="value">The value.</param>
+    /// <summary>Creates the reply to a client's read.</summary>
+    /// <param name="request">The client's request ID.</param>
     protected static RegisterMessage<TInternal> ReadOf(int request, char value) =>
         new(RegisterMessageKind.GetOk, request, value, default);
 

@@ -2,17 +2,17 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Clusters.Protocols.Saga;
 
-/// <summary>A message of a saga.</summary>
-/// <param name="Kind">What sort of message it is.</param>
-/// <param name="Step">The step that it is about, from 1.</param>
-/// <param name="Effect">In <see cref="SagaMessageKind.Seen"/> what a reader sees.</param>
+/// <summary>A message in the saga protocol.</summary>
+/// <param name="Kind">The message kind.</param>
+/// <param name="Step">The one-based step number.</param>
+/// <param name="Effect">For <see cref="SagaMessageKind.Seen"/>, the status that the reader observes.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct SagaMessage(SagaMessageKind Kind, int Step, SagaEffect Effect = SagaEffect.Nothing);
 
-/// <summary>The sorts of messages.</summary>
+/// <summary>The kinds of saga messages.</summary>
 public enum SagaMessageKind
 {
-    /// <summary>Do the step.</summary>
+    /// <summary>Asks a service to execute its step.</summary>
     Do,
 
     /// <summary>The step is done.</summary>
@@ -21,7 +21,7 @@ public enum SagaMessageKind
     /// <summary>The step cannot be done.</summary>
     Refused,
 
-    /// <summary>Compensate the step.</summary>
+    /// <summary>Asks a service to compensate its step.</summary>
     Undo,
 
     /// <summary>The step is compensated.</summary>
@@ -30,10 +30,10 @@ public enum SagaMessageKind
     /// <summary>The attempt to compensate failed.</summary>
     UndoFailed,
 
-    /// <summary>The step will not be undone any more.</summary>
+    /// <summary>Tells a service that its step is final.</summary>
     Confirm,
 
-    /// <summary>The mark of pending is taken away.</summary>
+    /// <summary>The service has cleared its pending flag.</summary>
     Confirmed,
 
     /// <summary>A reader asks what a step did.</summary>

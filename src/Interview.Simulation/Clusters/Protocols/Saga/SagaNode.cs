@@ -4,14 +4,16 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Clusters.Protocols.Saga;
 
-/// <summary>A saga: local transactions one after the other, compensated in reverse order when one is refused.</summary>
-/// <param name="options">The steps, and what goes wrong with them.</param>
+/// <summary>
+/// An orchestrated saga: a sequence of local transactions, compensated in reverse order if one fails.
+/// </summary>
+/// <param name="options">A saga's steps and injected failures.</param>
 /// <remarks>
-/// H. Garcia-Molina, K. Salem, "Sagas", SIGMOD 1987, sections 1 to 4: the outcome is T1..Tn or T1..Tj Cj..C1. An
-/// orchestrator with a durable place in the saga sends one command at a time, as often as it takes; services know
-/// what they have done, so that a repetition changes nothing, and a late command to do what was undone is ignored.
-/// Pending marks are the semantic lock of C. Richardson, "Microservices Patterns", 2018, section 4.3. Left out: steps
-/// side by side, choreography by events, save points, and a step that fails after the last one that can be undone.
+/// H. Garcia-Molina, K. Salem, "Sagas", SIGMOD 1987, sections 1 to 4: the outcome is T1..Tn or T1..Tj Cj..C1. The
+/// orchestrator persists its progress and sends one command at a time, retrying as needed. Services are idempotent, and
+/// ignore a late command for a compensated step. Pending flags are the semantic lock of C. Richardson, "Microservices
+/// Patterns", 2018, section 4.3. Not modeled: parallel steps, choreography, savepoints, and failures after the last
+/// compensatable step.
 /// </remarks>
 public sealed class SagaNode(SagaOptions options)
     : INode<SagaProcess, SagaMessage>, INarratedNode<SagaProcess, SagaMessage>
@@ -22,7 +24,7 @@ public sealed class SagaNode(SagaOptions options)
     private readonly SagaOrchestration _orchestration = new(options.Checked());
     private readonly SagaServing _serving = new(options);
 
-    /// <summary>The steps, and what goes wrong with them.</summary>
+    /// <summary>A saga's steps and injected failures.</summary>
     public SagaOptions Options { get; } = options;
 
     /// <inheritdoc/>
@@ -115,7 +117,7 @@ public sealed class SagaNode(SagaOptions options)
         _ => "the failure of the compensation",
     };
 
-    /// <summary>Sends the command that the orchestrator waits for, unless it is over.</summary>
+    /// <summary>Sends the orchestrator's current command, unless the saga has ended.</summary>
     private SagaOrchestrator Commanded(SagaOrchestrator state, Effects<SagaMessage> effects)
     {
         if (state.IsOver)

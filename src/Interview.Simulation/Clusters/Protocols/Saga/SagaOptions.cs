@@ -1,46 +1,44 @@
 namespace Interview.Simulation.Clusters.Protocols.Saga;
 
-/// <summary>The steps of a saga, and what goes wrong with them.</summary>
-/// <param name="Steps">How many steps it has, each at a service of its own; from 1 to 32.</param>
+/// <summary>A saga's steps and injected failures.</summary>
+/// <param name="Steps">The number of steps, each on its own service; from 1 to 32.</param>
 /// <remarks>The orchestrator is process 0, the service of step i process i, the reader the last.</remarks>
 public sealed record SagaOptions(int Steps)
 {
-    /// <summary>The longest that an attempt of a compensation takes, in microseconds.</summary>
+    /// <summary>The maximum duration of a compensation attempt, in microseconds.</summary>
     internal const long AttemptMicroseconds = 1_000;
 
-    /// <summary>The step whose service refuses for good, or 0 for none.</summary>
+    /// <summary>The one-based step that fails permanently, or 0 for none.</summary>
     public int FailingStep { get; init; }
 
     /// <summary>
-    /// The chance that an attempt of a compensation fails, from 0 to 1, in a run with time; in one without, an attempt
-    /// can fail whenever the chance is over 0.
+    /// The probability that a compensation attempt fails in a timed run. In an untimed run, any positive value allows
+    /// failure.
     /// </summary>
     public double FailureChance { get; init; }
 
-    /// <summary>The step whose compensation can fail, or 0 if those of all can.</summary>
+    /// <summary>The only step whose compensation can fail, or 0 if any can.</summary>
     public int StubbornStep { get; init; }
 
-    /// <summary>How often a compensation fails at most; at least 0. A bound makes every run end.</summary>
+    /// <summary>The maximum failures per compensation; at least 0. A bound guarantees termination.</summary>
     public int MostFailures { get; init; } = int.MaxValue;
 
     /// <summary>Whether a compensation that failed is tried again.</summary>
     public bool Retries { get; init; } = true;
 
-    /// <summary>Whether what a step does is marked as pending until all steps are done (a semantic lock).</summary>
+    /// <summary>Whether each step's changes are marked pending until the saga completes (a semantic lock).</summary>
     public bool PendingStates { get; init; }
 
-    /// <summary>Whether there is a reader, which acts on what step 1 did unless that is marked as pending.</summary>
+    /// <summary>Whether to add a reader that acts on step 1's result unless it is marked pending.</summary>
     public bool HasReader { get; init; }
 
-    /// <summary>When the reader looks, in microseconds since the start; at least 0.</summary>
+    /// <summary>The time at which the reader reads, in microseconds since the start; at least 0.</summary>
     public long ReadMicroseconds { get; init; } = 10_000;
 
-    /// <summary>
-    /// How long the orchestrator waits before it sends a command again, in microseconds; 0 if no message gets lost.
-    /// </summary>
+    /// <summary>The orchestrator's retry interval in microseconds, or 0 for no resends on a lossless network.</summary>
     public long ResendMicroseconds { get; init; }
 
-    /// <summary>How many processes there are.</summary>
+    /// <summary>The total number of processes.</summary>
     public int Processes => Steps + (HasReader ? 2 : 1);
 
     internal bool CanFail(int step) => FailureChance > 0 && (StubbornStep == 0 || StubbornStep == step);

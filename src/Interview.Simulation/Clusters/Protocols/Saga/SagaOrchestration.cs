@@ -1,9 +1,9 @@
 namespace Interview.Simulation.Clusters.Protocols.Saga;
 
-/// <summary>Where a saga goes next.</summary>
+/// <summary>The orchestrator's state transitions.</summary>
 internal sealed class SagaOrchestration(SagaOptions options)
 {
-    /// <summary>The command that the orchestrator waits for.</summary>
+    /// <summary>Returns the command for the orchestrator's current stage and step.</summary>
     public static SagaMessage Command(SagaOrchestrator state) => new(
         state.Stage switch
         {
@@ -13,7 +13,7 @@ internal sealed class SagaOrchestration(SagaOptions options)
         },
         state.Step);
 
-    /// <summary>The place in the saga after an answer; null if it is not the one awaited.</summary>
+    /// <summary>Returns the orchestrator's state after a reply, or null if the reply is unexpected.</summary>
     public SagaOrchestrator? Hear(SagaOrchestrator state, SagaMessage answer) => answer.Step != state.Step
         ? null
         : (state.Stage, answer.Kind) switch

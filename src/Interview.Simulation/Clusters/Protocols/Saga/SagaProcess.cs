@@ -1,21 +1,23 @@
 namespace Interview.Simulation.Clusters.Protocols.Saga;
 
-/// <summary>The state of a process of a saga.</summary>
+/// <summary>The state of a saga's orchestrator, service, or reader.</summary>
 public abstract record SagaProcess;
 
 /// <summary>The state of the orchestrator; all of it is durable.</summary>
-/// <param name="Stage">In which direction it goes, or how it ended.</param>
-/// <param name="Step">The step that it waits for, from 1; 0 at the end.</param>
+/// <param name="Stage">A saga's current phase or final outcome.</param>
+/// <param name="Step">The one-based current step, or 0 after the saga ends.</param>
 public sealed record SagaOrchestrator(SagaStage Stage, int Step) : SagaProcess
 {
     /// <summary>Whether the saga is over.</summary>
     public bool IsOver => Step == 0;
 }
 
-/// <summary>The state of a service. Its local transaction is durable, an attempt under way is not.</summary>
-/// <param name="Effect">What has become of its step.</param>
+/// <summary>
+/// The state of a saga service. Committed transactions are durable, but an attempt in progress isn't.
+/// </summary>
+/// <param name="Effect">The status of a saga step.</param>
 /// <param name="Failures">How many attempts of its compensation have failed.</param>
-/// <param name="IsUndoing">Whether an attempt is under way.</param>
+/// <param name="IsUndoing">Whether a compensation attempt is in progress.</param>
 public sealed record SagaService(SagaEffect Effect, int Failures, bool IsUndoing) : SagaProcess
 {
     /// <summary>How many local transactions for the step and its compensation have committed.</summary>
@@ -34,40 +36,40 @@ public sealed record SagaService(SagaEffect Effect, int Failures, bool IsUndoing
 /// <param name="HasActed">Whether it has acted on what step 1 did.</param>
 public sealed record SagaReader(bool HasActed) : SagaProcess;
 
-/// <summary>In which direction a saga goes, or how it ended.</summary>
+/// <summary>A saga's current phase or final outcome.</summary>
 public enum SagaStage
 {
-    /// <summary>It does one step after the other.</summary>
+    /// <summary>The saga is executing its steps in order.</summary>
     Forward,
 
-    /// <summary>It compensates one step after the other, the last one first.</summary>
+    /// <summary>The saga is compensating its steps in reverse order.</summary>
     Backward,
 
-    /// <summary>All steps are done, and the marks of pending are taken away.</summary>
+    /// <summary>All steps have succeeded, and the saga is clearing their pending flags.</summary>
     Confirming,
 
     /// <summary>All steps are done.</summary>
     Done,
 
-    /// <summary>All that was done is compensated.</summary>
+    /// <summary>Every completed step has been compensated.</summary>
     Compensated,
 
     /// <summary>A compensation failed and is not tried again.</summary>
     GaveUp,
 }
 
-/// <summary>What has become of a step.</summary>
+/// <summary>The status of a saga step.</summary>
 public enum SagaEffect
 {
-    /// <summary>It was not done.</summary>
+    /// <summary>The step hasn't run.</summary>
     Nothing,
 
-    /// <summary>It was done and may yet be undone, which everybody can see.</summary>
+    /// <summary>The step has committed, but is visibly marked as subject to compensation.</summary>
     Pending,
 
-    /// <summary>It was done.</summary>
+    /// <summary>The step has committed.</summary>
     Done,
 
-    /// <summary>It was done and then compensated.</summary>
+    /// <summary>The step committed and was then compensated.</summary>
     Undone,
 }

@@ -3,22 +3,26 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clusters.Protocols.Saga;
 
-/// <summary>What a saga promises, and the isolation that it lacks, as predicates over one moment's states.</summary>
+/// <summary>The atomicity and isolation properties of a saga, as predicates over process states.</summary>
 public static class SagaPromises
 {
-    /// <summary>All steps are done, or all compensated, on every path; holds where failures are bounded.</summary>
+    /// <summary>
+    /// The property that every run eventually completes or compensates all steps. It holds if failures are bounded.
+    /// </summary>
     public static Property<ClusterState<SagaProcess, SagaMessage>> Ends { get; } =
         new("finally all is done or all is compensated", PropertyKind.Eventually, state => IsClean(state.Nodes));
 
-    /// <summary>Nobody acts on what is undone later; holds with pending marks only.</summary>
+    /// <summary>
+    /// The invariant that no reader acts on a change that is later compensated. It holds only with pending flags.
+    /// </summary>
     public static Property<ClusterState<SagaProcess, SagaMessage>> IsIsolated { get; } =
         new("nobody acts on what is undone later", PropertyKind.Always, state => !IsMisled(state.Nodes));
 
-    /// <summary>Both promises.</summary>
+    /// <summary>The termination and isolation properties.</summary>
     public static ImmutableArray<Property<ClusterState<SagaProcess, SagaMessage>>> Properties { get; } =
         [Ends, IsIsolated];
 
-    /// <summary>Whether the saga is over with all steps done or none in force.</summary>
+    /// <summary>Determines whether the saga has ended either fully completed or fully compensated.</summary>
     /// <param name="processes">The states of all processes.</param>
     public static bool IsClean(IReadOnlyList<SagaProcess> processes)
     {
@@ -31,12 +35,12 @@ public static class SagaPromises
         };
     }
 
-    /// <summary>Whether the reader has acted on what step 1 did, and that is undone.</summary>
+    /// <summary>Determines whether the reader acted on a result of step 1 that was then compensated.</summary>
     /// <param name="processes">The states of all processes.</param>
     public static bool IsMisled(IReadOnlyList<SagaProcess> processes) =>
         processes[1] is SagaService { Effect: SagaEffect.Undone } && processes[^1] is SagaReader { HasActed: true };
 
-    /// <summary>How many local transactions have committed, compensations counted and confirmations not.</summary>
+    /// <summary>Counts committed local transactions, including compensations but not confirmations.</summary>
     /// <param name="processes">The states of all processes.</param>
     public static int Commits(IEnumerable<SagaProcess> processes) =>
         processes.OfType<SagaService>().Sum(one => one.Commits);

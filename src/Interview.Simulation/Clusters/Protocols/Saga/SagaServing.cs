@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Clusters.Protocols.Saga;
 
-/// <summary>What a service does with the commands of a saga.</summary>
+/// <summary>A service's handlers for saga commands.</summary>
 internal sealed class SagaServing(SagaOptions options)
 {
     public const int Succeeds = 2;
@@ -45,8 +45,8 @@ internal sealed class SagaServing(SagaOptions options)
     }
 
     /// <summary>
-    /// Two timers race: the failure is drawn from a span so long that it comes before the success, which takes a fixed
-    /// time, with the chance given. Without time either can be first.
+    /// Starts a compensation by racing two timers. Success takes a fixed time, and the failure timer's range is sized
+    /// to win with the configured probability. In an untimed run, either can win.
     /// </summary>
     private SagaService Attempt(int self, SagaService state, Effects<SagaMessage> effects)
     {

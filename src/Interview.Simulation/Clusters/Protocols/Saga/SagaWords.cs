@@ -3,7 +3,7 @@ using static Interview.Simulation.InvariantText;
 
 namespace Interview.Simulation.Clusters.Protocols.Saga;
 
-/// <summary>Words for a saga.</summary>
+/// <summary>Trace text for sagas.</summary>
 internal static class SagaWords
 {
     public static string DescribeMessage(in SagaMessage message) => message.Kind switch

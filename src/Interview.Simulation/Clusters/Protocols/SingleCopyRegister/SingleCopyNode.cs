@@ -5,10 +5,10 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Clusters.Protocols.SingleCopyRegister;
 
 /// <summary>
-/// A server that answers from its own memory. One server makes a linearizable register; two that do not talk to each
-/// other make two registers, and a client that writes to one and reads from the other finds out.
+/// An unreplicated register in which each server answers from its own memory. It is linearizable with one server, but
+/// not with two.
 /// </summary>
-/// <param name="servers">How many servers there are; from 1 to 63.</param>
+/// <param name="servers">The number of servers; from 1 to 63.</param>
 public sealed class SingleCopyNode(int servers) : RegisterNode<SingleCopy, NoMessage>(servers)
 {
     /// <inheritdoc/>
@@ -44,7 +44,7 @@ public sealed class SingleCopyNode(int servers) : RegisterNode<SingleCopy, NoMes
     /// <inheritdoc/>
     protected override void AddInternalTo(in NoMessage message, Fingerprint digest)
     {
-        // There is nothing to tell apart.
+        // The message has no fields to hash.
     }
 
     /// <inheritdoc/>
@@ -55,9 +55,9 @@ public sealed class SingleCopyNode(int servers) : RegisterNode<SingleCopy, NoMes
         into.Add(new StateChange("value", server.Value.ToString()));
 }
 
-/// <summary>The state of a server with one copy.</summary>
+/// <summary>The state of an unreplicated register server.</summary>
 /// <param name="Value">The value.</param>
 public sealed record SingleCopy(char Value);
 
-/// <summary>What servers say to each other that do not talk.</summary>
+/// <summary>A placeholder message type for servers that don't communicate.</summary>
 public readonly record struct NoMessage;

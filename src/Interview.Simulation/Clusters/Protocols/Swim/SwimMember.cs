@@ -2,22 +2,25 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Clusters.Protocols.Swim;
 
-/// <summary>The state of a member.</summary>
-/// <param name="Views">What it believes of each member; of itself always that it lives, in its own incarnation.</param>
+/// <summary>The state of a SWIM group member.</summary>
+/// <param name="Views">
+/// This member's view of each member. It always sees itself as alive, in its current incarnation.
+/// </param>
 /// <param name="Period">How many protocol periods it has begun.</param>
 /// <param name="Target">The member that it probes in this period, or -1.</param>
-/// <param name="IsAnswered">Whether that one has answered, itself or through a proxy.</param>
+/// <param name="IsAnswered">Whether the target has responded, directly or through a proxy.</param>
 public sealed record SwimMember(Sequence<SwimView> Views, int Period, int Target, bool IsAnswered);
 
-/// <summary>What a member believes of another.</summary>
-/// <param name="Status">Whether it lives.</param>
-/// <param name="Incarnation">The incarnation that it is about; only the member itself raises it.</param>
+/// <summary>One member's view of another's status and incarnation.</summary>
+/// <param name="Status">A member's liveness, as seen by another member.</param>
+/// <param name="Incarnation">The incarnation number, which only the member itself can increase.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct SwimView(SwimStatus Status, int Incarnation)
 {
-    /// <summary>Whether this is newer than another belief about the same member.</summary>
-    /// <param name="other">The other belief.</param>
-    /// <remarks>Das, Gupta and Motivala 2002, section 4.2: death is final; suspicion beats life.</remarks>
+    /// <summary>Determines whether this view supersedes another view of the same member.</summary>
+    /// <remarks>
+    /// Das, Gupta and Motivala 2002, section 4.2: dead is final, and suspected overrides alive in the same incarnation.
+    /// </remarks>
     public bool Overrides(SwimView other) => other.Status != SwimStatus.Dead && Status switch
     {
         SwimStatus.Dead => true,
@@ -26,36 +29,36 @@ public readonly record struct SwimView(SwimStatus Status, int Incarnation)
     };
 }
 
-/// <summary>Whether a member lives, as another believes.</summary>
+/// <summary>A member's liveness, as seen by another member.</summary>
 public enum SwimStatus
 {
-    /// <summary>It lives.</summary>
+    /// <summary>The member is believed to be alive.</summary>
     Alive,
 
-    /// <summary>It did not answer, and has some time to say that it lives.</summary>
+    /// <summary>The member missed a probe and has a limited time to refute the suspicion.</summary>
     Suspected,
 
-    /// <summary>It is dead for good.</summary>
+    /// <summary>The member has been permanently declared dead.</summary>
     Dead,
 }
 
-/// <summary>A message between members; each carries what its sender believes.</summary>
-/// <param name="Kind">What sort of message it is.</param>
-/// <param name="Origin">The member that wants to know.</param>
-/// <param name="Target">The member that it wants to know about.</param>
+/// <summary>A SWIM message, which piggybacks the sender's membership view.</summary>
+/// <param name="Kind">The message kind.</param>
+/// <param name="Origin">The member that started the probe.</param>
+/// <param name="Target">The member being probed.</param>
 /// <param name="Period">The period of the origin.</param>
 /// <param name="Views">What the sender believes of each member.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct SwimMessage(
     SwimMessageKind Kind, int Origin, int Target, int Period, Sequence<SwimView> Views);
 
-/// <summary>The sorts of messages.</summary>
+/// <summary>The kinds of SWIM messages.</summary>
 public enum SwimMessageKind
 {
-    /// <summary>Asks the target whether it lives.</summary>
+    /// <summary>Probes whether the target is alive.</summary>
     Ping,
 
-    /// <summary>The target lives; a proxy hands this on to the origin.</summary>
+    /// <summary>Acknowledges a ping. A proxy forwards it to the origin.</summary>
     Answer,
 
     /// <summary>Asks a proxy to ping the target (ping-req).</summary>

@@ -5,15 +5,15 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Clusters.Protocols.Swim;
 
 /// <summary>
-/// Group membership: in every period each member probes one other, directly and then through proxies, and what it
-/// learns spreads with the messages.
+/// The SWIM membership protocol: each period, every member probes a peer, directly and then through proxies, and
+/// piggybacks updates on its messages.
 /// </summary>
-/// <param name="options">How the members look after each other.</param>
+/// <param name="options">The group size and failure detection settings for SWIM.</param>
 /// <remarks>
 /// A. Das, I. Gupta, A. Motivala, "SWIM: Scalable Weakly-consistent Infection-style Process Group Membership Protocol",
-/// DSN 2002, with the suspicion of section 4.2. Targets go round, which bounds the time of detection as the random
-/// order of section 4.3 does. Every message carries all that its sender believes, where the paper sends a few recent
-/// changes. Left out: joining, and the return of a member that was called dead (it would be a new member).
+/// DSN 2002, with the suspicion mechanism of section 4.2. Probing is round-robin, which bounds detection time as the
+/// shuffled order of section 4.3 does. Messages carry the sender's full view, whereas the paper sends a few recent
+/// changes. Not modeled: joining, and rejoining after being declared dead.
 /// </remarks>
 public sealed class SwimNode(SwimOptions options)
     : INode<SwimMember, SwimMessage>, INarratedNode<SwimMember, SwimMessage>
@@ -22,10 +22,10 @@ public sealed class SwimNode(SwimOptions options)
     private const int Answer = 1;
     private const int Suspicion = 2;
 
-    /// <summary>How the members look after each other.</summary>
+    /// <summary>The group size and failure detection settings for SWIM.</summary>
     public SwimOptions Options { get; } = options.Checked();
 
-    /// <summary>No member is believed to be in an incarnation that it has not begun.</summary>
+    /// <summary>The invariant that no view has a higher incarnation for a member than the member itself.</summary>
     public static Property<ClusterState<SwimMember, SwimMessage>> KnowsOnlyWhatIs { get; } = new(
         "nobody knows of an incarnation before the member itself",
         PropertyKind.Always,
@@ -173,7 +173,7 @@ public sealed class SwimNode(SwimOptions options)
         }
     }
 
-    /// <summary>Takes over what is newer, and refutes a suspicion of itself by a new incarnation.</summary>
+    /// <summary>Merges newer views, and refutes any suspicion of this member with a new incarnation.</summary>
     private SwimMember Learn(int self, SwimMember state, Sequence<SwimView> views, Effects<SwimMessage> effects)
     {
         for (var member = 0; member < views.Count; member++)
@@ -209,7 +209,7 @@ public sealed class SwimNode(SwimOptions options)
         return state with { Views = state.Views.With(member, state.Views[member] with { Status = status }) };
     }
 
-    /// <summary>The next member in the round that is not dead and not the member itself, or -1.</summary>
+    /// <summary>Returns the next peer in round-robin order that isn't dead, or -1.</summary>
     private int Next(SwimMember state, int self, int after)
     {
         for (var step = 1; step <= Options.Members; step++)

@@ -1,10 +1,10 @@
 namespace Interview.Simulation.Clusters.Protocols.Swim;
 
-/// <summary>How members of a group look after each other.</summary>
+/// <summary>The group size and failure detection settings for SWIM.</summary>
 /// <param name="Members">How many members there are; from 2 to 64.</param>
 public sealed record SwimOptions(int Members)
 {
-    /// <summary>How many members are asked to ping one that does not answer (k in the paper); at least 0.</summary>
+    /// <summary>The number of members asked to probe an unresponsive peer (k in the paper); at least 0.</summary>
     public int Proxies { get; init; } = 2;
 
     /// <summary>The length of a protocol period, in microseconds; at least 1.</summary>

@@ -2,7 +2,7 @@ using System.Numerics;
 
 namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 
-/// <summary>What a coordinator does: it counts votes, has the decision logged by a majority, and tells it.</summary>
+/// <summary>Coordinator logic: collects votes, logs the decision on a majority, and announces it.</summary>
 internal sealed class CommitCoordinator(CommitOptions options)
 {
     public static Coordinator Start(int self, CommitOptions options, Effects<CommitMessage> effects)
@@ -56,7 +56,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
             _ => state,
         };
 
-    /// <summary>Begins a newer ballot: it proposes what it finds in the logs, and if it finds nothing, abort.</summary>
+    /// <summary>Starts a higher ballot that proposes the logged decision, or abort if there is none.</summary>
     public Coordinator TakeOver(int self, Coordinator state, Effects<CommitMessage> effects)
     {
         var ballot = Math.Max(state.Promised, state.Ballot) + 1;
@@ -148,7 +148,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
         return state with { Outcome = state.Proposal, Told = 0 };
     }
 
-    /// <summary>Learns the decision from another coordinator, and leaves it to that one to tell it.</summary>
+    /// <summary>Records a decision from another coordinator, which notifies the participants itself.</summary>
     private Coordinator Learn(Coordinator state, CommitDecision decision, Effects<CommitMessage> effects)
     {
         effects.CancelTimer(CommitNode.Patience);

@@ -2,16 +2,16 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 
-/// <summary>A message of a commit.</summary>
-/// <param name="Kind">What sort of message it is.</param>
-/// <param name="Decision">The decision that it carries, if it does.</param>
-/// <param name="Ballot">The ballot among coordinators that it is about.</param>
+/// <summary>A two-phase commit message.</summary>
+/// <param name="Kind">The message kind.</param>
+/// <param name="Decision">The decision, if the message carries one.</param>
+/// <param name="Ballot">The coordinators' Paxos ballot.</param>
 /// <param name="LoggedIn">In <see cref="CommitMessageKind.Joined"/> the ballot of the logged decision, or -1.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct CommitMessage(
     CommitMessageKind Kind, CommitDecision Decision = CommitDecision.None, int Ballot = 0, int LoggedIn = -1);
 
-/// <summary>The sorts of messages.</summary>
+/// <summary>The kinds of two-phase commit messages.</summary>
 public enum CommitMessageKind
 {
     /// <summary>Asks a participant for its vote.</summary>
@@ -23,7 +23,7 @@ public enum CommitMessageKind
     /// <summary>Votes no.</summary>
     No,
 
-    /// <summary>Tells the decision.</summary>
+    /// <summary>Announces the decision.</summary>
     Decide,
 
     /// <summary>A participant in doubt asks for the decision.</summary>
@@ -32,15 +32,15 @@ public enum CommitMessageKind
     /// <summary>A coordinator asks others to join its ballot.</summary>
     Join,
 
-    /// <summary>Joins, and tells the decision in the log.</summary>
+    /// <summary>Joins a ballot and reports any logged decision.</summary>
     Joined,
 
-    /// <summary>Asks to log a decision.</summary>
+    /// <summary>Asks a coordinator to log a decision.</summary>
     Log,
 
-    /// <summary>Has logged it.</summary>
+    /// <summary>Confirms that the decision is logged.</summary>
     HasLogged,
 
-    /// <summary>A participant that is asked is in doubt itself.</summary>
+    /// <summary>A participant replies that it doesn't know the decision either.</summary>
     InDoubt,
 }

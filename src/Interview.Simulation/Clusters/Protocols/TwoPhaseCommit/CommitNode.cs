@@ -4,16 +4,15 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 
 /// <summary>Two-phase commit: one transaction, in which all participants commit or all abort.</summary>
-/// <param name="options">Who takes part, and how those in doubt get out of it.</param>
+/// <param name="options">The process counts, timeouts, and termination protocol for two-phase commit.</param>
 /// <remarks>
 /// P. Bernstein, V. Hadzilacos, N. Goodman, "Concurrency Control and Recovery in Database Systems", 1987, section 7.4,
-/// with its cooperative termination. With one coordinator the decision stands when it is in that coordinator's log;
-/// with more, when it is in the logs of a majority, agreed on by single-decree Paxos, in which a successor that finds
-/// nothing proposes abort: the replicated coordinator of J. Gray and L. Lamport, "Consensus on Transaction Commit",
-/// ACM TODS 31(1), 2006, section 3.3. One log is the case without tolerance. No record of a decision means abort, as in
-/// presumed abort (C. Mohan, B. Lindsay, R. Obermarck, ACM TODS 11(4), 1986). A coordinator's messages to
-/// participants leave in a step each, so that it can crash between any two. Left out: more than one transaction,
-/// acknowledgements and the forgetting of logs, read-only votes, and the operator who decides by guess.
+/// including cooperative termination. With one coordinator, the decision is final once logged, and no failure is
+/// tolerated. With more, it is final once a majority logs it through single-decree Paxos, and a successor that finds no
+/// decision proposes abort (J. Gray and L. Lamport, "Consensus on Transaction Commit", ACM TODS 31(1), 2006, section
+/// 3.3). No record means abort, as in presumed abort (C. Mohan, B. Lindsay, R. Obermarck, ACM TODS 11(4), 1986). A
+/// coordinator messages one participant per step, so it can crash between any two. Not modeled: multiple transactions,
+/// acknowledgments and log truncation, read-only votes, and heuristic decisions.
 /// </remarks>
 public sealed class CommitNode(CommitOptions options)
     : INode<CommitProcess, CommitMessage>, INarratedNode<CommitProcess, CommitMessage>
@@ -25,7 +24,7 @@ public sealed class CommitNode(CommitOptions options)
     private readonly CommitCoordinator _coordinator = new(options.Checked());
     private readonly CommitParticipant _participant = new(options);
 
-    /// <summary>Who takes part, and how those in doubt get out of it.</summary>
+    /// <summary>The process counts, timeouts, and termination protocol for two-phase commit.</summary>
     public CommitOptions Options { get; } = options;
 
     /// <inheritdoc/>

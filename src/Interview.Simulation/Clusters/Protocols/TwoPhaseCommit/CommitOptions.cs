@@ -1,13 +1,13 @@
 namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 
-/// <summary>Who takes part in a commit, and how those in doubt get out of it.</summary>
+/// <summary>The process counts, timeouts, and termination protocol for two-phase commit.</summary>
 /// <param name="Participants">How many participants there are; from 1 to 31.</param>
-/// <remarks>The coordinators are the first processes, the participants the next.</remarks>
+/// <remarks>Coordinators are indexed before participants.</remarks>
 public sealed record CommitOptions(int Participants)
 {
     /// <summary>
-    /// How many processes hold the coordinator's log, from 1 to 31: with one it is the classic protocol, with 2F+1 the
-    /// decision outlives F crashes.
+    /// The number of coordinator replicas, from 1 to 31. One gives classic 2PC; with 2F+1, the decision survives F
+    /// crashes.
     /// </summary>
     public int Coordinators { get; init; } = 1;
 
@@ -18,20 +18,21 @@ public sealed record CommitOptions(int Participants)
     public long StepMicroseconds { get; init; } = 10_000;
 
     /// <summary>
-    /// How long a process waits before it acts alone, in microseconds: a participant for the question, the first
-    /// coordinator for the votes, the second (twice as long, and so on) before it takes over. At least 0.
+    /// The timeout in microseconds for a participant awaiting Prepare and the first coordinator awaiting votes; at
+    /// least 0. The nth coordinator waits n times as long before taking over.
     /// </summary>
     public long PatienceMicroseconds { get; init; } = 500_000;
 
-    /// <summary>How long a participant in doubt waits before it asks (again), in microseconds; at least 0.</summary>
+    /// <summary>
+    /// The interval at which an in-doubt participant asks for the decision, in microseconds; at least 0.
+    /// </summary>
     public long AskMicroseconds { get; init; } = 1_000_000;
 
-    /// <summary>How many processes there are.</summary>
+    /// <summary>The total number of processes.</summary>
     public int Processes => Coordinators + Participants;
 
     /// <summary>
-    /// Whether a participant in doubt that is asked says so. It changes nothing for the one that asks, so a search
-    /// without time leaves it out.
+    /// Whether an in-doubt participant replies to queries. The reply has no effect, so untimed searches omit it.
     /// </summary>
     internal bool SaysInDoubt { get; init; }
 

@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 
-/// <summary>What a participant does.</summary>
+/// <summary>A participant's message and timer handlers.</summary>
 internal sealed class CommitParticipant(CommitOptions options)
 {
     public Participant Start(Effects<CommitMessage> effects)
@@ -9,7 +9,7 @@ internal sealed class CommitParticipant(CommitOptions options)
         return new(ParticipantPhase.Working);
     }
 
-    /// <summary>Work without a vote is lost with the crash, which aborts it; a vote binds the participant.</summary>
+    /// <summary>Recovers from a crash: aborts if the participant hadn't voted, but honors a yes vote.</summary>
     public Participant Restart(Participant crashed, Effects<CommitMessage> effects)
     {
         if (crashed.IsInDoubt)
@@ -78,7 +78,9 @@ internal sealed class CommitParticipant(CommitOptions options)
         return new(decision == CommitDecision.Commit ? ParticipantPhase.Committed : ParticipantPhase.Aborted);
     }
 
-    /// <summary>One that has not voted can still abort, one that knows can tell; one in doubt cannot help.</summary>
+    /// <summary>
+    /// Answers a peer's query: aborts if it hasn't voted, and shares the decision unless it is in doubt.
+    /// </summary>
     private Participant Answer(Participant state, int from, Effects<CommitMessage> effects)
     {
         var after = state.Phase == ParticipantPhase.Working ? Learn(state, CommitDecision.Abort, effects) : state;

@@ -1,81 +1,87 @@
 namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 
-/// <summary>The state of a process of a commit: a coordinator or a participant.</summary>
+/// <summary>The state of a two-phase commit coordinator or participant.</summary>
 public abstract record CommitProcess;
 
-/// <summary>The state of a coordinator. The three parameters are its log and durable; a crash takes the rest.</summary>
-/// <param name="Promised">The newest ballot that it takes part in; from 0.</param>
+/// <summary>The state of a coordinator. Only the constructor parameters, which form its log, survive a crash.</summary>
+/// <param name="Promised">The highest ballot promised; at least 0.</param>
 /// <param name="LoggedIn">The ballot of the decision in its log, or -1.</param>
 /// <param name="Logged">The decision in its log.</param>
 public sealed record Coordinator(int Promised, int LoggedIn, CommitDecision Logged) : CommitProcess
 {
-    /// <summary>The ballot that it leads, or -1. Ballot 0 is the first coordinator's, who alone counts votes.</summary>
+    /// <summary>
+    /// The ballot that this coordinator leads, or -1. Only ballot 0, the first coordinator's, collects votes.
+    /// </summary>
     public int Ballot { get; init; } = -1;
 
-    /// <summary>How many participants it has asked for their votes, the first ones.</summary>
+    /// <summary>The number of participants that have been sent Prepare, in index order.</summary>
     public int Asked { get; init; }
 
-    /// <summary>The participants that voted yes, bit 0 for the first.</summary>
+    /// <summary>A bitmask of the participants that voted yes.</summary>
     public ulong Votes { get; init; }
 
-    /// <summary>What it proposes in its ballot.</summary>
+    /// <summary>The decision proposed in this coordinator's ballot.</summary>
     public CommitDecision Proposal { get; init; }
 
-    /// <summary>The coordinators that answered in this phase of its ballot, as a set of bits.</summary>
+    /// <summary>A bitmask of the coordinators that have answered in the ballot's current phase.</summary>
     public ulong Answers { get; init; }
 
-    /// <summary>The newest ballot of a decision in the logs that it has been told of, or -1.</summary>
+    /// <summary>The highest ballot of any logged decision found during takeover, or -1.</summary>
     public int FoundIn { get; init; } = -1;
 
-    /// <summary>That decision.</summary>
+    /// <summary>The decision logged in ballot <see cref="FoundIn"/>.</summary>
     public CommitDecision Found { get; init; }
 
     /// <summary>The decision, once a majority of the coordinators has it in the log.</summary>
     public CommitDecision Outcome { get; init; }
 
-    /// <summary>Whether it was asked for a decision that it does not know, and will take over if that lasts.</summary>
+    /// <summary>
+    /// Whether this coordinator was asked for an unknown decision and will take over after a timeout.
+    /// </summary>
     public bool IsAsked { get; init; }
 
-    /// <summary>How many participants it has told the outcome, or left to another to tell, the first ones.</summary>
+    /// <summary>
+    /// The number of participants, in index order, notified of the outcome or left to another coordinator.
+    /// </summary>
     public int Told { get; init; }
 }
 
-/// <summary>The state of a participant; all of it is durable but that it still works.</summary>
-/// <param name="Phase">How far it is.</param>
+/// <summary>The state of a participant. Every phase except working survives a crash.</summary>
+/// <param name="Phase">The current protocol phase.</param>
 public sealed record Participant(ParticipantPhase Phase) : CommitProcess
 {
-    /// <summary>Whether it voted yes and does not know the decision: it may neither commit nor abort.</summary>
+    /// <summary>Whether the participant voted yes and is blocked waiting for the decision.</summary>
     public bool IsInDoubt => Phase == ParticipantPhase.Prepared;
 
-    /// <summary>Whether it still holds the locks of the transaction.</summary>
+    /// <summary>Whether the participant still holds the transaction's locks.</summary>
     public bool HoldsLocks => Phase is ParticipantPhase.Working or ParticipantPhase.Prepared;
 }
 
-/// <summary>How far a participant is.</summary>
+/// <summary>The phases of a two-phase commit participant.</summary>
 public enum ParticipantPhase
 {
-    /// <summary>It has not voted and may abort alone.</summary>
+    /// <summary>The participant hasn't voted and can abort unilaterally.</summary>
     Working,
 
-    /// <summary>It voted yes and has given up the right to decide.</summary>
+    /// <summary>The participant voted yes and must wait for the decision.</summary>
     Prepared,
 
-    /// <summary>It has committed.</summary>
+    /// <summary>The process has committed.</summary>
     Committed,
 
-    /// <summary>It has aborted.</summary>
+    /// <summary>The process has aborted.</summary>
     Aborted,
 }
 
 /// <summary>A decision about a transaction.</summary>
 public enum CommitDecision
 {
-    /// <summary>None, or none that is known.</summary>
+    /// <summary>No decision has been made or learned yet.</summary>
     None,
 
-    /// <summary>All commit.</summary>
+    /// <summary>All participants commit.</summary>
     Commit,
 
-    /// <summary>All abort.</summary>
+    /// <summary>All participants abort.</summary>
     Abort,
 }

@@ -4,7 +4,7 @@ using static Interview.Simulation.InvariantText;
 
 namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 
-/// <summary>Words for a commit.</summary>
+/// <summary>Trace text for two-phase commit.</summary>
 internal static class CommitWords
 {
     public static Lane Lane(int self, CommitOptions options) => self < options.Coordinators

@@ -8,10 +8,9 @@ namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 /// <param name="participants">How many participants there are, after the coordinator; from 1 to 31.</param>
 /// <remarks>
 /// D. Skeen, "Nonblocking Commit Protocols", SIGMOD 1981; Bernstein, Hadzilacos and Goodman 1987, section 7.5. It is
-/// right only where messages arrive in time and a silent process is a crashed one: in a partition the sides decide by
-/// what each has heard, and differently. Participants in want of a coordinator ask each other once and decide by the
-/// answers, which suffices where the coordinator alone can crash; left out is the election of a new one, which more
-/// crashes need, and recovery.
+/// safe only if delays are bounded and silence means a crash: the two sides of a partition can decide differently.
+/// Participants that lose the coordinator poll each other once, which suffices if only the coordinator can crash. Not
+/// modeled: recovery, and the coordinator election needed for more crashes.
 /// </remarks>
 public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, ThreePhaseMessage>
 {
@@ -22,7 +21,7 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
     private const long PatienceMicroseconds = 500_000;
     private const long AnswerMicroseconds = 100_000;
 
-    /// <summary>No participant has committed while another has aborted.</summary>
+    /// <summary>Checks that no participant has committed while another has aborted.</summary>
     /// <param name="processes">The states of all processes.</param>
     public static bool AllAgree(ReadOnlySpan<ThreePhaseProcess> processes)
     {
@@ -107,7 +106,7 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
                 : state with { Answers = answers };
     }
 
-    /// <summary>The coordinator waits for no more answers: without all votes it aborts, else it commits.</summary>
+    /// <summary>Stops waiting for replies: aborts if votes are missing, and commits otherwise.</summary>
     private static ThreePhaseProcess GoOn(ThreePhaseProcess state, Effects<ThreePhaseMessage> effects) =>
         state.Phase switch
         {
@@ -148,7 +147,7 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
         }
     }
 
-    /// <summary>Without news one that has not voted aborts; one that has asks the others how far they are.</summary>
+    /// <summary>Handles a participant's timeout: aborts if it hasn't voted, and otherwise polls its peers.</summary>
     private ThreePhaseProcess Ask(int self, ThreePhaseProcess state, Effects<ThreePhaseMessage> effects)
     {
         if (state.Phase is not (ThreePhase.Prepared or ThreePhase.PreCommitted))
