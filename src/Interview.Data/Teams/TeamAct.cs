@@ -1,6 +1,6 @@
 namespace Interview.Data.Teams;
 
-/// <summary>What members do that the audit log keeps.</summary>
+/// <summary>The actions recorded in a team's audit log.</summary>
 public enum TeamAct
 {
     /// <summary>Created the organization.</summary>
@@ -9,10 +9,10 @@ public enum TeamAct
     /// <summary>Renamed the organization.</summary>
     RenamedOrganization,
 
-    /// <summary>Made a link for a new member.</summary>
+    /// <summary>Created a member invitation.</summary>
     InvitedMember,
 
-    /// <summary>Withdrew a link for a new member.</summary>
+    /// <summary>Revoked a member invitation.</summary>
     WithdrewInvitation,
 
     /// <summary>Became a member.</summary>
@@ -24,7 +24,7 @@ public enum TeamAct
     /// <summary>Removed a member, or left.</summary>
     RemovedMember,
 
-    /// <summary>Said which assessments a viewer sees.</summary>
+    /// <summary>Set which assessments a viewer can see.</summary>
     GaveAssessments,
 
     /// <summary>Downloaded results, a table, a question set, or the log.</summary>
@@ -33,16 +33,16 @@ public enum TeamAct
     /// <summary>Downloaded a candidate's file.</summary>
     DownloadedFile,
 
-    /// <summary>Deleted the candidates of an assessment on its date. No member does that.</summary>
+    /// <summary>The app deleted an assessment's candidates at the end of the retention period.</summary>
     DeletedOnDate,
 
     /// <summary>Connected an applicant tracking system.</summary>
     ConnectedTracker,
 
-    /// <summary>Let an applicant tracking system follow a candidate.</summary>
+    /// <summary>Linked a candidate to an applicant tracking system.</summary>
     TrackedCandidate,
 
-    /// <summary>Published a question of the organization, as a second person.</summary>
+    /// <summary>Published one of the organization's questions.</summary>
     PublishedItem,
 
     /// <summary>Retired a question of the organization.</summary>
@@ -57,7 +57,7 @@ public enum TeamAct
     /// <summary>Changed the terms of an assessment.</summary>
     ChangedAssessment,
 
-    /// <summary>Opened or closed the link by which anybody can take part.</summary>
+    /// <summary>Created or revoked an assessment's public link.</summary>
     ChangedPublicLink,
 
     /// <summary>Invited candidates.</summary>
@@ -72,25 +72,25 @@ public enum TeamAct
     /// <summary>Withdrew a candidate's invitation.</summary>
     WithdrewCandidate,
 
-    /// <summary>Marked a candidate's answers.</summary>
+    /// <summary>Graded a candidate's answers.</summary>
     MarkedAnswers,
 
-    /// <summary>Changed their own mark of an answer.</summary>
+    /// <summary>Changed their own grade for an answer.</summary>
     ChangedMark,
 
-    /// <summary>Became one of those who mark an assessment.</summary>
+    /// <summary>Became a grader for an assessment.</summary>
     StartedMarking,
 
-    /// <summary>Asked another member to mark an assessment.</summary>
+    /// <summary>Asked another member to grade an assessment.</summary>
     AskedMarker,
 
-    /// <summary>Said that they won't mark an assessment, and so sees all marks.</summary>
+    /// <summary>Opted out of grading an assessment, which reveals all grades to them.</summary>
     StoppedMarking,
 
-    /// <summary>Said how many marks an answer needs.</summary>
+    /// <summary>Set the number of grades that each answer needs.</summary>
     SetReviewers,
 
-    /// <summary>Finished or changed their estimates for the line.</summary>
+    /// <summary>Completed or changed their estimates for the passing score.</summary>
     Estimated,
 
     /// <summary>Typed or cleared the passing score.</summary>
@@ -105,10 +105,10 @@ public enum TeamAct
     /// <summary>Decided about a candidate.</summary>
     DecidedCandidate,
 
-    /// <summary>Marked all answers to a question by its corrected text.</summary>
+    /// <summary>Regraded all answers to a question against its corrected version.</summary>
     CorrectedQuestion,
 
-    /// <summary>Deleted what is known about a candidate.</summary>
+    /// <summary>Deleted a candidate's data.</summary>
     DeletedCandidate,
 
     /// <summary>Made a link to the results of an assessment.</summary>
@@ -117,40 +117,40 @@ public enum TeamAct
     /// <summary>Withdrew a link to the results of an assessment.</summary>
     WithdrewReport,
 
-    /// <summary>Created a key for another program.</summary>
+    /// <summary>Created an API key.</summary>
     CreatedKey,
 
-    /// <summary>Withdrew a key.</summary>
+    /// <summary>Revoked an API key.</summary>
     WithdrewKey,
 
-    /// <summary>Added an address that is told of events.</summary>
+    /// <summary>Added a webhook endpoint.</summary>
     AddedWebhook,
 
-    /// <summary>Removed such an address.</summary>
+    /// <summary>Removed a webhook endpoint.</summary>
     RemovedWebhook,
 
     /// <summary>As a candidate, asked the organization to delete their data.</summary>
     AskedForDeletion,
 
-    /// <summary>Brought in a question set with its questions as files.</summary>
+    /// <summary>Imported a question set and its questions from files.</summary>
     ImportedSet,
 
-    /// <summary>Let those join who sign in with an address of a company.</summary>
+    /// <summary>Set a rule that lets users join with a company sign-in.</summary>
     SetJoinRule,
 
-    /// <summary>Let them join no more.</summary>
+    /// <summary>Removed a company sign-in join rule.</summary>
     RemovedJoinRule,
 
     /// <summary>Emailed links to candidates.</summary>
     EmailedInvitations,
 
-    /// <summary>Emailed an invitation to themselves, to see it.</summary>
+    /// <summary>Emailed themselves a sample invitation.</summary>
     EmailedSample,
 
     /// <summary>Emailed decisions to candidates.</summary>
     EmailedDecisions,
 
-    /// <summary>Told a candidate the decision, on their page.</summary>
+    /// <summary>Posted the decision on a candidate's page.</summary>
     SentDecision,
 
     /// <summary>Changed an invitation's deadline.</summary>
@@ -174,13 +174,13 @@ public enum TeamAct
     /// <summary>As a candidate, chose extra time.</summary>
     ChoseExtraTime,
 
-    /// <summary>Said whether a second person has to approve question sets.</summary>
+    /// <summary>Turned approval of question sets on or off.</summary>
     ChangedSetReviews,
 
-    /// <summary>Kept something whose maker has left, or could no longer make it.</summary>
+    /// <summary>Kept a key, link, webhook, or rule whose creator left or lost the right to create it.</summary>
     KeptLeftover,
 
-    /// <summary>Took back the last correction of a question.</summary>
+    /// <summary>Undid a question's latest correction.</summary>
     UndidCorrection,
 
     /// <summary>Turned approval of questions and question sets on or off.</summary>

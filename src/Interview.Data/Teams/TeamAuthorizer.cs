@@ -13,7 +13,7 @@ namespace Interview.Data.Teams;
 internal sealed class TeamAuthorizer(
     ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
-    /// <summary>Reads for a member.</summary>
+    /// <summary>Runs a read if the user has the given right; otherwise, returns the default value.</summary>
     public async Task<T?> Read<T>(
         Guid user, Guid organization, TeamRight right, Func<TeamContext, Task<T>> read, CancellationToken cancel)
     {
@@ -21,7 +21,7 @@ internal sealed class TeamAuthorizer(
         return await Authorize(db, user, organization, right, cancel) is { } work ? await read(work) : default;
     }
 
-    /// <summary>Reads and writes for a member, in one transaction.</summary>
+    /// <summary>Runs a transaction if the user has the given right; otherwise, returns the default value.</summary>
     public Task<T?> Write<T>(
         Guid user, Guid organization, TeamRight right, Func<TeamContext, Task<T>> write, CancellationToken cancel) =>
         transactions.Run<T?>(

@@ -9,16 +9,17 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization,
 {
     private Guid? _lastEntry;
 
-    /// <summary>The only assessments that the member sees; null for all, and for the team's questions.</summary>
+    /// <summary>The assessments that the member is restricted to, or null for all, plus the team's questions.</summary>
     public IReadOnlyList<Guid>? Given { get; init; }
 
-    /// <summary>Lets nobody else change who belongs to the organization until the transaction ends.</summary>
+    /// <summary>Locks the organization, blocking membership changes until the transaction ends.</summary>
     public Task Lock() => Lock(Db, Organization);
 
     /// <summary>Logs the action in the same transaction and saves all pending changes.</summary>
-    /// <param name="act">What.</param>
-    /// <param name="subject">The id of what it was done to.</param>
-    /// <param name="detail">What changed; no name of a person, which would outlive their data.</param>
+    /// <param name="subject">The ID of the action's target.</param>
+    /// <param name="detail">
+    /// A description of the change. It must not include a person's name, which would outlive their data.
+    /// </param>
     public Task<bool> WriteAuditEntry(TeamAct act, Guid subject, string detail = "") =>
         WriteAuditEntry(act, subject, new AuditDetails { Detail = detail });
 
@@ -52,7 +53,7 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization,
             Affected = facts.Affected,
         });
 
-    /// <summary>Lets nobody else change who belongs to an organization until the transaction ends.</summary>
+    /// <summary>Locks the organization, blocking membership changes until the transaction ends.</summary>
     internal static Task Lock(InterviewDb db, Guid organization) => db.Organizations
         .Where(row => row.Id == organization)
         .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Name, row => row.Name));

@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams;
 
-/// <summary>Queries that find only the rows of the member's own organization that they may see.</summary>
+/// <summary>Queries scoped to the rows that the current member may see in their organization.</summary>
 internal static class TeamQueries
 {
     /// <summary>The assessments that the member can see.</summary>
@@ -56,7 +56,7 @@ internal static class TeamQueries
         var present = await db.Candidates
             .Where(row => row.AssessmentId == assessment).MaxAsync(row => (int?)row.Number);
 
-        // The log knows deleted candidates by their number.
+        // The audit log refers to deleted candidates by number, so don't reuse their numbers.
         var logged = await db.AuditEntries
             .Where(row => row.AssessmentId == assessment).MaxAsync(row => row.CandidateNumber);
         return 1 + Math.Max(present ?? 0, logged ?? 0);

@@ -6,7 +6,7 @@ public enum TeamRight
     /// <summary>See question sets, assessments, and reports.</summary>
     Read,
 
-    /// <summary>Comment on questions, approve them, and mark answers.</summary>
+    /// <summary>Comment on questions, approve them, and grade answers.</summary>
     Review,
 
     /// <summary>Change questions, sets, and assessments, and know who is invited.</summary>

@@ -2,10 +2,10 @@ using Interview.Data.Teams.Keys;
 
 namespace Interview.Data.Teams;
 
-/// <summary>Decides what a role may do, and what a key may. No other place does.</summary>
+/// <summary>The single definition of which rights each role and API key has.</summary>
 public static class TeamRights
 {
-    /// <summary>Whether a member with a role has a right.</summary>
+    /// <summary>Determines whether a role grants a right.</summary>
     public static bool Allows(this TeamRole role, TeamRight right) => right switch
     {
         TeamRight.Read => true,
@@ -16,8 +16,7 @@ public static class TeamRights
     };
 
     /// <summary>
-    /// The role as which a key enters: the one that may do least of those with the right. Null where no scope needs the
-    /// right.
+    /// Returns the least privileged role that gives an API key a right, or null if its scopes don't allow it.
     /// </summary>
     public static TeamRole? RoleFor(this ApiScopes scopes, TeamRight right) => right switch
     {

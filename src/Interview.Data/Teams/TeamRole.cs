@@ -1,12 +1,12 @@
 namespace Interview.Data.Teams;
 
-/// <summary>What a member is in an organization; a later one may do more.</summary>
+/// <summary>A member's role in an organization, from least to most privileged.</summary>
 public enum TeamRole
 {
     /// <summary>Reads reports, such as a hiring manager.</summary>
     Viewer,
 
-    /// <summary>Reviews questions and marks answers.</summary>
+    /// <summary>Reviews questions and grades answers.</summary>
     Reviewer,
 
     /// <summary>Writes questions, puts sets together, and invites candidates.</summary>

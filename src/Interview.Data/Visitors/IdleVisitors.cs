@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Visitors;
 
-/// <summary>Learners without an account who have not come back.</summary>
+/// <summary>Deletes inactive learners who have no account.</summary>
 public sealed class IdleVisitors
 {
     private readonly ITransactionRunner _transactions;
@@ -26,10 +26,12 @@ public sealed class IdleVisitors
         _log = log;
     }
 
-    /// <summary>Deletes everyone who has added nothing for some time, with all that is theirs.</summary>
-    /// <param name="idle">That time.</param>
-    /// <param name="cancel">Stops it; who is deleted by then stays so.</param>
-    /// <returns>How many there were.</returns>
+    /// <summary>
+    /// Deletes the visitors who have saved nothing for the given period, along with all of their data.
+    /// </summary>
+    /// <param name="idle">The minimum period of inactivity.</param>
+    /// <param name="cancel">Cancels the remaining deletions. Completed deletions aren't undone.</param>
+    /// <returns>The number of visitors deleted.</returns>
     public async Task<int> Delete(TimeSpan idle, CancellationToken cancel = default)
     {
         var since = _time.GetNow() - idle;
@@ -59,7 +61,7 @@ public sealed class IdleVisitors
             .ToListAsync(cancel);
     }
 
-    /// <summary>Looks again, as the visitor may have come back or signed up meanwhile.</summary>
+    /// <summary>Deletes a visitor after rechecking that they haven't returned or signed up.</summary>
     private static async Task<bool> DeleteIfIdle(InterviewDb db, Guid visitor, DateTimeOffset since)
     {
         await db.LockUser(visitor);
@@ -76,7 +78,7 @@ public sealed class IdleVisitors
             }
         }
 
-        // Staying away isn't a withdrawal: a team keeps its candidates until its own deletion date.
+        // Inactivity isn't a withdrawal: a team keeps its candidates until its own deletion date.
         await LearnerTables.Delete(db, visitor);
         return true;
     }

@@ -4,7 +4,9 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Visitors;
 
-/// <summary>Learners without an account: a row each, so that what they did is kept and can be moved.</summary>
+/// <summary>
+/// Creates user rows for learners without an account, so their progress can be saved and later merged.
+/// </summary>
 public sealed class VisitorAccounts
 {
     private readonly ITransactionRunner _transactions;
@@ -19,7 +21,7 @@ public sealed class VisitorAccounts
         _time = time;
     }
 
-    /// <summary>Makes a visitor and gives the id for the cookie.</summary>
+    /// <summary>Creates a visitor, and returns the ID to store in the cookie.</summary>
     public Task<Guid> Create(CancellationToken cancel = default) => _transactions.Run(Add, cancel);
 
     /// <summary>Whether there is a visitor with this id.</summary>
@@ -29,7 +31,7 @@ public sealed class VisitorAccounts
         return await db.Users.AnyAsync(user => user.Id == id, cancel);
     }
 
-    /// <summary>Adds a visitor and takes it away again, which fails where nothing can be written.</summary>
+    /// <summary>Checks that the database is writable by adding and deleting a visitor. Throws if it isn't.</summary>
     public Task TryOut(CancellationToken cancel = default) => _transactions.Run(
         async db =>
         {

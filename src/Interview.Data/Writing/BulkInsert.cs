@@ -8,8 +8,6 @@ namespace Interview.Data.Writing;
 internal static class BulkInsert
 {
     /// <summary>Sends the rows as one JSON array, so the statement's text doesn't depend on their number.</summary>
-    /// <param name="db">The database.</param>
-    /// <param name="rows">The rows.</param>
     /// <param name="insert">Constant SQL that selects <c>value ->> 'Property'</c> from <c>new_rows</c>.</param>
     /// <param name="parameters">The values of its placeholders, which start at <c>{1}</c>.</param>
     public static Task InsertMany<T>(

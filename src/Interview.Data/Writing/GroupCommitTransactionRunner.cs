@@ -28,7 +28,7 @@ internal sealed class GroupCommitTransactionRunner : ITransactionRunner, IHosted
     {
         _open = open;
 
-        // The writer works for all: it must not carry the request around that happened to come first.
+        // The writer is shared, so it must not capture the execution context of the first request.
         using var apart = ExecutionContext.SuppressFlow();
         _writer = Task.Run(CommitGroups);
     }
@@ -44,7 +44,7 @@ internal sealed class GroupCommitTransactionRunner : ITransactionRunner, IHosted
     /// <inheritdoc/>
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    /// <summary>Takes no more work, and returns when all that was taken is committed.</summary>
+    /// <summary>Stops accepting work, and completes once all queued work is committed.</summary>
     /// <remarks>A host calls this after the web server has stopped and while EF Core still works.</remarks>
     public Task StopAsync(CancellationToken cancellationToken)
     {
@@ -93,12 +93,13 @@ internal sealed class GroupCommitTransactionRunner : ITransactionRunner, IHosted
         }
         catch (Exception reason)
         {
-            // Nothing of the group is on disk (it may be full): all must hear it, and the writer goes on.
+            // The whole group failed, perhaps because the disk is full. Notify every caller, and keep the writer
+            // running.
             group.ForEach(work => work.MarkRolledBack(reason));
         }
     }
 
-    /// <summary>Leaves a connection behind that may be broken.</summary>
+    /// <summary>Replaces the connection, which may be broken.</summary>
     private InterviewDb Reopen()
     {
         _db?.Dispose();
@@ -133,7 +134,7 @@ internal sealed class GroupCommitTransactionRunner : ITransactionRunner, IHosted
         }
         catch (Exception gone) when (gone is DbException or InvalidOperationException)
         {
-            // That there is no savepoint any more would tell nobody that the disk is full.
+            // A "missing savepoint" error would hide the real cause, such as a full disk.
             ExceptionDispatchInfo.Throw(reason);
         }
     }

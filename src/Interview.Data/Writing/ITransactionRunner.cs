@@ -5,8 +5,8 @@ namespace Interview.Data.Writing;
 /// <summary>The only way to write: a unit of work's reads and writes are consistent and atomic.</summary>
 internal interface ITransactionRunner
 {
-    /// <summary>Runs work in a transaction and gives its result after the commit.</summary>
-    /// <param name="work">Reads and writes with the given context only; may run again after a lost race.</param>
-    /// <param name="cancel">Stops waiting: work that was handed over is still done and committed.</param>
+    /// <summary>Runs work in a transaction, and returns its result after the commit.</summary>
+    /// <param name="work">The work. It must use only the given context, and may be retried after a conflict.</param>
+    /// <param name="cancel">Cancels the wait. Work that's already queued still runs and commits.</param>
     Task<T> Run<T>(Func<InterviewDb, Task<T>> work, CancellationToken cancel);
 }

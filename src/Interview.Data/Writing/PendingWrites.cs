@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Interview.Data.Writing;
 
-/// <summary>How many writes wait for their commit: a server that stops lets them end first.</summary>
+/// <summary>Tracks uncommitted writes, so that a server can wait for them before shutting down.</summary>
 public sealed class PendingWrites
 {
     private static readonly UpDownCounter<int> PendingCounter = DataMeter.Meter.CreateUpDownCounter<int>(
@@ -10,7 +10,7 @@ public sealed class PendingWrites
 
     private int _count;
 
-    /// <summary>How many there are now.</summary>
+    /// <summary>The current number of uncommitted writes.</summary>
     public int Count => Volatile.Read(ref _count);
 
     /// <summary>Runs a write, and counts it as pending until it commits or rolls back.</summary>

@@ -2,10 +2,10 @@ using Interview.Data.Model;
 
 namespace Interview.Data.Writing;
 
-/// <summary>Work that waits for its turn and its commit.</summary>
+/// <summary>A unit of work that's queued for a group commit.</summary>
 internal abstract class QueuedWork
 {
-    /// <summary>Runs the work; its caller hears of it only after the commit.</summary>
+    /// <summary>Runs the work. The caller gets the result only after the commit.</summary>
     public abstract Task Run(InterviewDb db);
 
     /// <summary>Records why this work was rolled back.</summary>
@@ -18,7 +18,7 @@ internal abstract class QueuedWork
 /// <inheritdoc/>
 internal sealed class QueuedWork<T>(Func<InterviewDb, Task<T>> work) : QueuedWork
 {
-    // Callers go on elsewhere, not on the writer's time.
+    // Run continuations asynchronously, so that callers don't block the writer.
     private readonly TaskCompletionSource<T> _result = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private T? _value;
     private Exception? _reason;

@@ -7,7 +7,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Records;
 
-/// <summary>Hands out all that a team keeps about a candidate: to the team, and to the candidate.</summary>
+/// <summary>Exports a team's data about a candidate, for the team or for the candidate.</summary>
 public sealed class CandidateFiles
 {
     private readonly IDbContextFactory<InterviewDb> _contexts;
@@ -29,7 +29,9 @@ public sealed class CandidateFiles
         _heartbeat = heartbeat;
     }
 
-    /// <summary>A file, with a note in the log; null while an answer in it waits for the member's marks.</summary>
+    /// <summary>
+    /// Exports a candidate's file and logs the download. Returns null if the member must grade it first.
+    /// </summary>
     public Task<CandidateFile?> Take(
         Guid user, Guid organization, Guid candidate, FileCopy copy, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Curate, async work =>
@@ -54,7 +56,9 @@ public sealed class CandidateFiles
                 writer.WriteAuditEntry(TeamAct.DownloadedFile, candidate, $"{copy}");
         }, cancel);
 
-    /// <summary>The file of the candidate with a link; null in a browser that took no part.</summary>
+    /// <summary>
+    /// Returns a candidate's own file by link key, or null unless this browser was used for the attempt.
+    /// </summary>
     public async Task<CandidateFile?> Own(Guid browser, string key, CancellationToken cancel = default)
     {
         var hash = LinkKey.Hash(key);
@@ -65,7 +69,7 @@ public sealed class CandidateFiles
         return row is null ? null : await LoadForCandidate(db, row, cancel);
     }
 
-    /// <summary>The files of all assessments that a learner took part in, the oldest first.</summary>
+    /// <summary>Lists a learner's own files for all assessments that they participated in, oldest first.</summary>
     public async Task<IReadOnlyList<CandidateFile>> AllOwn(Guid browser, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -127,7 +131,7 @@ public sealed class CandidateFiles
         var work = new TeamContext(db, row.Id, assessment.OrganizationId, TeamRole.Viewer, _time.GetNow());
         var view = await LoadCandidateView(work, cancel);
 
-        // Who could see a score while typed text still counts could try answers until one fits.
+        // Hide the score while typed text still counts, or a candidate could try answers until one is right.
         await _heartbeat.ConfirmDeadline(row.SessionId, cancel);
         var session = await db.Sessions.SingleOrDefaultAsync(sessionRow => sessionRow.Id == row.SessionId, cancel);
         var showsScore = assessment.Terms.Shows != CandidateView.Nothing && session?.TakesText(work.Now) == false;

@@ -9,7 +9,7 @@ namespace Interview.Data.Teams.Records;
 /// <summary>Warns a team before the names and answers of an assessment are deleted.</summary>
 public sealed class DeletionWarnings
 {
-    /// <summary>How many days before.</summary>
+    /// <summary>The number of days before deletion that the warning starts.</summary>
     public const int Days = 14;
 
     private readonly ITransactionRunner _transactions;
@@ -35,13 +35,13 @@ public sealed class DeletionWarnings
         _log = log;
     }
 
-    /// <summary>What is deleted soon, the earliest first.</summary>
+    /// <summary>Lists the assessments whose candidate data will be deleted soon, earliest first.</summary>
     public Task<IReadOnlyList<DeletionWarning>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<DeletionWarning>>(user, organization, TeamRight.Curate, async work =>
             await QueryDueSoon(work.Db, work.QueryAssessments(), work.Now).ToListAsync(cancel), cancel);
 
-    /// <summary>Emails the owners, once for each date.</summary>
-    /// <param name="write">Writes to an address.</param>
+    /// <summary>Emails a warning to each affected team's owners, once per deletion date.</summary>
+    /// <param name="write">Builds the email for a warning and a recipient address.</param>
     public async Task Send(Func<DeletionWarning, string, Email> write, CancellationToken cancel = default)
     {
         var now = _time.GetNow();
@@ -62,7 +62,7 @@ public sealed class DeletionWarnings
             var emails = owners.ConvertAll(owner => (owner.Id, Locked: _emails.Protect(write(warning, owner.Email!))));
             await _transactions.Run(async work =>
             {
-                // Of two servers, one changes the row.
+                // If two servers race, only one updates the row.
                 if (await QueryUnwarned(work).Where(row => row.Id == warning.Assessment)
                     .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DeletionWarnedOf, warning.At)) == 1)
                 {
@@ -97,7 +97,6 @@ public sealed class DeletionWarnings
 /// <summary>An assessment whose names and answers are deleted soon.</summary>
 /// <param name="Team">The organization's id.</param>
 /// <param name="Assessment">The assessment's id.</param>
-/// <param name="Title">Its title.</param>
-/// <param name="At">When.</param>
-/// <param name="Candidates">How many candidates it has.</param>
+/// <param name="At">The scheduled deletion time.</param>
+/// <param name="Candidates">The number of candidates affected.</param>
 public sealed record DeletionWarning(Guid Team, Guid Assessment, string Title, DateTimeOffset At, int Candidates);

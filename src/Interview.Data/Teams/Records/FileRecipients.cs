@@ -7,10 +7,12 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Records;
 
-/// <summary>Who got the data of a candidate.</summary>
-/// <param name="Members">How many members can read it.</param>
+/// <summary>The people and systems that received a candidate's data.</summary>
+/// <param name="Members">The number of members who can read the data.</param>
 /// <param name="Systems">The names of the API keys that can or could read it, and the hosts of webhooks.</param>
-/// <param name="Acts">The shared links and the downloads with the candidate in them, the oldest first.</param>
+/// <param name="Acts">
+/// The audit entries for shared links and downloads that include the candidate, oldest first.
+/// </param>
 public sealed record FileRecipients(int Members, ImmutableArray<string> Systems, ImmutableArray<AuditEntry> Acts)
 {
     private static readonly List<TeamAct> DisclosureActions =

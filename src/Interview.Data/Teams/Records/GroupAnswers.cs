@@ -8,7 +8,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Records;
 
-/// <summary>Counts the groups that candidates name after their decision. No one's group is stored.</summary>
+/// <summary>Tallies the demographic survey that candidates answer after a decision. Only counts are stored.</summary>
 public sealed class GroupAnswers
 {
     /// <summary>Counts the candidates who received a decision and were later deleted.</summary>
@@ -24,7 +24,9 @@ public sealed class GroupAnswers
         (_transactions, _contexts, _authorizer) = (transactions, contexts, authorizer);
     }
 
-    /// <summary>Whether the candidate with a link has answered; null where they aren't asked.</summary>
+    /// <summary>
+    /// Returns whether a link's candidate has answered the demographic survey, or null if not eligible.
+    /// </summary>
     public async Task<bool?> AreGiven(string key, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -34,10 +36,10 @@ public sealed class GroupAnswers
     }
 
     /// <summary>
-    /// Counts the answers of the candidate with a link, once; false without any, or for unknown ones.
+    /// Adds a candidate's survey answers to the counts, once. Returns false if they're empty or invalid.
     /// </summary>
     /// <param name="key">The secret part of the link.</param>
-    /// <param name="answers">The groups, by the name of the question. Any question can be left out.</param>
+    /// <param name="answers">The selected groups, keyed by question name. Any question can be omitted.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Give(
         string key, IReadOnlyDictionary<string, string> answers, CancellationToken cancel = default) =>
@@ -68,7 +70,9 @@ public sealed class GroupAnswers
             return true;
         }, cancel);
 
-    /// <summary>How groups fare. It shows nothing before the assessment has closed.</summary>
+    /// <summary>
+    /// Returns advancement rates by demographic group. The list is empty until the assessment closes.
+    /// </summary>
     public Task<IReadOnlyList<GroupTable>?> Of(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<GroupTable>?>(user, organization, TeamRight.Curate, async work =>
@@ -108,9 +112,7 @@ public sealed class GroupAnswers
                 counts.Find(row => row.Name == counter && !row.IsAdvanced)?.Count ?? 0);
         }, cancel);
 
-    /// <summary>
-    /// Answers are weighted by all decisions, so a candidate's decision is counted when they're deleted.
-    /// </summary>
+    /// <summary>Counts a deleted candidate's decision, because survey answers are weighted by all decisions.</summary>
     internal static Task CountDeleted(InterviewDb db, CandidateRow row) =>
         row is { IsColleague: false, Decision: not Decision.Open }
             ? IncrementCounter(db, row.AssessmentId, row.Decision == Decision.Advance, DeletedCounter)
@@ -128,7 +130,7 @@ public sealed class GroupAnswers
 
     private static async Task IncrementCounter(InterviewDb db, Guid assessment, bool isAdvanced, string name)
     {
-        // Of two who are the first of a group, the second finds the row.
+        // Lock the assessment, so that concurrent first answers for a group don't both insert its row.
         await db.Assessments.Where(row => row.Id == assessment)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Version, row => row.Version));
         if (await db.GroupCounts
@@ -141,18 +143,16 @@ public sealed class GroupAnswers
     }
 }
 
-/// <summary>How the groups of one question fare.</summary>
-/// <param name="Question">The question.</param>
-/// <param name="Groups">Those with enough answers, the highest rate first.</param>
+/// <summary>The advancement rates for the groups in one demographic question.</summary>
+/// <param name="Groups">The groups with enough responses, highest rate first.</param>
 public sealed record GroupTable(GroupQuestion Question, ImmutableArray<GroupRate> Groups);
 
-/// <summary>How a group fares.</summary>
-/// <param name="Group">Its name.</param>
-/// <param name="Answers">How many said that they belong to it.</param>
-/// <param name="Rate">The share of it that advanced, from 0 to 1.</param>
-/// <param name="Ratio">That share divided by the highest.</param>
-/// <param name="PValue">How often chance gives such a gap.</param>
+/// <summary>A demographic group's advancement rate and adverse impact statistics.</summary>
+/// <param name="Answers">The number of candidates who self-identified with the group.</param>
+/// <param name="Rate">The fraction of the group that advanced, from 0 to 1.</param>
+/// <param name="Ratio">The impact ratio: this group's rate divided by the highest group's.</param>
+/// <param name="PValue">The probability of a gap this large arising by chance.</param>
 /// <param name="IsBigGap">Whether the ratio is under four fifths.</param>
-/// <param name="MayBeChance">Whether chance explains the gap.</param>
+/// <param name="MayBeChance">Whether the gap could be due to chance.</param>
 public sealed record GroupRate(
     string Group, int Answers, double Rate, double Ratio, double PValue, bool IsBigGap, bool MayBeChance);

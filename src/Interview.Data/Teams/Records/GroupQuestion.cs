@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 
 namespace Interview.Data.Teams.Records;
 
-/// <summary>What candidates can say about themselves, to show whether groups fare differently.</summary>
-/// <param name="Name">Its name in forms and counters.</param>
-/// <param name="Title">Its name for people.</param>
-/// <param name="Groups">The answers. Counters are kept by these words.</param>
+/// <summary>A demographic survey question, used to detect different outcomes between groups.</summary>
+/// <param name="Name">The key used in forms and counters.</param>
+/// <param name="Title">The display name.</param>
+/// <param name="Groups">The answer options. Their text is part of the stored counter names.</param>
 public sealed record GroupQuestion(string Name, string Title, ImmutableArray<string> Groups)
 {
     /// <summary>All questions. Race and ethnicity are as in the EEO-1 report.</summary>

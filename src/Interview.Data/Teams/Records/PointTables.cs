@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Records;
 
-/// <summary>The points of each candidate for each question, for teams that know their groups.</summary>
+/// <summary>Builds a table of points by candidate and question, for teams with their own demographic data.</summary>
 public sealed class PointTables
 {
     private readonly TeamAuthorizer _authorizer;
@@ -17,7 +17,7 @@ public sealed class PointTables
         _cohorts = cohorts;
     }
 
-    /// <summary>Everyone whose attempt is over, by number and without names.</summary>
+    /// <summary>Returns per-question points for all finished candidates, ordered by number and without names.</summary>
     public Task<PointTable?> Of(Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
         {
@@ -37,7 +37,9 @@ public sealed class PointTables
             return new PointTable([.. questions], [.. papers.Select(paper => BuildRow(board, paper))]);
         }, cancel);
 
-    /// <summary>The team's external ID would let a reviewer identify the candidate.</summary>
+    /// <summary>
+    /// Builds a row. The external ID is hidden from blind graders, because it identifies the candidate.
+    /// </summary>
     private static PointRow BuildRow(Scoreboard board, GradedAttempt paper) => new(
         board.Rank(paper) with { Name = null, Email = null },
         board.IsBlind(paper) ? null : paper.Candidate!.ExternalId,
@@ -48,19 +50,17 @@ public sealed class PointTables
                 same => same.Key, same => same.Sum(it => it.Score!.Value * it.Points), StringComparer.Ordinal));
 }
 
-/// <summary>Candidates by questions.</summary>
-/// <param name="Questions">The questions that someone was asked, in the order of the set.</param>
+/// <summary>A table of points, with one row per candidate and one column per question.</summary>
+/// <param name="Questions">The questions that any candidate was asked, in set order.</param>
 /// <param name="Rows">The candidates.</param>
 public sealed record PointTable(ImmutableArray<PointColumn> Questions, ImmutableArray<PointRow> Rows);
 
-/// <summary>A question.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Title">Its title.</param>
+/// <summary>A question's column in a <see cref="PointTable"/>.</summary>
 public sealed record PointColumn(string Id, string Title);
 
-/// <summary>A candidate.</summary>
-/// <param name="Candidate">As in the ranking, without the name.</param>
-/// <param name="ExternalId">The team's own id for them, or null.</param>
-/// <param name="Points">The points of each marked answer, by the id of its question.</param>
+/// <summary>A candidate's row in a <see cref="PointTable"/>.</summary>
+/// <param name="Candidate">The candidate's ranking entry, without the name.</param>
+/// <param name="ExternalId">The candidate's ID in the team's own system, if any.</param>
+/// <param name="Points">The points for each graded answer, keyed by question ID.</param>
 public sealed record PointRow(
     RankedCandidate Candidate, string? ExternalId, IReadOnlyDictionary<string, double> Points);

@@ -6,7 +6,7 @@ namespace Interview.Data.Teams.Reports;
 
 /// <summary>A saved answer and its question's corrections, which together determine its score.</summary>
 /// <param name="Saved">The variant that was asked, the response, and the score that it got then.</param>
-/// <param name="Reread">What the response was meant to be, where an earlier version misread it; else null.</param>
+/// <param name="Reread">The corrected parse of a response that an earlier release misread; otherwise, null.</param>
 /// <param name="Corrections">The corrections, oldest first.</param>
 internal sealed record AnswerScoring(ScoredAnswer Saved, string? Reread, ImmutableArray<Correction> Corrections)
 {
@@ -17,7 +17,9 @@ internal sealed record AnswerScoring(ScoredAnswer Saved, string? Reread, Immutab
             ? ScoreByKey(AfterTextCorrections, [.. key.Select(place => choice.Options[place].Text.Plain)])
         : AfterTextCorrections;
 
-    /// <summary>Whether an earlier version misread the answer or mixed up its options, and that still counts.</summary>
+    /// <summary>
+    /// Whether the score is still affected by an earlier release misreading the answer or its options.
+    /// </summary>
     public bool IsMisscored => TextCorrections switch
     {
         _ when Corrections is [.., { IsLeftOut: true }] => false,
@@ -79,7 +81,7 @@ internal sealed record AnswerScoring(ScoredAnswer Saved, string? Reread, Immutab
 }
 
 /// <summary>An answer with its score.</summary>
-/// <param name="Question">The variant that marks it.</param>
-/// <param name="Response">The canonical response to that variant; null where there is none (any more).</param>
-/// <param name="Score">From 0 to 1.</param>
+/// <param name="Question">The variant used for grading.</param>
+/// <param name="Response">The canonical response to that variant, or null if it's missing or was deleted.</param>
+/// <param name="Score">The score, from 0 to 1.</param>
 internal sealed record ScoredAnswer(Question Question, string? Response, double Score);

@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>What a team learns from its assessments.</summary>
+/// <summary>Builds rankings, question statistics, and candidate reports for a team's assessments.</summary>
 public sealed class AssessmentReports
 {
     private readonly TeamAuthorizer _authorizer;
@@ -19,13 +19,13 @@ public sealed class AssessmentReports
         _cohorts = cohorts;
     }
 
-    /// <summary>Everybody whose attempt is over, the best first.</summary>
+    /// <summary>Lists the candidates who have finished, highest score first.</summary>
     public Task<IReadOnlyList<RankedCandidate>?> RankedCandidates(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<RankedCandidate>?>(user, organization, TeamRight.Read, async work =>
             await LoadScoreboard(work, assessment, cancel) is { } board ? [.. board.Ranking] : null, cancel);
 
-    /// <summary>The ranking with all that it rests on.</summary>
+    /// <summary>Returns an assessment's ranking, with its statistics, passing score, and trial results.</summary>
     public Task<AssessmentStanding?> Standing(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
@@ -33,14 +33,18 @@ public sealed class AssessmentReports
                 ? board.Standing with { HasSingleGrader = await Graders.HasSingleGrader(work) }
                 : null, cancel);
 
-    /// <summary>What the answers say about the questions; those that need a look come first.</summary>
-    /// <remarks>Whoever still has to mark answers would find the marks of others in the averages.</remarks>
+    /// <summary>Returns an assessment's question statistics, with the questions that need attention first.</summary>
+    /// <remarks>
+    /// A member who still has answers to grade must not be able to infer others' grades from the averages.
+    /// </remarks>
     public Task<AssessmentStatistics?> Statistics(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
             (await LoadScoreboard(work, assessment, cancel))?.Statistics, cancel);
 
-    /// <summary>All about one attempt; null before its end, and for a colleague of the trial group.</summary>
+    /// <summary>
+    /// Returns the full report on a candidate's attempt, or null if it's unfinished or a colleague's trial.
+    /// </summary>
     public Task<CandidateReport?> Report(
         Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>

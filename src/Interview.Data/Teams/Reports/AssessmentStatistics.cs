@@ -7,12 +7,12 @@ using Interview.Questions.Kinds.Code;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>What the attempts at an assessment say, also those whose candidate is forgotten.</summary>
+/// <summary>Statistics over an assessment's attempts, including those of deleted candidates.</summary>
 /// <param name="Test">
-/// The figures of the whole, in points; a drawn question is one column, whichever it was.
-/// An attempt with code that waits for a reviewer is left out.
+/// Whole-test statistics, in points. A drawn slot is one column, whichever question filled it. Attempts with code
+/// awaiting a reviewer are excluded.
 /// </param>
-/// <param name="Items">The questions; those that need a look come first.</param>
+/// <param name="Items">The per-question statistics, with the questions that need attention first.</param>
 public sealed record AssessmentStatistics(TestStatistics Test, ImmutableArray<ItemReport> Items)
 {
     internal static AssessmentStatistics Of(ImmutableArray<SetSlot> slots, List<GradedAttempt> papers)

@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>When candidates took an assessment.</summary>
+/// <summary>Reads the start and end times of candidates' attempts.</summary>
 public sealed class AttemptTimes
 {
     private readonly TeamAuthorizer _authorizer;
@@ -13,7 +13,7 @@ public sealed class AttemptTimes
         _authorizer = authorizer;
     }
 
-    /// <summary>The attempts that are over, by the candidate's id.</summary>
+    /// <summary>Returns the timing of an assessment's finished attempts, keyed by candidate ID.</summary>
     public Task<IReadOnlyDictionary<Guid, AttemptTime>?> Of(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyDictionary<Guid, AttemptTime>?>(user, organization, TeamRight.Read, async work =>
@@ -42,7 +42,7 @@ public sealed class AttemptTimes
 /// <param name="EndedAt">When they submitted, or their time was up.</param>
 public sealed record AttemptTime(DateTimeOffset StartedAt, DateTimeOffset EndedAt)
 {
-    /// <summary>How long it took, without outages and the wait for a reopening.</summary>
+    /// <summary>The attempt's duration, excluding outages and the wait for a reopening.</summary>
     public TimeSpan Took => EndedAt - Paused > StartedAt ? EndedAt - Paused - StartedAt : TimeSpan.Zero;
 
     private TimeSpan Paused { get; init; }

@@ -6,10 +6,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>What a team decides about candidates, and why.</summary>
+/// <summary>Records a team's hiring decisions and their reasons.</summary>
 public sealed class CandidateDecisions
 {
-    /// <summary>The longest reason, in characters.</summary>
+    /// <summary>The maximum length of a decision's reason, in characters.</summary>
     public const int ReasonMost = 2000;
 
     private readonly TeamAuthorizer _authorizer;
@@ -20,7 +20,7 @@ public sealed class CandidateDecisions
         (_authorizer, _written) = (authorizer, written);
     }
 
-    /// <summary>Decides about a candidate, or opens the question again; false without a reason.</summary>
+    /// <summary>Records or reopens the decision for a candidate. Returns false if no reason is given.</summary>
     public Task<bool> Decide(
         Guid user,
         Guid organization,
@@ -33,7 +33,7 @@ public sealed class CandidateDecisions
             && await Save(work, candidate, Guid.CreateVersion7(work.Now), decision, reason.Trim()), cancel);
 
     /// <summary>Makes the same decision for up to a page of candidates, skipping those who already have it.</summary>
-    /// <returns>False, with nothing saved, without a reason or if any of them hasn't finished or withdrew.</returns>
+    /// <returns>False, with nothing saved, if there's no reason or any candidate is unfinished or withdrew.</returns>
     public Task<bool> DecideMany(
         Guid user,
         Guid organization,
@@ -72,7 +72,9 @@ public sealed class CandidateDecisions
             return true;
         }, cancel);
 
-    /// <summary>The decisions, the newest first; those of others only once no answer waits for the member.</summary>
+    /// <summary>
+    /// Lists a candidate's decisions, newest first. Others' are hidden while the member has grading to do.
+    /// </summary>
     public Task<IReadOnlyList<DecisionEntry>?> Of(
         Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<DecisionEntry>?>(user, organization, TeamRight.Read, async work =>
@@ -116,7 +118,7 @@ public sealed class CandidateDecisions
         await work.Db.SaveChangesAsync();
         await WebhookEvents.Publish(work.Db, WebhookEvents.CandidateDecided, row, work.Now);
 
-        // With a decision, one mark for each answer is enough.
+        // Recheck the result, because one grade per answer is enough once there's a decision.
         await FinalResultPublisher.FlagCandidate(work, candidate);
         return true;
     }
@@ -126,8 +128,5 @@ public sealed class CandidateDecisions
 }
 
 /// <summary>A decision about a candidate.</summary>
-/// <param name="At">When.</param>
-/// <param name="By">The address of the member; null where the account is gone.</param>
-/// <param name="Decision">What was decided.</param>
-/// <param name="Reason">Why.</param>
+/// <param name="By">The member's email address, or null if the account was deleted.</param>
 public sealed record DecisionEntry(DateTimeOffset At, string? By, Decision Decision, string Reason);

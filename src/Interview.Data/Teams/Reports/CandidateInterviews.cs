@@ -7,10 +7,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>Interviews in the mock room that belong to the reports of candidates.</summary>
+/// <summary>Manages the live interviews attached to candidates' reports.</summary>
 public sealed class CandidateInterviews
 {
-    /// <summary>The longest notes, in characters.</summary>
+    /// <summary>The maximum length of an interviewer's notes, in characters.</summary>
     public const int NotesMost = 4000;
 
     private readonly TeamAuthorizer _authorizer;
@@ -22,13 +22,11 @@ public sealed class CandidateInterviews
     }
 
     /// <summary>Sets up an interview, in which the member interviews and the candidate joins by link.</summary>
-    /// <param name="user">Who interviews.</param>
-    /// <param name="organization">Whose candidate it is.</param>
-    /// <param name="candidate">The candidate.</param>
+    /// <param name="user">The interviewer.</param>
     /// <param name="mock">The slug of the mock interview in the bank.</param>
     /// <param name="level">The level of the job.</param>
-    /// <param name="minutes">How long it lasts.</param>
-    /// <param name="scheduledFor">When it is to be held; null for now.</param>
+    /// <param name="minutes">The duration in minutes.</param>
+    /// <param name="scheduledFor">The scheduled start, or null to meet now.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The id of the interview in the mock room.</returns>
     public Task<Guid?> Create(
@@ -64,20 +62,18 @@ public sealed class CandidateInterviews
             return id;
         }, cancel);
 
-    /// <summary>Adds an interview that is over, and that the member held with this candidate.</summary>
-    /// <param name="user">Who interviewed.</param>
-    /// <param name="organization">Whose candidate it is.</param>
-    /// <param name="candidate">The candidate.</param>
+    /// <summary>Attaches a finished interview between the member and a candidate to the candidate's report.</summary>
+    /// <param name="user">The interviewer.</param>
     /// <param name="session">The id of the interview in the mock room.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>False where the member held no such interview, or it belongs to a report already.</returns>
+    /// <returns>False if the member conducted no such interview, or it's already attached to a report.</returns>
     public Task<bool> Attach(
         Guid user, Guid organization, Guid candidate, Guid session, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
             var (db, own) = (work.Db, work.QueryCandidate(candidate));
 
-            // A row that is written is locked until the transaction ends, so an interview is added once.
+            // The update locks the row until the transaction ends, so an interview is attached only once.
             return await db.MockSessions
                     .Where(row => row.Id == session && row.InterviewerId == user)
                     .Where(row => own.Any(candidateRow => candidateRow.BrowserId == row.CandidateId))
@@ -88,10 +84,8 @@ public sealed class CandidateInterviews
                 && await Add(work, candidate, session);
         }, cancel);
 
-    /// <summary>Writes the interviewer's notes for the report over those that are there.</summary>
-    /// <param name="user">Who interviewed.</param>
-    /// <param name="organization">Whose candidate it is.</param>
-    /// <param name="candidate">The candidate.</param>
+    /// <summary>Replaces the interviewer's notes for the report.</summary>
+    /// <param name="user">The interviewer.</param>
     /// <param name="session">The id of the interview in the mock room.</param>
     /// <param name="notes">The notes; may be empty.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
@@ -110,7 +104,7 @@ public sealed class CandidateInterviews
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Notes, notes)) == 1, cancel);
 
     /// <summary>
-    /// The interviews of a candidate, the oldest first; those of others only once the member has marked the answers.
+    /// Lists a candidate's interviews, oldest first. Others' are hidden while the member has grading to do.
     /// </summary>
     public Task<IReadOnlyList<CandidateInterview>?> Of(
         Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
@@ -120,7 +114,10 @@ public sealed class CandidateInterviews
             return await own.AnyAsync(cancel) ? await LoadInterviews(work, own, cancel) : null;
         }, cancel);
 
-    /// <summary>The interviews of all candidates of an assessment, by the same rule.</summary>
+    /// <summary>
+    /// Lists the interviews of an assessment's candidates, hiding other members' interviews with candidates whom the
+    /// member still has to grade.
+    /// </summary>
     public Task<IReadOnlyList<CandidateInterview>?> OfAssessment(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<CandidateInterview>?>(user, organization, TeamRight.Read, async work =>

@@ -5,14 +5,14 @@ using Interview.Practice;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>What a team sees of an attempt that is over.</summary>
+/// <summary>A team's report on a candidate's finished attempt.</summary>
 /// <param name="Candidate">The candidate, as in the ranking.</param>
 /// <param name="Items">The questions with their answers, in order.</param>
 /// <param name="Topics">The scores by the slug of the topic.</param>
 /// <param name="Levels">The scores by level.</param>
-/// <param name="Evidence">What else was recorded, in order.</param>
-/// <param name="CanMark">Whether an answer waits for the reader, who is one of those who mark.</param>
-/// <param name="Reviews">How members marked the answers; empty before somebody who still can.</param>
+/// <param name="Evidence">The other events recorded during the attempt, in order.</param>
+/// <param name="CanMark">Whether the current user is a grader with answers left to grade in this attempt.</param>
+/// <param name="Reviews">The members' reviews; empty while the current user still has answers to grade.</param>
 public sealed record CandidateReport(
     RankedCandidate Candidate,
     ImmutableArray<PaperItem> Items,
@@ -22,14 +22,12 @@ public sealed record CandidateReport(
     bool CanMark,
     ImmutableArray<Review> Reviews)
 {
-    /// <summary>The line, and how sure the score is.</summary>
+    /// <summary>The passing score and margin of error.</summary>
     public required ScoreScale Scale { get; init; }
 }
 
-/// <summary>Something that happened during an attempt, apart from answers.</summary>
-/// <param name="At">When.</param>
-/// <param name="Kind">What.</param>
-/// <param name="Size">The amount that the kind defines, or 0.</param>
+/// <summary>An event during a candidate's attempt, other than an answer.</summary>
+/// <param name="Size">A quantity whose meaning depends on the kind of event, or 0.</param>
 public sealed record Evidence(DateTimeOffset At, EvidenceKind Kind, int Size)
 {
     /// <summary>The kinds of event that add time to an attempt.</summary>
@@ -37,8 +35,8 @@ public sealed record Evidence(DateTimeOffset At, EvidenceKind Kind, int Size)
         [EvidenceKind.Outage, EvidenceKind.Extended, EvidenceKind.Reopened];
 }
 
-/// <summary>How a member marked a candidate's answers.</summary>
-/// <param name="By">The address of the member; null where the account is gone.</param>
-/// <param name="Marks">The marks; empty for a member who only wanted to read.</param>
-/// <param name="Comment">What the member says; may be empty.</param>
+/// <summary>A member's grades and comment for a candidate's attempt.</summary>
+/// <param name="By">The member's email address, or null if the account was deleted.</param>
+/// <param name="Marks">The grades; empty if the member chose only to read.</param>
+/// <param name="Comment">The member's comment; may be empty.</param>
 public sealed record Review(string? By, ImmutableArray<ReviewMark> Marks, string Comment);

@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>How the candidates of an assessment did, for other programs.</summary>
+/// <summary>Provides candidates' assessment results to external systems.</summary>
 public sealed class CandidateResults
 {
     private readonly TeamAuthorizer _authorizer;
@@ -17,18 +17,15 @@ public sealed class CandidateResults
         _cohorts = cohorts;
     }
 
-    /// <summary>A page of those whose attempt is over, by number.</summary>
-    /// <param name="user">Who reads.</param>
-    /// <param name="organization">Whose assessment it is.</param>
-    /// <param name="assessment">The assessment.</param>
-    /// <param name="after">The last number on the page before, or 0.</param>
-    /// <param name="size">How many at most.</param>
+    /// <summary>Returns a page of finished candidates' results, ordered by candidate number.</summary>
+    /// <param name="after">The last candidate number on the previous page, or 0.</param>
+    /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<CandidateResult>?> Page(
         Guid user, Guid organization, Guid assessment, int after, int size, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, work =>
             LoadResults(work, assessment, work.Db.Candidates.Where(row => row.Number > after), size, cancel), cancel);
 
-    /// <summary>The result of a candidate; null before the end of their attempt.</summary>
+    /// <summary>Returns a candidate's result, or null if their attempt hasn't ended.</summary>
     public Task<CandidateResult?> Find(
         Guid user, Guid organization, Guid assessment, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
@@ -88,23 +85,22 @@ public sealed class CandidateResults
     }
 }
 
-/// <summary>How a candidate did.</summary>
+/// <summary>A candidate's assessment result.</summary>
 /// <param name="Candidate">The candidate, as in the ranking.</param>
 /// <param name="Time">When they took the assessment.</param>
 public sealed record CandidateResult(RankedCandidate Candidate, AttemptTime Time)
 {
-    /// <summary>Their address; null where their name is.</summary>
+    /// <summary>The candidate's email address, or null if their name is hidden or deleted.</summary>
     public string? Email { get; init; }
 
-    /// <summary>The team's own id for them, or null.</summary>
+    /// <summary>The candidate's ID in the team's own system, if any.</summary>
     public string? ExternalId { get; init; }
 
-    /// <summary>The points of the marked answers, by topic.</summary>
+    /// <summary>The points for graded answers, by topic.</summary>
     public ImmutableArray<TopicPoints> Topics { get; init; } = [];
 }
 
 /// <summary>A candidate's points in a topic.</summary>
 /// <param name="Topic">The topic's slug.</param>
-/// <param name="Points">Their points.</param>
-/// <param name="Highest">The most that there are.</param>
+/// <param name="Highest">The maximum possible points.</param>
 public sealed record TopicPoints(string Topic, double Points, double Highest);

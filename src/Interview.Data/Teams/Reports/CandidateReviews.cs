@@ -4,10 +4,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>Takes the marks of a whole attempt at once; <see cref="BlindMarking"/> goes question by question.</summary>
+/// <summary>Grades a whole attempt in one step, unlike <see cref="BlindMarking"/>, which goes by question.</summary>
 public sealed class CandidateReviews
 {
-    /// <summary>The longest comment, in characters.</summary>
+    /// <summary>The maximum length of a comment, in characters.</summary>
     public const int CommentMost = 4000;
 
     private readonly TeamAuthorizer _authorizer;
@@ -19,14 +19,12 @@ public sealed class CandidateReviews
     }
 
     /// <summary>
-    /// Marks the answers in a candidate's own words, once: the member then sees what others found. Without marks, the
-    /// member only reads, and says so by this.
+    /// Submits a member's grades for a candidate's written answers, once, and then reveals others' grades. Submitting
+    /// no grades records that the member is only reading.
     /// </summary>
-    /// <param name="user">Who marks.</param>
-    /// <param name="organization">Whose assessment it is.</param>
     /// <param name="candidate">The candidate, whose attempt must be over.</param>
-    /// <param name="marks">One for each such answer, or none.</param>
-    /// <param name="comment">What else to say; may be empty.</param>
+    /// <param name="marks">One grade per manually graded answer, or none.</param>
+    /// <param name="comment">A comment on the whole attempt; may be empty.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Mark(
         Guid user,
@@ -52,7 +50,7 @@ public sealed class CandidateReviews
                 && await GradeStore.Save(work, paper, marks, comment);
         }, cancel);
 
-    /// <summary>Whether each answer that takes marks has one that fits it.</summary>
+    /// <summary>Determines whether every manually graded answer has a valid grade.</summary>
     private static bool AreComplete(GradedAttempt paper, IReadOnlyList<ReviewMark> marks)
     {
         var open = paper.Items.Where(item => item.TakesMarks).ToDictionary(item => item.Place);

@@ -67,7 +67,7 @@ internal sealed class Cohort
         400L + (sizeof(char) * ((item.Response?.Length ?? 0) + (item.FailedCode?.Length ?? 0))));
 }
 
-/// <summary>Readers with equal keys see the same results.</summary>
+/// <summary>A cache key that's equal for users who see the same results.</summary>
 /// <param name="BlindGrader">The reader, if some grades are hidden from them.</param>
 /// <param name="HidesNames">Whether those candidates' names are hidden, too.</param>
 /// <param name="Minutes">The time limit.</param>

@@ -5,7 +5,7 @@ using Interview.Questions.Kinds.SingleChoice;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>A change of how a question counts: by a corrected text, by another key, or not at all.</summary>
+/// <summary>A change to a question's scoring: corrected text, a different answer key, or exclusion.</summary>
 public sealed record Correction
 {
     internal Correction(int number, Question text, CorrectionEntry entry)
@@ -13,25 +13,25 @@ public sealed record Correction
         (Number, Text, Entry) = (number, text, entry);
     }
 
-    /// <summary>Which correction of the question it is, from 1.</summary>
+    /// <summary>The one-based number of this correction for its question.</summary>
     public int Number { get; }
 
     /// <summary>The corrected question.</summary>
     public Question Text { get; }
 
-    /// <summary>Why it was made; empty where an earlier version didn't ask.</summary>
+    /// <summary>The reason for the correction; empty if it's from an earlier release that didn't ask.</summary>
     public string Reason => Entry.Reason;
 
-    /// <summary>Whether the question counts no more.</summary>
+    /// <summary>Whether the question is excluded from scoring.</summary>
     public bool IsLeftOut => Entry.IsLeftOut;
 
-    /// <summary>Whether the answers are marked by another text from now on.</summary>
+    /// <summary>Whether answers are regraded against a different version of the question.</summary>
     public bool ChangesText => Entry is { IsLeftOut: false, Key: null };
 
     internal CorrectionEntry Entry { get; init; }
 
     /// <summary>The indexes of the options that count as correct, or null if the answer key can't be changed.</summary>
-    /// <param name="text">The text that marks its answers.</param>
+    /// <param name="text">The version of the question used for grading.</param>
     /// <param name="corrections">Its corrections, the oldest first.</param>
     internal static IReadOnlyList<int>? FindAnswerKey(Question text, IEnumerable<Correction> corrections) =>
         text is SingleChoiceQuestion { Family: null } choice

@@ -6,20 +6,22 @@ using Interview.Data.Model;
 namespace Interview.Data.Teams.Reports;
 
 /// <summary>A correction as it's stored.</summary>
-/// <param name="CorrectedHash">The text that marks the answers.</param>
+/// <param name="CorrectedHash">The hash of the question text used for grading.</param>
 /// <param name="Same">
-/// The reworded parts that are the same: old place to new place. Null where an earlier version matched all by place.
+/// Maps reworded but equivalent parts from old to new position. Null if an earlier release matched all parts by
+/// position.
 /// </param>
-/// <param name="Reason">Why it was made.</param>
-/// <param name="DecisionId">The id of each <see cref="DecisionRow"/> by which it reopened a decision.</param>
+/// <param name="DecisionId">
+/// The ID shared by the <see cref="DecisionRow"/> entries for the decisions that it reopened.
+/// </param>
 internal sealed record CorrectionEntry(
     string CorrectedHash, IReadOnlyDictionary<int, int>? Same, string Reason, Guid DecisionId)
 {
-    /// <summary>Whether the question counts no more.</summary>
+    /// <summary>Whether the question is excluded from scoring.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsLeftOut { get; init; }
 
-    /// <summary>The places of the options that count as correct, whatever the text says; or null.</summary>
+    /// <summary>The indexes of the correct options, overriding the question's answer key, or null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public IReadOnlyList<int>? Key { get; init; }
 

@@ -13,13 +13,13 @@ namespace Interview.Data.Teams.Reports;
 /// </summary>
 /// <param name="Asked">The question as candidates were asked it.</param>
 /// <param name="Sheets">The attempts.</param>
-/// <param name="Estimates">What the line follows from.</param>
+/// <param name="Estimates">The estimates that determine the passing score.</param>
 internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Sheets, StoredEstimates Estimates)
 {
     /// <summary>The question's corrections so far, the oldest first.</summary>
     public ImmutableArray<Correction> Corrections => Sheets.GetCorrections(Asked.ContentHash);
 
-    /// <summary>The text that marks the answers now.</summary>
+    /// <summary>The version of the question currently used for grading.</summary>
     public Question Marking => Corrections is [.., var last] ? last.Text : Asked;
 
     /// <summary>For an undo, the candidates whose decision is older than the correction.</summary>

@@ -3,9 +3,9 @@ using Interview.Data.Teams.Lines;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>What a correction would do, or undoing one.</summary>
+/// <summary>A preview of the effects of applying or undoing a correction.</summary>
 /// <param name="Title">The question's title.</param>
-/// <param name="Reworded">The parts about which the team has to say whether they are still the same.</param>
+/// <param name="Reworded">The reworded parts whose equivalence the team must confirm.</param>
 /// <param name="Changes">The candidates whose score or group changes, by number.</param>
 /// <param name="Kept">The candidates whose answer doesn't fit the corrected text, and so keeps its score.</param>
 public sealed record CorrectionPreview(
@@ -14,39 +14,37 @@ public sealed record CorrectionPreview(
     ImmutableArray<ScoreChange> Changes,
     ImmutableArray<ScoreChange> Kept)
 {
-    /// <summary>The line and the highest score, as they are and as they would be.</summary>
+    /// <summary>The passing score and maximum score, before and after.</summary>
     public required (ScoreScale Before, ScoreScale After) Scales { get; init; }
 }
 
-/// <summary>A part whose words aren't in the corrected text.</summary>
+/// <summary>A part of a question whose wording doesn't appear in the corrected version.</summary>
 /// <param name="Part">The part as it was asked.</param>
 /// <param name="Choices">The new parts that may be the same.</param>
 public sealed record RewordedPart(QuestionPart Part, ImmutableArray<QuestionPart> Choices);
 
-/// <summary>What becomes of a candidate's points for one question.</summary>
+/// <summary>A correction's effect on a candidate's points for one question.</summary>
 /// <param name="Candidate">The candidate's id.</param>
-/// <param name="Name">Their name.</param>
-/// <param name="Decision">What was decided about them.</param>
-/// <param name="Answer">Their answer in words, as it was saved; empty where there's none, or it's long.</param>
-/// <param name="Meant">The same as it's read today, where that is another one; else null.</param>
-/// <param name="Before">The points that it has.</param>
-/// <param name="After">The points that it would have.</param>
+/// <param name="Answer">The saved answer as plain text; empty if it's missing, written, or code.</param>
+/// <param name="Meant">The answer as parsed today if that differs; otherwise, null.</param>
+/// <param name="Before">The answer's current points.</param>
+/// <param name="After">The answer's points after the change.</param>
 public sealed record ScoreChange(
     Guid Candidate, string Name, Decision Decision, string Answer, string? Meant, double Before, double After)
 {
-    /// <summary>Their points for all questions.</summary>
+    /// <summary>The candidate's total points, before and after.</summary>
     public (double Before, double After) Totals { get; init; }
 
-    /// <summary>Where they stand beside the line.</summary>
+    /// <summary>The candidate's position relative to the passing score, before and after.</summary>
     public (ScoreGroup? Before, ScoreGroup? After) Groups { get; init; }
 
     /// <summary>Whether the total changes by more than rounding.</summary>
     public bool ChangesScore => Math.Abs(Totals.After - Totals.Before) > 1e-9;
 
-    /// <summary>Whether they move to another group.</summary>
+    /// <summary>Whether the candidate moves to a different score group.</summary>
     public bool ChangesGroup => Groups is ({ } before, { } after) && before != after;
 
-    /// <summary>The last decision that they were told, or null.</summary>
+    /// <summary>The last decision sent to the candidate, if any.</summary>
     public Decision? SentDecision { get; init; }
 
     /// <summary>Whether the change goes against the decision, and their new group doesn't confirm it.</summary>

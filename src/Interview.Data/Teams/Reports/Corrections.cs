@@ -12,12 +12,12 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Reports;
 
 /// <summary>
-/// Marks answers again by a corrected text or key, or leaves their question out. The answers and their first scores
-/// stay as they are: a correction is an entry of its own, and undoing it removes the entry.
+/// Regrades answers against a corrected question or answer key, or excludes the question. Answers and their original
+/// scores never change: each correction is a separate entry, and undoing it removes the entry.
 /// </summary>
 public sealed class Corrections
 {
-    /// <summary>The longest reason, in characters.</summary>
+    /// <summary>The maximum length of a correction's reason, in characters.</summary>
     public const int ReasonMost = 500;
 
     private const int MaxAttempts = 10;
@@ -39,7 +39,7 @@ public sealed class Corrections
 
     private delegate Task<bool> Commit(TeamContext work);
 
-    /// <summary>What a correction would do; null where <see cref="Apply"/> would refuse it.</summary>
+    /// <summary>Previews a correction's effects, or returns null if <see cref="Apply"/> would reject it.</summary>
     public Task<CorrectionPreview?> Preview(
         Guid user,
         Guid organization,
@@ -52,8 +52,8 @@ public sealed class Corrections
                 : null, cancel);
 
     /// <summary>
-    /// Corrects a question, and reopens the decisions that the change goes against. False without a reason,
-    /// where nothing would be different, and for a text that isn't today's, is of another kind, or has a rubric.
+    /// Applies a correction, and reopens the decisions that it contradicts. Returns false if there's no reason, nothing
+    /// would change, or the new text isn't current, is of another kind, or has a rubric.
     /// </summary>
     public Task<bool> Apply(
         Guid user,
@@ -75,7 +75,7 @@ public sealed class Corrections
             return work => SaveCorrection(work, answers, next, changes, reason.Trim());
         }, cancel);
 
-    /// <summary>What undoing a correction would do; null where it isn't the last one of its question.</summary>
+    /// <summary>Previews undoing a correction, or returns null if it isn't the question's latest.</summary>
     public Task<CorrectionPreview?> PreviewUndo(
         Guid user,
         Guid organization,
@@ -87,8 +87,8 @@ public sealed class Corrections
             (await FindUndoable(work, assessment, contentHash, number, cancel))?.PreviewUndo(), cancel);
 
     /// <summary>
-    /// Removes the last correction of a question. Decisions that it reopened are back, and those made on its scores are
-    /// reopened if the change goes against them.
+    /// Undoes a question's latest correction. Restores the decisions that it reopened, and reopens later decisions that
+    /// the undo contradicts.
     /// </summary>
     public Task<bool> Undo(
         Guid user,

@@ -1,14 +1,14 @@
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>What a team has decided about a candidate.</summary>
+/// <summary>A team's hiring decision for a candidate.</summary>
 public enum Decision
 {
-    /// <summary>Nothing yet.</summary>
+    /// <summary>No decision has been made.</summary>
     Open,
 
-    /// <summary>The candidate gets to the next step.</summary>
+    /// <summary>The candidate advances to the next stage.</summary>
     Advance,
 
-    /// <summary>The candidate doesn't.</summary>
+    /// <summary>The candidate is declined.</summary>
     Decline,
 }

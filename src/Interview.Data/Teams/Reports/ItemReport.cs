@@ -7,15 +7,14 @@ using Interview.Questions.Kinds;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>What the answers to a question say about it.</summary>
-/// <param name="Question">The question.</param>
-/// <param name="ContentHash">The text that candidates were asked.</param>
-/// <param name="Statistics">The figures, of the answers that are marked.</param>
-/// <param name="Options">How many picked each option; empty where there are none, or where they vary.</param>
+/// <summary>The item analysis for one question in an assessment.</summary>
+/// <param name="ContentHash">The hash of the question text that candidates saw.</param>
+/// <param name="Statistics">The statistics for the graded answers.</param>
+/// <param name="Options">The selection rate of each option; empty if the question has no fixed options.</param>
 /// <param name="CommonMistake">
-/// The wrong option that most of the strongest candidates picked: the key may be wrong. Null where there is none.
+/// The wrong option that most top candidates chose, which suggests a wrong answer key; otherwise, null.
 /// </param>
-/// <param name="MedianTime">How long half of the candidates took at most.</param>
+/// <param name="MedianTime">The median time spent on the question.</param>
 public sealed record ItemReport(
     Question Question,
     string ContentHash,
@@ -37,13 +36,13 @@ public sealed record ItemReport(
     /// <summary>The maximum scores for this question and for all others combined.</summary>
     private static readonly ImmutableArray<double> MaxScores = [1, 1];
 
-    /// <summary>The correction that counts, or null.</summary>
+    /// <summary>The correction in effect, if any.</summary>
     public Correction? Correction { get; init; }
 
-    /// <summary>How many answers an earlier version scored wrongly; they wait for the team to re-score them.</summary>
+    /// <summary>The number of answers that an earlier release misgraded and the team has yet to rescore.</summary>
     public int Misscored { get; init; }
 
-    /// <summary>Whether the team can say which options count as correct.</summary>
+    /// <summary>Whether the team can override which options count as correct.</summary>
     public bool HasKey { get; init; }
 
     internal static ItemReport Of(List<(GradedAttempt Paper, PaperItem Item)> asked)
@@ -124,17 +123,19 @@ public sealed record ItemReport(
             : [];
 }
 
-/// <summary>How many candidates picked an option.</summary>
+/// <summary>The fraction of candidates who chose an answer option.</summary>
 /// <param name="Option">The option, with the misconception that it stands for.</param>
-/// <param name="Share">From 0 to 1.</param>
+/// <param name="Share">The fraction of all candidates, from 0 to 1.</param>
 public sealed record OptionShare(ChoiceOption Option, double Share)
 {
-    /// <summary>Whether it counts as correct; the team may have changed the key.</summary>
+    /// <summary>Whether the option counts as correct, after any change to the answer key.</summary>
     public bool IsRight { get; init; }
 
-    /// <summary>The share of the strongest candidates who picked it.</summary>
+    /// <summary>The fraction of the strongest candidates who chose the option.</summary>
     public double StrongShare { get; init; }
 
-    /// <summary>The same in each band of candidates, the strongest first; of a few, each is a band.</summary>
+    /// <summary>
+    /// The selection rate in each ability band, strongest first. Small groups have one band per candidate.
+    /// </summary>
     public ImmutableArray<double> ByStrength { get; init; } = [];
 }

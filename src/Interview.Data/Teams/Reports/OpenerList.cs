@@ -3,15 +3,17 @@ using Interview.Data.Teams.Assessing;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>The answers of a candidate that an interview opens with.</summary>
-/// <param name="Answers">All that they answered, in order.</param>
-/// <param name="Chosen">Those to open with: the team's choice, or else the suggested ones.</param>
+/// <summary>
+/// A candidate's assessment answers, and the ones chosen for discussion at the start of an interview.
+/// </summary>
+/// <param name="Answers">All of the candidate's answers, in order.</param>
+/// <param name="Chosen">The answers to discuss: the team's selection, or else the suggested ones.</param>
 public sealed record OpenerList(ImmutableArray<PaperItem> Answers, ImmutableArray<PaperItem> Chosen);
 
-/// <summary>The same in the room of an interview, for its interviewer.</summary>
-/// <param name="Organization">The team that holds it.</param>
+/// <summary>The candidate's answers to discuss first, as shown to the interviewer in the interview room.</summary>
+/// <param name="Organization">The hosting team.</param>
 /// <param name="Candidate">The candidate's id.</param>
-/// <param name="Chosen">The answers to open with, and those that were marked before others were chosen.</param>
-/// <param name="Marks">The interviewer's marks, by the place of the answer.</param>
+/// <param name="Chosen">The selected answers, plus any that were graded before the selection changed.</param>
+/// <param name="Marks">The interviewer's grades, keyed by answer position.</param>
 public sealed record RoomOpeners(
     Guid Organization, Guid Candidate, ImmutableArray<PaperItem> Chosen, ImmutableDictionary<int, OpenerMark> Marks);

@@ -11,10 +11,12 @@ namespace Interview.Data.Teams.Reports;
 /// <summary>Suggests which answers to open an interview with.</summary>
 internal static class OpenerSelector
 {
-    /// <summary>A drill, code or else a calculation, and a written answer; others where one is missing.</summary>
+    /// <summary>
+    /// Suggests a drill, a code or calculation answer, and a written answer, filling gaps with others.
+    /// </summary>
     /// <remarks>
-    /// Correct answers come first, and of those the hardest and fastest: they are the ones to make sure of. The marks
-    /// of reviewers play no part, so the choice tells nothing about them, and doesn't change when they come in.
+    /// Correct answers come first, hardest and fastest first, because they most need verifying. Reviewers' grades are
+    /// ignored, so the selection neither reveals them nor changes when they arrive.
     /// </remarks>
     public static ImmutableArray<PaperItem> Suggest(ImmutableArray<PaperItem> answers)
     {

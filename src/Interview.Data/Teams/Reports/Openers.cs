@@ -7,10 +7,12 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>The candidate's own answers that an interview opens with, and how they did when asked about them.</summary>
+/// <summary>
+/// Selects the assessment answers that an interview opens with, and stores how well they were explained.
+/// </summary>
 public sealed class Openers
 {
-    /// <summary>How many an interview opens with.</summary>
+    /// <summary>The maximum number of answers that an interview opens with.</summary>
     public const int Most = 3;
 
     private static readonly JsonSerializerOptions Json = new() { Converters = { new JsonStringEnumConverter() } };
@@ -24,11 +26,15 @@ public sealed class Openers
         (_authorizer, _papers, _contexts) = (authorizer, papers, contexts);
     }
 
-    /// <summary>The answers to open with, without the marks of reviewers; null before the attempt is over.</summary>
+    /// <summary>
+    /// Returns the answers to open an interview with, without reviewers' scores; null until the attempt ends.
+    /// </summary>
     public Task<OpenerList?> Of(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, work => Load(work, candidate, cancel), cancel);
 
-    /// <summary>Chooses up to <see cref="Most"/> answers by their places; none for the suggested ones.</summary>
+    /// <summary>
+    /// Selects up to <see cref="Most"/> opening answers by position. An empty list restores the suggestions.
+    /// </summary>
     public Task<bool> Choose(
         Guid user, Guid organization, Guid candidate, IReadOnlyList<int> places, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
@@ -44,7 +50,9 @@ public sealed class Openers
             return await InvitationStore.SetOpeners(work.QueryCandidate(candidate), json) == 1;
         }, cancel);
 
-    /// <summary>What the room of an interview opens with; null for anyone but its interviewer.</summary>
+    /// <summary>
+    /// Returns an interview's opening answers and their grades, or null unless the user is its interviewer.
+    /// </summary>
     public async Task<RoomOpeners?> InRoom(Guid interviewer, Guid session, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -66,13 +74,11 @@ public sealed class Openers
             held.OrganizationId, held.CandidateId, [.. list.Chosen.UnionBy(marked, item => item.Place)], marks);
     }
 
-    /// <summary>Says how the candidate did with one answer, in an interview that the member holds.</summary>
-    /// <param name="user">Who interviews.</param>
-    /// <param name="organization">Whose candidate it is.</param>
-    /// <param name="candidate">The candidate.</param>
+    /// <summary>Records the interviewer's grade for how well the candidate explained one answer.</summary>
+    /// <param name="user">The interviewer.</param>
     /// <param name="session">The id of the interview in the mock room.</param>
-    /// <param name="place">The place of the answer.</param>
-    /// <param name="mark">The mark; null takes it back.</param>
+    /// <param name="place">The answer's position in the attempt.</param>
+    /// <param name="mark">The grade, or null to clear it.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Mark(
         Guid user,
@@ -87,7 +93,7 @@ public sealed class Openers
             var own = work.Db.CandidateInterviews
                 .Where(row => row.CandidateId == candidate && row.SessionId == session && row.InterviewerId == user);
 
-            // A row that is written is locked until the transaction ends, so no mark overwrites another.
+            // The update locks the row until the transaction ends, so concurrent grades aren't lost.
             if (!Enum.IsDefined(mark ?? OpenerMark.Explained)
                 || await Load(work, candidate, CancellationToken.None) is not { } list
                 || !list.Answers.Any(item => item.Place == place)

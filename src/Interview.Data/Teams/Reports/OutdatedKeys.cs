@@ -21,7 +21,10 @@ public sealed class OutdatedKeys
         _snapshots = snapshots;
     }
 
-    /// <summary>Lists them. Each question's latest correction counts, until its prompt or options change.</summary>
+    /// <summary>
+    /// Lists the questions with an outdated answer key. A question's latest correction applies until its prompt or
+    /// options change.
+    /// </summary>
     public Task<IReadOnlyList<OutdatedKey>?> List(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<OutdatedKey>>(user, organization, TeamRight.Read, async work =>
         {
@@ -65,6 +68,6 @@ public sealed class OutdatedKeys
 }
 
 /// <summary>A team's question that still has its old answer key.</summary>
-/// <param name="Question">The question as it reads now.</param>
+/// <param name="Question">The question's current version.</param>
 /// <param name="CorrectOptions">The indexes of the options that the team counted as correct.</param>
 public sealed record OutdatedKey(ChoiceQuestion Question, ImmutableArray<int> CorrectOptions);

@@ -8,15 +8,17 @@ using Interview.Questions.Kinds.Order;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>What a response names by its place: an option, a step, a row or its partner, a fix, or a gap.</summary>
-/// <param name="Place">Its place among all parts of its question, from 0; rows come after their partners.</param>
-/// <param name="Text">Its words, without Markdown and extra spaces; for a gap, the words around it.</param>
+/// <summary>A part of a question that responses reference by index: an option, step, row, match, fix, or gap.</summary>
+/// <param name="Place">
+/// The zero-based index among the question's parts. In a matching question, rows follow their partners.
+/// </param>
+/// <param name="Text">The plain text with normalized spaces; for a gap, the surrounding words.</param>
 public sealed record QuestionPart(int Place, string Text)
 {
     private const string Blank = "____";
     private const int WordsAroundGap = 4;
 
-    /// <summary>A row is never the same as a partner.</summary>
+    /// <summary>Whether this is a matching question's row, which is never equivalent to a partner.</summary>
     internal bool IsRow { get; init; }
 
     internal static ImmutableArray<QuestionPart> Extract(Question question)

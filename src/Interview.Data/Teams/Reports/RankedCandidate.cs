@@ -5,15 +5,14 @@ namespace Interview.Data.Teams.Reports;
 /// <summary>A candidate in the ranking of an assessment.</summary>
 /// <param name="Id">The candidate's id.</param>
 /// <param name="Number">The candidate's number.</param>
-/// <param name="Name">The name; null before somebody who still has to mark the answers.</param>
-/// <param name="Points">The points of all answers that are marked.</param>
-/// <param name="Highest">The most points that these answers could have.</param>
-/// <param name="LikelyPoints">The points, give or take their error; or null.</param>
-/// <param name="Strongest">The slug of the module with the best share; null where all are equal.</param>
-/// <param name="Weakest">The slug of the module with the worst share; null as above.</param>
-/// <param name="Reviews">How many members have marked the answers.</param>
-/// <param name="NeedsReview">Whether an answer has no mark yet.</param>
-/// <param name="Decision">What was decided.</param>
+/// <param name="Name">The name, or null if it's hidden from a member who still has to grade the answers.</param>
+/// <param name="Points">The total points earned on graded answers.</param>
+/// <param name="Highest">The maximum points available on graded answers.</param>
+/// <param name="LikelyPoints">The likely range of the points, given the margin of error, or null if unknown.</param>
+/// <param name="Strongest">The slug of the highest-scoring module, or null if all are equal.</param>
+/// <param name="Weakest">The slug of the lowest-scoring module, or null if all are equal.</param>
+/// <param name="Reviews">The number of members who have reviewed the answers.</param>
+/// <param name="NeedsReview">Whether any answer is still ungraded.</param>
 public sealed record RankedCandidate(
     Guid Id,
     int Number,
@@ -27,37 +26,39 @@ public sealed record RankedCandidate(
     bool NeedsReview,
     Decision Decision)
 {
-    /// <summary>Where the score stands beside the line; null without a line, or while an answer has no mark.</summary>
+    /// <summary>The position relative to the passing score, or null if there's none or an answer is ungraded.</summary>
     public ScoreGroup? Group { get; init; }
 
-    /// <summary>The points that the group adds for harder drawn questions than others got; less for easier.</summary>
+    /// <summary>
+    /// The points added when computing <see cref="Group"/> for a harder draw; negative for an easier one.
+    /// </summary>
     public double Adjustment { get; init; }
 
-    /// <summary>Whether every answer has all the marks that it needs.</summary>
+    /// <summary>Whether every answer has all of its required grades.</summary>
     public bool IsFinal { get; init; }
 
-    /// <summary>How many more reviewers the answer needs that lacks most.</summary>
+    /// <summary>The largest number of additional grades that any answer needs.</summary>
     public int ReviewsMissing { get; init; }
 
-    /// <summary>Whether an answer waits for the reader's own mark.</summary>
+    /// <summary>Whether the current user still has to grade one of the answers.</summary>
     public bool IsForReader { get; init; }
 
-    /// <summary>How many questions were answered.</summary>
+    /// <summary>The number of questions answered.</summary>
     public int Answers { get; init; }
 
     /// <summary>How long the attempt took.</summary>
     public TimeSpan Took { get; init; }
 
-    /// <summary>Whether the clock ended it.</summary>
+    /// <summary>Whether the attempt ended because time ran out.</summary>
     public bool RanOutOfTime { get; init; }
 
-    /// <summary>Whether that was too quick for reading the questions.</summary>
+    /// <summary>Whether the attempt was too fast for the candidate to have read the questions.</summary>
     public bool IsHasty { get; init; }
 
     /// <summary>The email address; null if the name is hidden, and in shared reports.</summary>
     public string? Email { get; init; }
 
-    /// <summary>The last decision that the candidate was told, or null.</summary>
+    /// <summary>The last decision sent to the candidate, if any.</summary>
     public Decision? SentDecision { get; init; }
 
     /// <summary>Whether the candidate deleted their data, and so needs no decision.</summary>
@@ -66,7 +67,7 @@ public sealed record RankedCandidate(
     /// <summary>The time that the candidate gets if they continue, or null unless the attempt is reopened.</summary>
     public int? ReopenedMinutes { get; init; }
 
-    /// <summary>Whether there's a decision that the reader can see and the candidate hasn't been told.</summary>
+    /// <summary>Whether a decision is visible to the current user but hasn't been sent to the candidate.</summary>
     public bool HasUnsentDecision =>
         Decision != Decision.Open && Decision != SentDecision && !HasWithdrawn && !IsForReader;
 }

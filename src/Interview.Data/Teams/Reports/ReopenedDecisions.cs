@@ -2,7 +2,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>A decision that a correction goes against is reopened, never reversed.</summary>
+/// <summary>Reopens the decisions that a correction contradicts. Decisions are never reversed automatically.</summary>
 internal static class ReopenedDecisions
 {
     /// <summary>Reopens the decisions that the changes go against. All entries share one ID.</summary>
@@ -14,7 +14,7 @@ internal static class ReopenedDecisions
         }
     }
 
-    /// <summary>Brings back the decisions that were opened under an id, where no other has followed.</summary>
+    /// <summary>Restores the decisions reopened under an ID, unless a newer decision has been made.</summary>
     public static async Task Restore(TeamContext work, Guid assessment, Guid id, string reason)
     {
         foreach (var candidate in await work.Db.Candidates

@@ -4,10 +4,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>Links by which people who are no members read the results of an assessment.</summary>
+/// <summary>Manages the links that share an assessment's results with people outside the team.</summary>
 public sealed class ReportLinks
 {
-    /// <summary>The longest time that a link works, in days.</summary>
+    /// <summary>The maximum lifetime of a link, in days.</summary>
     public const int DaysMost = 90;
 
     private readonly IDbContextFactory<InterviewDb> _contexts;
@@ -26,13 +26,10 @@ public sealed class ReportLinks
         (_contexts, _time, _authorizer, _reports, _interviews) = (contexts, time, authorizer, reports, interviews);
     }
 
-    /// <summary>Makes a link.</summary>
-    /// <param name="user">Who makes it.</param>
-    /// <param name="organization">Whose assessment it is.</param>
-    /// <param name="assessment">The assessment.</param>
-    /// <param name="days">How long it works, from 1 to <see cref="DaysMost"/>.</param>
+    /// <summary>Creates a link that shares an assessment's results.</summary>
+    /// <param name="days">The link's lifetime, from 1 to <see cref="DaysMost"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>The secret part of the link, which is told only here.</returns>
+    /// <returns>The link's secret key, which is returned only once.</returns>
     public Task<string?> Share(
         Guid user, Guid organization, Guid assessment, int days, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
@@ -54,7 +51,7 @@ public sealed class ReportLinks
             return key;
         }, cancel);
 
-    /// <summary>The links that still work, the oldest first.</summary>
+    /// <summary>Lists an assessment's unexpired share links, oldest first.</summary>
     public Task<IReadOnlyList<ReportLink>?> Of(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<ReportLink>?>(user, organization, TeamRight.Curate, async work =>
@@ -72,14 +69,14 @@ public sealed class ReportLinks
             return rows.ConvertAll(row => new ReportLink(row.Id, row.ExpiresAt, makers.GetCreator(row)));
         }, cancel);
 
-    /// <summary>Withdraws a link.</summary>
+    /// <summary>Revokes a share link.</summary>
     public Task<bool> Withdraw(Guid user, Guid organization, Guid link, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, work => Withdraw(work, link), cancel);
 
-    /// <summary>What a link shows; null where it does not work (any more).</summary>
+    /// <summary>Returns the shared report for a link, or null if the link is invalid or expired.</summary>
     /// <param name="key">The secret part of the link.</param>
     /// <param name="reader">
-    /// Who is signed in, or null. Members who still have to mark answers see no more than on their own pages.
+    /// The signed-in user, if any. Members with answers left to grade see no more than on their team's pages.
     /// </param>
     public async Task<SharedReport?> Open(string key, Guid? reader, CancellationToken cancel = default)
     {
@@ -125,7 +122,4 @@ public sealed class ReportLinks
 }
 
 /// <summary>A link to the results of an assessment.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="ExpiresAt">Until when it works.</param>
-/// <param name="Maker">Who made it.</param>
 public sealed record ReportLink(Guid Id, DateTimeOffset ExpiresAt, Maker Maker);

@@ -19,13 +19,13 @@ internal sealed class ResponseMapper
     private readonly ImmutableArray<QuestionPart> _before;
     private readonly ImmutableArray<QuestionPart> _after;
 
-    /// <summary>The new place of each old part that is still there.</summary>
+    /// <summary>Maps each surviving part's old position to its new position.</summary>
     private readonly Dictionary<int, int> _places = [];
 
     /// <summary>Pairs the parts of two texts.</summary>
     /// <param name="asked">The variant that was asked.</param>
     /// <param name="corrected">The same variant of the corrected text.</param>
-    /// <param name="same">The reworded parts that the team calls the same: old place to new place.</param>
+    /// <param name="same">The reworded parts that the team confirmed as equivalent, from old to new position.</param>
     public ResponseMapper(Question asked, Question corrected, IReadOnlyDictionary<int, int> same)
     {
         (_asked, _corrected) = (asked, corrected);
@@ -40,7 +40,7 @@ internal sealed class ResponseMapper
         MatchParts((old, now) => same.GetValueOrDefault(old.Place, -1) == now.Place);
     }
 
-    /// <summary>The parts whose words are gone, where new words may stand for them.</summary>
+    /// <summary>The parts whose text no longer appears but may have been reworded.</summary>
     public ImmutableArray<RewordedPart> Reworded { get; }
 
     /// <summary>

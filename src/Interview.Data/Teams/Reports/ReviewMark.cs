@@ -5,16 +5,16 @@ using Interview.Data.Teams.Assessing;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>How a reviewer marks an answer in the candidate's own words.</summary>
-/// <param name="Place">The question's place in the attempt, from 0.</param>
-/// <param name="Found">The places of the rubric's points that the answer makes, from 0.</param>
+/// <summary>A reviewer's grade for a written answer.</summary>
+/// <param name="Place">The question's zero-based position in the attempt.</param>
+/// <param name="Found">The zero-based indexes of the rubric points that the answer meets.</param>
 public sealed record ReviewMark(int Place, ImmutableArray<int> Found)
 {
-    /// <summary>What the reviewer says about this answer, or null.</summary>
+    /// <summary>The reviewer's comment on this answer, if any.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public string? Comment { get; init; }
 
-    /// <summary>Whether it settles two marks that differed: each point then goes to the majority.</summary>
+    /// <summary>Whether this is a tie-breaking third grade, after which each rubric point goes by majority.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsThird { get; init; }
 

@@ -14,7 +14,7 @@ namespace Interview.Data.Teams.Reports;
 internal sealed record ScoreVersion(
     int AuditEntries, int Candidates, int FinishedAttempts, int ScoredAnswers, long DraftSaves)
 {
-    /// <summary>Returns null if the member can't see the assessment.</summary>
+    /// <summary>Loads an assessment's current score version, or returns null if the member can't see it.</summary>
     public static Task<ScoreVersion?> Load(TeamContext work, Guid assessment, CancellationToken cancel)
     {
         var db = work.Db;

@@ -8,8 +8,8 @@ namespace Interview.Data.Teams.Reports;
 
 /// <summary>All attempts at an assessment, as one reader may see them.</summary>
 /// <remarks>
-/// While an answer waits for a marker, they see neither the marks of others on that attempt nor its candidate's name.
-/// Those who invite know the names anyway.
+/// Until a grader has graded an attempt, they see neither others' grades for it nor the candidate's name. Members who
+/// can invite always see names.
 /// </remarks>
 internal sealed class Scoreboard
 {
@@ -33,11 +33,11 @@ internal sealed class Scoreboard
 
     public ScoreScale Scale => Cohort.Scale;
 
-    /// <summary>The attempts of the candidates, in any order, with all marks.</summary>
+    /// <summary>The candidates' attempts, unordered and with all grades.</summary>
     public IEnumerable<GradedAttempt> Attempts =>
         Cohort.Attempts.Where(paper => paper is { Candidate: not null, IsTrial: false });
 
-    /// <summary>The candidates, the best first.</summary>
+    /// <summary>The candidates, highest score first.</summary>
     public IReadOnlyList<RankedCandidate> Ranking => _view.Ranking ??=
     [
         .. Attempts.Select(Rank)
@@ -65,7 +65,7 @@ internal sealed class Scoreboard
         return new Scoreboard(work, marks, assessment.Terms.Minutes, cohort);
     }
 
-    /// <summary>Whether the reader has to mark an attempt before they see what others made of it.</summary>
+    /// <summary>Determines whether the current user must grade an attempt before seeing others' grades.</summary>
     public bool IsBlind(GradedAttempt paper) => _marks && paper.ListAwaitingGrade(_reader.User).Any();
 
     public GradedAttempt RedactIfBlind(GradedAttempt paper) => IsBlind(paper) ? paper.Unreviewed : paper;

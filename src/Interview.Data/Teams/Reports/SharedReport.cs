@@ -3,11 +3,10 @@ using Interview.Data.Teams.Lines;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>What a link to a report shows: how candidates did, and none of the questions or answers.</summary>
+/// <summary>The report behind a share link: candidates' results, without questions or answers.</summary>
 /// <param name="Organization">The name of the organization.</param>
-/// <param name="Title">What the assessment is for.</param>
-/// <param name="ExpiresAt">Until when the link works.</param>
-/// <param name="Ranking">Everybody whose attempt is over, the best first.</param>
+/// <param name="Title">The assessment's title.</param>
+/// <param name="Ranking">The candidates who have finished, highest score first.</param>
 /// <param name="Interviews">Their interviews in the mock room, the oldest first.</param>
 public sealed record SharedReport(
     string Organization,
@@ -16,6 +15,6 @@ public sealed record SharedReport(
     ImmutableArray<RankedCandidate> Ranking,
     ImmutableArray<CandidateInterview> Interviews)
 {
-    /// <summary>The line, and how sure the scores are.</summary>
+    /// <summary>The passing score and margin of error.</summary>
     public required ScoreScale Scale { get; init; }
 }

@@ -4,12 +4,11 @@ using Interview.Questions;
 
 namespace Interview.Data.Teams.Sets;
 
-/// <summary>A question set with the text of every question that it may ask: no edit changes it.</summary>
-/// <param name="Definition">What it asks.</param>
+/// <summary>An immutable snapshot of a question set, pinned to the exact version of each question it may ask.</summary>
 /// <param name="Items">The questions that it may ask, each once.</param>
 public sealed record FrozenSet(SetDefinition Definition, ImmutableArray<FrozenItem> Items)
 {
-    /// <summary>The kinds of question that it may ask.</summary>
+    /// <summary>Lists the distinct kinds of questions that the set may ask.</summary>
     public IReadOnlyList<string> ListKinds() =>
         [.. Items.Select(item => item.Kind).OfType<string>().Distinct(StringComparer.Ordinal)];
 
@@ -20,16 +19,16 @@ public sealed record FrozenSet(SetDefinition Definition, ImmutableArray<FrozenIt
 
 /// <summary>A question of a frozen set.</summary>
 /// <param name="Question">The question's id.</param>
-/// <param name="ContentHash">Which text of it.</param>
+/// <param name="ContentHash">The hash that identifies the question's version.</param>
 /// <param name="Topic">The slug of its topic.</param>
 /// <param name="Level">Its level, from 1 to 5.</param>
 /// <param name="IsPublic">
 /// Whether draws treat its answer as public. Sets published by earlier releases have false for questions with variants.
 /// </param>
-/// <param name="Kind">Its kind; null in sets that are older than draws by kind.</param>
+/// <param name="Kind">The question's kind, or null in sets that predate draws by kind.</param>
 public sealed record FrozenItem(
     string Question, string ContentHash, string Topic, int Level, bool IsPublic, string? Kind = null)
 {
-    /// <summary>Anyone can look up the answer to a public question on this site, for every variant.</summary>
+    /// <summary>Determines whether anyone can look up a question's answer on this site, for every variant.</summary>
     public static bool IsAnswerPublic(Question question) => question.GetVisibility() == QuestionVisibility.Public;
 }

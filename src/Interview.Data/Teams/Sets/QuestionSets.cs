@@ -7,10 +7,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Sets;
 
-/// <summary>What organizations ask: drafts that change, and published versions that don't.</summary>
+/// <summary>Manages organizations' question sets: editable drafts and immutable published versions.</summary>
 public sealed class QuestionSets
 {
-    /// <summary>The longest title, in characters.</summary>
+    /// <summary>The maximum length of a title, in characters.</summary>
     public const int TitleMost = 200;
 
     private readonly TeamAuthorizer _authorizer;
@@ -22,17 +22,15 @@ public sealed class QuestionSets
         (_authorizer, _items, _bank) = (authorizer, items, bank);
     }
 
-    /// <summary>The sets of an organization, the newest first.</summary>
+    /// <summary>Lists an organization's question sets, newest first.</summary>
     public Task<IReadOnlyList<SetSummary>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<SetSummary>>(user, organization, TeamRight.Read, async work =>
             await SelectSummaries(work.Db, work.QuerySets().OrderByDescending(row => row.Id))
                 .ToListAsync(cancel), cancel);
 
-    /// <summary>A page of the sets of an organization, the oldest first.</summary>
-    /// <param name="user">Who reads.</param>
-    /// <param name="organization">The organization.</param>
-    /// <param name="after">The last set on the page before, or an empty id.</param>
-    /// <param name="size">How many at most.</param>
+    /// <summary>Returns a page of an organization's question sets, oldest first.</summary>
+    /// <param name="after">The ID of the last set on the previous page, or an empty ID for the first page.</param>
+    /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<SetSummary>?> Page(
         Guid user, Guid organization, Guid after, int size, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<SetSummary>>(user, organization, TeamRight.Read, async work =>
@@ -40,7 +38,7 @@ public sealed class QuestionSets
                 work.Db, work.QuerySets().Where(row => row.Id > after).OrderBy(row => row.Id).Take(size))
                 .ToListAsync(cancel), cancel);
 
-    /// <summary>A set with its draft.</summary>
+    /// <summary>Returns a question set with its draft and versions, or null if not found.</summary>
     public Task<QuestionSet?> Find(Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
         {
@@ -57,7 +55,7 @@ public sealed class QuestionSets
             return new QuestionSet(row.Id, row.Title, ParseDraft(row), row.ChangedAt, [.. versions]);
         }, cancel);
 
-    /// <summary>Creates an empty set; null without a good title.</summary>
+    /// <summary>Creates an empty question set. Returns null if the title is invalid.</summary>
     public Task<Guid?> Create(Guid user, Guid organization, string title, CancellationToken cancel = default) =>
         _authorizer.Write(
             user,
@@ -66,7 +64,7 @@ public sealed class QuestionSets
             async work => IsValidTitle(title) ? await Add(work, title, SetDefinition.Empty) : (Guid?)null,
             cancel);
 
-    /// <summary>Saves the draft, with whatever faults it has.</summary>
+    /// <summary>Saves a set's draft, even if it has validation errors.</summary>
     public Task<bool> Save(
         Guid user,
         Guid organization,
@@ -81,8 +79,10 @@ public sealed class QuestionSets
             async work => IsValidTitle(title) && await Update(work, set, title, draft),
             cancel);
 
-    /// <summary>Saves an editor's change together with those that others have made since the editor's basis.</summary>
-    /// <returns>Null without a good title, and where this person can't edit the set.</returns>
+    /// <summary>
+    /// Merges an editor's changes with any made since their base draft, and saves unless they conflict.
+    /// </summary>
+    /// <returns>The result, or null if the title is invalid or the user can't edit the set.</returns>
     public Task<SetSaving?> Merge(
         Guid user, Guid organization, Guid set, SetDraft basis, SetDraft changed, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
@@ -93,7 +93,7 @@ public sealed class QuestionSets
                 return null;
             }
 
-            // Editors begin an empty set with a section that isn't stored before its first change.
+            // The editor shows an empty set with one section, which isn't stored until it's first changed.
             var stored = new SetDraft(
                 row.Title, ParseDraft(row) is { Sections.IsEmpty: false } any ? any : basis.Definition);
             var merge = SetMerge.Of(basis, changed with { Title = changed.Title.Trim() }, stored);
@@ -106,12 +106,12 @@ public sealed class QuestionSets
             return new SetSaving(merge.Draft, Refused: null);
         }, cancel);
 
-    /// <summary>What the draft comes to, and what is wrong with it.</summary>
+    /// <summary>Validates a set's draft, and returns its question counts and errors.</summary>
     public Task<SetCheck?> Check(Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
             (await Freeze(work, set, cancel))?.Check(version: null), cancel);
 
-    /// <summary>What one candidate may get of the draft; null where it has faults.</summary>
+    /// <summary>Draws a sample of one candidate's questions from the draft, or returns null if it has errors.</summary>
     public Task<IReadOnlyList<QuizSection>?> Draw(
         Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<QuizSection>?>(user, organization, TeamRight.Read, async work =>
@@ -121,8 +121,8 @@ public sealed class QuestionSets
             cancel);
 
     /// <summary>
-    /// Publishes the draft as the next version, unless it has faults. Where the organization wants a second person's
-    /// approval, it asks for that: the draft then has no faults, and no version.
+    /// Publishes the draft as the next version, unless it has errors. If the organization requires approval, requests
+    /// it instead, and the result has neither errors nor a version.
     /// </summary>
     public async Task<SetCheck?> Publish(Guid user, Guid organization, Guid set, CancellationToken cancel = default)
     {
@@ -144,15 +144,12 @@ public sealed class QuestionSets
         }, cancel);
     }
 
-    /// <summary>What a published version asks.</summary>
+    /// <summary>Returns the contents of a set's published version, or null if not found.</summary>
     public Task<FrozenSet?> Version(
         Guid user, Guid organization, Guid set, int number, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, work => FindVersion(work, set, number, cancel), cancel);
 
-    /// <summary>What is different in the draft, or in a later version.</summary>
-    /// <param name="user">Who asks.</param>
-    /// <param name="organization">Whose set it is.</param>
-    /// <param name="set">The set.</param>
+    /// <summary>Lists the differences between a published version and a later version or the draft.</summary>
     /// <param name="from">The number of the earlier version.</param>
     /// <param name="to">The number of the later version; null for the draft.</param>
     public Task<IReadOnlyList<SetChange>?> Compare(
@@ -180,7 +177,7 @@ public sealed class QuestionSets
     /// <summary>Whether the title is valid for a set.</summary>
     internal static bool IsValidTitle(string title) => !string.IsNullOrWhiteSpace(title) && title.Length <= TitleMost;
 
-    /// <summary>Adds a set with a good title, and gives its id.</summary>
+    /// <summary>Adds a set whose title is already validated, and returns its ID.</summary>
     internal static async Task<Guid> Add(TeamContext work, string title, SetDefinition draft)
     {
         var id = Guid.CreateVersion7(work.Now);
@@ -213,7 +210,7 @@ public sealed class QuestionSets
     internal Task PreloadQuestions(Guid user, Guid organization, CancellationToken cancel) =>
         _authorizer.Read(user, organization, TeamRight.Review, work => _items.ListPublished(work, cancel), cancel);
 
-    /// <summary>Publishes the draft as the next version, unless it has faults.</summary>
+    /// <summary>Publishes the draft as the next version, unless it has errors.</summary>
     internal async Task<SetCheck?> Publish(TeamContext work, Guid set)
     {
         var frozen = await Freeze(work, set, CancellationToken.None);
@@ -240,8 +237,8 @@ public sealed class QuestionSets
     }
 
     /// <summary>
-    /// Adds a set of the bank's questions with its first version. Nothing is added where it has faults, or where the
-    /// organization wants it approved first.
+    /// Creates and publishes a set of bank questions. Returns null, with nothing added, if it has errors or the
+    /// organization requires approval.
     /// </summary>
     internal async Task<Guid?> PublishNew(TeamContext work, SetDraft draft)
     {

@@ -5,14 +5,14 @@ namespace Interview.Data.Teams.Sets;
 /// <summary>A difference between two versions of a question set.</summary>
 public abstract record SetChange
 {
-    /// <summary>What has changed: the sections, what they ask, the order, and what is kept apart.</summary>
+    /// <summary>Lists the changes between two versions: sections, questions, order, and exclusion groups.</summary>
     public static ImmutableArray<SetChange> Between(FrozenSet before, FrozenSet after)
     {
         var (old, now) = (before.Definition, after.Definition);
         var sections =
             MatchPairs([.. old.Sections], [.. now.Sections], IsSame, (a, b) => a.Parts.Intersect(b.Parts).Any());
 
-        // A question hasn't moved where its section was renamed.
+        // Renaming a section doesn't count as moving its questions.
         var renamed = ListEntries(before).ConvertAll(entry => entry with
         {
             Section = sections.Find(pair => pair.Before?.Title == entry.Section).After?.Title ?? entry.Section,
@@ -91,33 +91,33 @@ public abstract record SetChange
     }
 }
 
-/// <summary>A question or a draw that is new, gone, or different; at least one side is there.</summary>
-/// <param name="Before">What there was, or null.</param>
-/// <param name="After">What there is, or null.</param>
+/// <summary>A question or random draw that was added, removed, or changed. At least one side isn't null.</summary>
+/// <param name="Before">The old value, or null if added.</param>
+/// <param name="After">The new value, or null if removed.</param>
 public sealed record PartChange(SetEntry? Before, SetEntry? After) : SetChange;
 
-/// <summary>A section that is new or gone, or has another title, time, or shuffling.</summary>
-/// <param name="Before">What there was, or null.</param>
-/// <param name="After">What there is, or null.</param>
+/// <summary>A section that was added or removed, or whose title, time, or shuffling changed.</summary>
+/// <param name="Before">The old value, or null if added.</param>
+/// <param name="After">The new value, or null if removed.</param>
 public sealed record SectionChange(SetSection? Before, SetSection? After) : SetChange;
 
-/// <summary>The same things in another order.</summary>
-/// <param name="Section">The title of the section whose questions they are; null for the sections themselves.</param>
+/// <summary>A reordering of a set's sections, or of the questions in one section.</summary>
+/// <param name="Section">The title of the reordered section, or null if the sections themselves were reordered.</param>
 public sealed record OrderChange(string? Section) : SetChange;
 
-/// <summary>Questions that are now kept apart, or no longer.</summary>
+/// <summary>A group of mutually exclusive questions that was added or removed.</summary>
 /// <param name="Questions">Their ids.</param>
-/// <param name="IsApart">Whether no candidate gets two of them now.</param>
+/// <param name="IsApart">True if the questions are now mutually exclusive; false if they no longer are.</param>
 public sealed record ApartChange(ImmutableArray<string> Questions, bool IsApart) : SetChange;
 
-/// <summary>A part of a question set, as versions are compared.</summary>
+/// <summary>A question or random draw in a set, flattened for comparing versions.</summary>
 /// <param name="Section">The title of its section.</param>
 /// <param name="Points">What each question is worth.</param>
 /// <param name="Part">The question or the draw.</param>
-/// <param name="ContentHash">Which text the question has; null for a draw.</param>
+/// <param name="ContentHash">The hash of the question's version, or null for a draw.</param>
 public sealed record SetEntry(string Section, double Points, SetPart Part, string? ContentHash)
 {
-    /// <summary>What it's about, whatever else changes.</summary>
+    /// <summary>The key that identifies this entry across versions.</summary>
     internal string Subject => Part switch
     {
         FixedPart question => question.Question,

@@ -4,25 +4,25 @@ using Interview.Questions;
 
 namespace Interview.Data.Teams.Sets;
 
-/// <summary>What a question set asks.</summary>
+/// <summary>The structure of a question set: its sections and groups of mutually exclusive questions.</summary>
 /// <param name="Sections">Its sections, in order.</param>
-/// <param name="Apart">Groups of ids of questions: no candidate gets two of a group.</param>
+/// <param name="Apart">Groups of question IDs. No candidate gets two questions from the same group.</param>
 public sealed record SetDefinition(
     ImmutableArray<SetSection> Sections, ImmutableArray<ImmutableArray<string>> Apart)
 {
     /// <summary>A set that asks nothing yet.</summary>
     public static SetDefinition Empty { get; } = new([], []);
 
-    /// <summary>The time for all sections together.</summary>
+    /// <summary>The total time for all sections, in minutes.</summary>
     [JsonIgnore]
     public int Minutes => Sections.Sum(section => section.Minutes);
 
-    /// <summary>How many questions a candidate gets.</summary>
+    /// <summary>The number of questions per candidate.</summary>
     [JsonIgnore]
     public int Questions =>
         Sections.SelectMany(section => section.Parts).Sum(part => part is DrawnPart draw ? draw.Count : 1);
 
-    /// <summary>Whether a candidate can get a question.</summary>
+    /// <summary>Determines whether the set may ask a question, as a fixed question or through a draw.</summary>
     public bool MayAsk(Question question) => Sections.SelectMany(section => section.Parts).Any(part => part switch
     {
         FixedPart { Question: var id } => id == question.Id,
@@ -30,11 +30,11 @@ public sealed record SetDefinition(
         _ => false,
     });
 
-    /// <summary>Whether every candidate gets a question.</summary>
+    /// <summary>Determines whether a question is fixed in the set, so that every candidate gets it.</summary>
     public bool Names(Question question) =>
         Sections.SelectMany(section => section.Parts).OfType<FixedPart>().Any(part => part.Question == question.Id);
 
-    /// <summary>The same with another question where everyone got one.</summary>
+    /// <summary>Returns a copy with one fixed question replaced by another.</summary>
     public SetDefinition With(string question, string successor) => this with
     {
         Sections =
@@ -57,36 +57,35 @@ public sealed record SetDefinition(
 }
 
 /// <summary>A section of a question set.</summary>
-/// <param name="Title">What it's about.</param>
 /// <param name="Points">What each of its questions is worth.</param>
-/// <param name="Minutes">How much time it adds; candidates spend the whole time as they like.</param>
-/// <param name="IsShuffled">Whether each candidate gets its questions in another order.</param>
-/// <param name="Parts">What it asks.</param>
+/// <param name="Minutes">The time that the section adds to the total, which candidates can spend freely.</param>
+/// <param name="IsShuffled">Whether the question order is randomized for each candidate.</param>
+/// <param name="Parts">The section's fixed questions and random draws.</param>
 public sealed record SetSection(
     string Title, double Points, int Minutes, bool IsShuffled, ImmutableArray<SetPart> Parts);
 
-/// <summary>A part of a section.</summary>
+/// <summary>An entry in a section: a fixed question or a random draw.</summary>
 [JsonDerivedType(typeof(FixedPart), "question")]
 [JsonDerivedType(typeof(DrawnPart), "draw")]
 public abstract record SetPart;
 
-/// <summary>A question that every candidate gets; of one with variants, each gets another.</summary>
+/// <summary>A question that every candidate gets. If it has variants, each candidate gets their own.</summary>
 /// <param name="Question">The question's id.</param>
 public sealed record FixedPart(string Question) : SetPart;
 
-/// <summary>Some questions, drawn for each candidate.</summary>
-/// <param name="Count">How many.</param>
+/// <summary>A random draw of questions, made separately for each candidate.</summary>
+/// <param name="Count">The number of questions to draw.</param>
 /// <param name="Topic">The slug of a topic or a module.</param>
 /// <param name="From">The lowest level, from 1.</param>
 /// <param name="To">The highest level, up to 5.</param>
 /// <param name="Kind">The kind of question, as question files name it; null for all but code.</param>
 public sealed record DrawnPart(int Count, string Topic, int From, int To, string? Kind = null) : SetPart
 {
-    /// <summary>An exercise takes ten times as long as other questions, so it never comes by chance.</summary>
+    /// <summary>A coding exercise takes ten times as long as other questions, so it's drawn only on request.</summary>
     private const string CodeKind = "code";
 
     /// <summary>
-    /// Whether questions whose answer is on this site are drawn like any other; else only where too few others match.
+    /// Whether questions with public answers are drawn freely, instead of only when too few others match.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool TakesPublic { get; init; }
@@ -99,7 +98,9 @@ public sealed record DrawnPart(int Count, string Topic, int From, int To, string
     public static DrawnPart FromReserved(int count, string pool) =>
         new(count, Topic: "", From: 1, To: 5) { ReservedPool = pool };
 
-    /// <summary>Those of the matching questions that candidates really get.</summary>
+    /// <summary>
+    /// Returns the matching questions eligible for the draw, excluding public ones unless allowed or needed.
+    /// </summary>
     public IReadOnlyList<T> Pool<T>(IEnumerable<T> matching, Func<T, bool> isPublic)
     {
         var all = matching.ToList();

@@ -5,7 +5,7 @@ using Interview.Questions;
 
 namespace Interview.Data.Teams.Sets;
 
-/// <summary>Ties a question set to the texts that its questions have now, and finds what is wrong with it.</summary>
+/// <summary>Pins a question set to the current versions of its questions, and validates it.</summary>
 internal sealed class SetFreezer
 {
     /// <summary>The maximum number of questions per candidate.</summary>
@@ -39,8 +39,7 @@ internal sealed class SetFreezer
     public ImmutableArray<SetFault> Faults => [.. _faults];
 
     /// <summary>Freezes a set.</summary>
-    /// <param name="definition">What it asks.</param>
-    /// <param name="questions">Everything that it may use, each question once.</param>
+    /// <param name="questions">The available questions, without duplicates.</param>
     public static SetFreezer Freeze(SetDefinition definition, IEnumerable<Question> questions)
     {
         var freezer = new SetFreezer(definition, questions);
@@ -55,7 +54,7 @@ internal sealed class SetFreezer
         return freezer;
     }
 
-    /// <summary>What the set comes to.</summary>
+    /// <summary>Returns the set's question counts and validation errors.</summary>
     /// <param name="version">The number under which it was published, or null.</param>
     public SetCheck Check(int? version)
     {
@@ -72,7 +71,7 @@ internal sealed class SetFreezer
         };
     }
 
-    /// <summary>What one candidate may get: the same for the same seed.</summary>
+    /// <summary>Draws one candidate's questions. The result is deterministic for a given seed.</summary>
     public ImmutableArray<QuizSection> Draw(ulong seed)
     {
         var questions = Questions.ToDictionary(question => question.Id, StringComparer.Ordinal);
@@ -147,7 +146,7 @@ internal sealed class SetFreezer
         }
     }
 
-    /// <summary>Fixed questions come first: a draw never takes one of them.</summary>
+    /// <summary>Validates the parts of one type. Check fixed questions first, because draws exclude them.</summary>
     private void CheckParts<T>(Func<T, string?> fault)
         where T : SetPart
     {

@@ -5,7 +5,7 @@ using Interview.Questions;
 
 namespace Interview.Data.Teams.Sets;
 
-/// <summary>Brings in question sets that an organization keeps as files.</summary>
+/// <summary>Imports an organization's question sets from files.</summary>
 public sealed class SetImports
 {
     private readonly TeamAuthorizer _authorizer;
@@ -16,10 +16,7 @@ public sealed class SetImports
         (_authorizer, _proofs) = (authorizer, proofs);
     }
 
-    /// <summary>Saves the draft of a set with its questions: all, or nothing and null.</summary>
-    /// <param name="user">Who brings it in.</param>
-    /// <param name="organization">Who gets it.</param>
-    /// <param name="imported">What to save.</param>
+    /// <summary>Saves a set's draft and its questions atomically. Returns null on failure.</summary>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The id of the set.</returns>
     public async Task<Guid?> Save(
@@ -43,7 +40,5 @@ public sealed class SetImports
 
 /// <summary>A question set that comes from files.</summary>
 /// <param name="Set">The set whose draft it replaces; an organization without such a set gets a new one.</param>
-/// <param name="Title">Its title.</param>
-/// <param name="Draft">What it asks.</param>
 /// <param name="Questions">The organization's own questions that come with it, each once.</param>
 public sealed record ImportedSet(Guid? Set, string Title, SetDefinition Draft, ImmutableArray<Question> Questions);

@@ -16,16 +16,16 @@ public sealed class SetMerge
                 MergeList(before.Apart, own.Apart, other.Apart)));
     }
 
-    /// <summary>Has both changes; where they contradict each other, mine.</summary>
+    /// <summary>The merged draft. In a conflict, "mine" wins.</summary>
     public SetDraft Draft { get; }
 
-    /// <summary>Whether a change of theirs had to give way.</summary>
+    /// <summary>Whether a change in "theirs" was overridden.</summary>
     public bool HasConflict { get; private set; }
 
-    /// <summary>Merges two drafts that both began as a third.</summary>
+    /// <summary>Merges two drafts that share a base draft.</summary>
     public static SetMerge Of(SetDraft basis, SetDraft mine, SetDraft theirs) => new(basis, mine, theirs);
 
-    /// <summary>Whether two values are equal in all their parts; arrays in records are compared by reference.</summary>
+    /// <summary>Compares two values deeply, because record equality compares arrays by reference.</summary>
     public static bool AreEqual<T>(T first, T other) =>
         JsonSerializer.Serialize(first) == JsonSerializer.Serialize(other);
 
@@ -106,12 +106,13 @@ public sealed class SetMerge
         MergeList(basis.Parts, mine.Parts, theirs.Parts));
 }
 
-/// <summary>What an editor of a question set can change.</summary>
+/// <summary>The editable title and definition of a question set.</summary>
 /// <param name="Title">The set's title.</param>
-/// <param name="Definition">What it asks.</param>
 public sealed record SetDraft(string Title, SetDefinition Definition);
 
-/// <summary>What became of a change to a question set.</summary>
-/// <param name="Stored">The draft as it stands now.</param>
-/// <param name="Refused">What it would be had the change replaced someone else's; null where it is saved.</param>
+/// <summary>The result of saving a change to a question set.</summary>
+/// <param name="Stored">The currently stored draft.</param>
+/// <param name="Refused">
+/// After a conflict, the draft that overriding the other change would produce; null if saved.
+/// </param>
 public sealed record SetSaving(SetDraft Stored, SetDraft? Refused);

@@ -3,10 +3,10 @@ using Interview.Data.Teams.Items;
 
 namespace Interview.Data.Teams.Sets;
 
-/// <summary>How far a second person is with the draft of a question set.</summary>
+/// <summary>The approval status of a question set's draft.</summary>
 /// <param name="IsInReview">Whether the draft waits for approval.</param>
-/// <param name="CanApprove">Whether the reader can approve it: they may, and they didn't write it.</param>
-/// <param name="ContentHash">Which text of the draft it is.</param>
-/// <param name="Events">What happened to the set, in order.</param>
+/// <param name="CanApprove">Whether the current user has the right to approve the draft and isn't its author.</param>
+/// <param name="ContentHash">The hash that identifies the draft's version.</param>
+/// <param name="Events">The set's history, oldest first.</param>
 public sealed record SetReview(
     bool IsInReview, bool CanApprove, string ContentHash, ImmutableArray<ItemEvent> Events);

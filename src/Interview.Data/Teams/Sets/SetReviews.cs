@@ -4,8 +4,8 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Sets;
 
-/// <summary>A second person's approval of question sets, where an organization wants it.</summary>
-/// <remarks><see cref="QuestionSets.Publish(Guid, Guid, Guid, CancellationToken)"/> asks for it.</remarks>
+/// <summary>Handles second-person approval of question sets, for organizations that require it.</summary>
+/// <remarks><see cref="QuestionSets.Publish(Guid, Guid, Guid, CancellationToken)"/> requests the approval.</remarks>
 public sealed class SetReviews
 {
     private readonly TeamAuthorizer _authorizer;
@@ -16,7 +16,7 @@ public sealed class SetReviews
         (_authorizer, _sets) = (authorizer, sets);
     }
 
-    /// <summary>How far the review of a set's draft is.</summary>
+    /// <summary>Returns the approval status of a set's draft, or null if the set isn't found.</summary>
     public Task<SetReview?> Find(Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
             await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel) is { } row
@@ -27,15 +27,16 @@ public sealed class SetReviews
                     [.. await ItemEvents.List(work, set, cancel)])
                 : null, cancel);
 
-    /// <summary>Comments on a draft, sends it back, or approves and publishes it. Nobody approves their own.</summary>
-    /// <param name="user">Who does it.</param>
-    /// <param name="organization">Whose set it is.</param>
-    /// <param name="set">The set.</param>
-    /// <param name="contentHash">The draft that the member has read: false where there is a newer one.</param>
+    /// <summary>
+    /// Comments on a draft, sends it back, or approves and publishes it. Authors can't approve their own.
+    /// </summary>
+    /// <param name="contentHash">
+    /// The hash of the draft that the member saw. The call fails if there's a newer draft.
+    /// </param>
     /// <param name="step">
     /// <see cref="ItemStep.Commented"/>, <see cref="ItemStep.SentBack"/>, or <see cref="ItemStep.Published"/>.
     /// </param>
-    /// <param name="comment">What to say to it; only a comment must not be empty.</param>
+    /// <param name="comment">The comment. Required only for <see cref="ItemStep.Commented"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public async Task<bool> Take(
         Guid user,
@@ -53,7 +54,7 @@ public sealed class SetReviews
 
         return await _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
-            // Nobody saves another draft until this one is published.
+            // Lock the set, so that no other draft is saved before this one is published.
             await QuestionSets.QuerySet(work, set)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Title, row => row.Title));
             if (comment.Length > TeamItems.CommentMost

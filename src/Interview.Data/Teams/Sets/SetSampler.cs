@@ -10,7 +10,9 @@ namespace Interview.Data.Teams.Sets;
 /// <summary>Picks a candidate's questions, deterministically for a given seed.</summary>
 internal static class SetSampler
 {
-    /// <summary>How far the seeds of a candidate's draws are apart: farther than a set has parts.</summary>
+    /// <summary>
+    /// The gap between the seeds of a candidate's selections. It exceeds the number of parts in any set.
+    /// </summary>
     private const ulong SeedStep = 1 << 20;
 
     /// <summary>Generates an unpredictable seed.</summary>
@@ -20,9 +22,7 @@ internal static class SetSampler
     /// <summary>
     /// Makes a few random selections and returns the one whose expected score is closest to the average.
     /// </summary>
-    /// <param name="set">The set.</param>
-    /// <param name="seed">The chance.</param>
-    /// <param name="share">The share of its points that a question is expected to give.</param>
+    /// <param name="share">Returns a question's expected score, as a fraction of its points.</param>
     public static ImmutableArray<ImmutableArray<FrozenItem>> PickBalanced(
         FrozenSet set, ulong seed, Func<FrozenItem, double> share)
     {
@@ -47,7 +47,7 @@ internal static class SetSampler
             item => item.IsPublic);
     }
 
-    /// <summary>The questions of each section, in the order in which they are asked.</summary>
+    /// <summary>Picks each section's questions, in the order they'll be asked.</summary>
     public static ImmutableArray<ImmutableArray<FrozenItem>> Pick(FrozenSet set, ulong seed)
     {
         var definition = set.Definition;
@@ -59,7 +59,7 @@ internal static class SetSampler
             var picked = new List<FrozenItem>();
             foreach (var part in section.Parts)
             {
-                // Every draw has chance of its own.
+                // Each draw gets its own seed.
                 seed++;
                 picked.AddRange(part switch
                 {

@@ -2,11 +2,11 @@ using System.Collections.Immutable;
 
 namespace Interview.Data.Teams.Sets;
 
-/// <summary>A place in a set that every candidate has one question for: a fixed one, or one of a draw.</summary>
-/// <param name="Number">Its index in the set, from 0; a shuffled section asks it at another place.</param>
+/// <summary>A position in a set that's filled with one fixed or drawn question for every candidate.</summary>
+/// <param name="Number">The zero-based index in the set. A shuffled section may ask it at a different position.</param>
 /// <param name="Section">The index of its section, from 0.</param>
-/// <param name="Points">What it's worth.</param>
-/// <param name="Part">What fills it.</param>
+/// <param name="Points">The maximum points for the slot.</param>
+/// <param name="Part">The fixed question or draw that fills the slot.</param>
 public sealed record SetSlot(int Number, int Section, double Points, SetPart Part)
 {
     internal static ImmutableArray<SetSlot> ListForSet(SetDefinition set) =>
@@ -17,7 +17,7 @@ public sealed record SetSlot(int Number, int Section, double Points, SetPart Par
             .Select((entry, number) => new SetSlot(number, entry.section.Index, entry.section.Item.Points, entry.part)),
     ];
 
-    /// <summary>Takes the slot that a question was asked for out of those that are still free.</summary>
+    /// <summary>Removes and returns the free slot that a question fills, or null if there's none.</summary>
     internal static SetSlot? Take(List<SetSlot> free, int section, FrozenItem item)
     {
         var at = free.FindIndex(slot => slot.Part is FixedPart { Question: var id } && id == item.Question);

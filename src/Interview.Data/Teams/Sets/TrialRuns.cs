@@ -7,16 +7,16 @@ namespace Interview.Data.Teams.Sets;
 /// <summary>The sessions in which members take a question set as a candidate would.</summary>
 public static class TrialRuns
 {
-    /// <summary>Begins the name of these sessions, which stands in the place of a quiz's slug.</summary>
+    /// <summary>The prefix of the quiz slug stored for trial runs.</summary>
     public const string Slug = "set";
 
-    /// <summary>The name of the sessions that try a set.</summary>
+    /// <summary>Returns the quiz slug for trial runs of a question set.</summary>
     public static string QuizOf(Guid organization, Guid set) => $"{GetSlugPrefix(organization)}{set:n}";
 
-    /// <summary>Whether a session with this quiz name tries a set.</summary>
+    /// <summary>Determines whether a quiz slug identifies a trial run of a question set.</summary>
     public static bool IsTrial(string quiz) => quiz.StartsWith($"{Slug}-", StringComparison.Ordinal);
 
-    /// <summary>The organization whose set a session with this quiz name tries, or null.</summary>
+    /// <summary>Returns the organization ID in a trial run's quiz slug, or null for any other slug.</summary>
     public static Guid? FindOrganization(string quiz) =>
         quiz.Split('-') is [Slug, var organization, _] && Guid.TryParse(organization, out var id) ? id : null;
 

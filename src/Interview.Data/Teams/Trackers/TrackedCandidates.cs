@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Trackers;
 
-/// <summary>Which application in an applicant tracking system a candidate stands for.</summary>
+/// <summary>Links candidates to their applications in an applicant tracking system.</summary>
 public sealed class TrackedCandidates
 {
     private readonly TeamAuthorizer _authorizer;
@@ -15,8 +15,8 @@ public sealed class TrackedCandidates
         _authorizer = authorizer;
     }
 
-    /// <summary>Finds the invitation of an application, and lets the system follow it from now on.</summary>
-    /// <remarks>One that the team sent by hand counts, too: no one gets a second attempt by accident.</remarks>
+    /// <summary>Finds an application's invitation, and subscribes the tracking system to its updates.</summary>
+    /// <remarks>Manually sent invitations also match, so that no one gets a second attempt by accident.</remarks>
     public Task<Tracking?> Follow(
         Guid user, Guid organization, Guid assessment, Application application, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
@@ -45,14 +45,14 @@ public sealed class TrackedCandidates
             bool HasSameEmail(CandidateRow row) => row.HasEmail(application.Email);
         }, cancel);
 
-    /// <summary>The assessment of a candidate; null for a colleague.</summary>
+    /// <summary>Returns a candidate's assessment ID, or null if they aren't found or are a colleague.</summary>
     public Task<Guid?> AssessmentOf(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Curate, work => work.QueryCandidate(candidate)
             .Where(row => !row.IsColleague)
             .Select(row => (Guid?)row.AssessmentId)
             .SingleOrDefaultAsync(cancel), cancel);
 
-    /// <summary>Tells the system nothing more about a candidate.</summary>
+    /// <summary>Stops sending a candidate's updates to the applicant tracking system.</summary>
     public Task<bool> Release(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
             await InvitationStore.ClearTracker(work.QueryCandidate(candidate)) == 1, cancel);
@@ -78,21 +78,20 @@ public sealed class TrackedCandidates
 }
 
 /// <summary>A person's application for a job, in an applicant tracking system.</summary>
-/// <param name="Tracker">The system.</param>
-/// <param name="Id">Its id there.</param>
+/// <param name="Id">The application's ID in the tracking system.</param>
 /// <param name="Email">The person's address.</param>
-/// <param name="Address">Where the system wants to be told of the result, if it says so.</param>
+/// <param name="Address">The tracking system's callback URL, if it provided one.</param>
 public sealed record Application(Tracker Tracker, string Id, string Email, string? Address);
 
-/// <summary>Which invitation was found for an application.</summary>
-/// <param name="State">Whether the system follows it now, or why not.</param>
+/// <summary>The result of linking a job application to an invitation.</summary>
+/// <param name="State">Whether the invitation was linked and, if not, why.</param>
 /// <param name="Candidate">The candidate's id; empty where there is none.</param>
 public sealed record Tracking(TrackingState State, Guid Candidate);
 
-/// <summary>Whether an applicant tracking system follows an invitation.</summary>
+/// <summary>The outcome of linking an applicant tracking system to an invitation.</summary>
 public enum TrackingState
 {
-    /// <summary>It does.</summary>
+    /// <summary>The invitation is linked, and the system receives its updates.</summary>
     Followed,
 
     /// <summary>There is no invitation yet.</summary>

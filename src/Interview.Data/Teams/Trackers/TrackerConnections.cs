@@ -7,7 +7,9 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Trackers;
 
-/// <summary>The applicant tracking systems of organizations. Each has an API key, and ends with it.</summary>
+/// <summary>
+/// Manages connections to applicant tracking systems. Each has an API key, and ends when it's revoked.
+/// </summary>
 public sealed class TrackerConnections
 {
     private const ApiScopes Scopes = ApiScopes.ManageCandidates | ApiScopes.ReadResults;
@@ -23,14 +25,13 @@ public sealed class TrackerConnections
         _protector = protection.CreateProtector("applicant tracking systems");
     }
 
-    /// <summary>Connects a system, or gives it a new key; null where the organization has too many keys.</summary>
-    /// <param name="user">Who connects it.</param>
-    /// <param name="organization">The organization.</param>
-    /// <param name="tracker">The system.</param>
-    /// <param name="address">The address of this site, for links to reports.</param>
-    /// <param name="secret">The key with which we call it; null where it expects the one that it calls us with.</param>
+    /// <summary>Connects a tracking system or rotates its key. Returns null if the API key limit is reached.</summary>
+    /// <param name="address">This site's URL, for links to reports.</param>
+    /// <param name="secret">
+    /// The key for outgoing calls, or null if the system expects the key that it uses for incoming calls.
+    /// </param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>The key with which it calls us, which is told only here.</returns>
+    /// <returns>The API key for the system's incoming calls, which is returned only once.</returns>
     public Task<string?> Connect(
         Guid user,
         Guid organization,
@@ -72,7 +73,7 @@ public sealed class TrackerConnections
         }, cancel);
     }
 
-    /// <summary>The systems that are connected.</summary>
+    /// <summary>Lists an organization's connected applicant tracking systems.</summary>
     public Task<IReadOnlyList<TrackerConnection>?> Of(
         Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<TrackerConnection>>(user, organization, TeamRight.Manage, async work =>
@@ -81,14 +82,17 @@ public sealed class TrackerConnections
                 .Select(row => new TrackerConnection(row.Tracker!.Value, row.Id, row.CreatedAt))
                 .ToListAsync(cancel), cancel);
 
-    /// <summary>Whether a key was made for a system.</summary>
+    /// <summary>Determines whether an API key was issued to the given applicant tracking system.</summary>
     public async Task<bool> IsKeyOf(Tracker tracker, Guid key, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await db.Webhooks.AnyAsync(row => row.Id == key && row.Tracker == tracker, cancel);
     }
 
-    /// <summary>What it takes to send a delivery; null where the candidate or the key to the secret is gone.</summary>
+    /// <summary>
+    /// Returns the details for sending a delivery to a tracking system, or null if the candidate was deleted or the
+    /// secret can't be decrypted.
+    /// </summary>
     public async Task<TrackerCall?> CallFor(DueDelivery delivery, CancellationToken cancel = default)
     {
         var id = WebhookEvents.ParseData(delivery.Body).CandidateId;
@@ -123,15 +127,13 @@ public sealed class TrackerConnections
 }
 
 /// <summary>An applicant tracking system that is connected.</summary>
-/// <param name="Tracker">Which one.</param>
 /// <param name="Key">The id of its API key.</param>
-/// <param name="Since">Since when that key works.</param>
+/// <param name="Since">When the API key was created.</param>
 public sealed record TrackerConnection(Tracker Tracker, Guid Key, DateTimeOffset Since);
 
-/// <summary>Tells an applicant tracking system of a candidate's result.</summary>
-/// <param name="Tracker">Which one.</param>
-/// <param name="Caller">Its key, as which the result is read.</param>
+/// <summary>The details needed to send a candidate's result to an applicant tracking system.</summary>
+/// <param name="Caller">The system's API key identity, used to read the result.</param>
 /// <param name="Candidate">The candidate's id.</param>
-/// <param name="Address">Where it wants to be told, if it said so.</param>
-/// <param name="Secret">The key with which we call it.</param>
+/// <param name="Address">The tracking system's callback URL, if it provided one.</param>
+/// <param name="Secret">The key that authenticates outgoing calls.</param>
 public sealed record TrackerCall(Tracker Tracker, ApiCaller Caller, Guid Candidate, string? Address, string Secret);

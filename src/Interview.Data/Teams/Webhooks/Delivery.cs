@@ -1,13 +1,12 @@
 namespace Interview.Data.Teams.Webhooks;
 
-/// <summary>An event that was sent to an address, or will be.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Address">The address, or the name of an applicant tracking system.</param>
+/// <summary>A past or pending delivery of an event to a webhook endpoint.</summary>
+/// <param name="Address">The endpoint's URL, or the name of an applicant tracking system.</param>
 /// <param name="Event">The kind of event, such as <c>candidate.finished</c>.</param>
 /// <param name="CreatedAt">When it happened.</param>
-/// <param name="Tries">How often it was sent.</param>
+/// <param name="Tries">The number of delivery attempts.</param>
 /// <param name="Outcome">How the last try ended; null before the first.</param>
-/// <param name="DueAt">When it is sent next; null where it isn't.</param>
+/// <param name="DueAt">The time of the next attempt, or null if none is scheduled.</param>
 /// <param name="DeliveredAt">When it arrived, or null.</param>
 public sealed record Delivery(
     Guid Id,
@@ -19,25 +18,25 @@ public sealed record Delivery(
     DateTimeOffset? DueAt,
     DateTimeOffset? DeliveredAt);
 
-/// <summary>What to send now.</summary>
+/// <summary>A webhook delivery that's ready to be sent.</summary>
 /// <param name="Id">The id of the delivery, the same for every try.</param>
-/// <param name="Address">Where to.</param>
-/// <param name="Secret">What signs it.</param>
-/// <param name="Body">The text, as JSON.</param>
+/// <param name="Address">The endpoint's URL.</param>
+/// <param name="Secret">The signing secret.</param>
+/// <param name="Body">The JSON payload.</param>
 public sealed record DueDelivery(Guid Id, string Address, string Secret, string Body)
 {
     /// <summary>Whether it's for an applicant tracking system, which has a protocol of its own.</summary>
     public bool IsForTracker { get; init; }
 }
 
-/// <summary>How a try ended.</summary>
-/// <param name="HasArrived">Whether the receiver took it.</param>
-/// <param name="Text">What came back, in a few words.</param>
+/// <summary>The outcome of a webhook delivery attempt.</summary>
+/// <param name="HasArrived">Whether the receiver accepted the event.</param>
+/// <param name="Text">A short description of the response.</param>
 public sealed record DeliveryOutcome(bool HasArrived, string Text)
 {
-    /// <summary>Whether the receiver wants no further try.</summary>
+    /// <summary>Whether the receiver asked for no more retries.</summary>
     public bool IsGone { get; init; }
 
-    /// <summary>How long the receiver asks to be left alone.</summary>
+    /// <summary>The retry delay that the receiver requested.</summary>
     public TimeSpan RetryAfter { get; init; }
 }

@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Webhooks;
 
-/// <summary>Events on their way. Each arrives at least once, or is given up after the last try.</summary>
+/// <summary>The webhook outbox. Each event is delivered at least once, or abandoned after the final attempt.</summary>
 public sealed class DeliveryQueue
 {
     /// <summary>The delay after each failed attempt, almost four days in total.</summary>
@@ -33,8 +33,8 @@ public sealed class DeliveryQueue
         (_transactions, _contexts, _time) = (transactions, contexts, time);
     }
 
-    /// <summary>Takes what is to be sent now; nobody else gets it meanwhile.</summary>
-    /// <param name="most">How many at most; those that are due the longest come first.</param>
+    /// <summary>Leases the deliveries that are due, so that no other sender gets them.</summary>
+    /// <param name="most">The maximum number to return, most overdue first.</param>
     public async Task<IReadOnlyList<DueDelivery>> Take(int most, CancellationToken cancel = default)
     {
         var now = _time.GetNow();
@@ -58,7 +58,7 @@ public sealed class DeliveryQueue
                 var taken = new List<DueDelivery>();
                 foreach (var item in due)
                 {
-                    // Of two who take it at the same moment, one changes the row.
+                    // If two senders race, only one updates the row.
                     if (await work.Deliveries.Where(row => row.Id == item.Delivery.Id && row.DueAt == item.DueAt)
                         .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DueAt, now + LeaseDuration)) == 1)
                     {
@@ -71,9 +71,8 @@ public sealed class DeliveryQueue
             cancel);
     }
 
-    /// <summary>Notes how a try ended: what has not arrived is due again later.</summary>
+    /// <summary>Records a delivery attempt's outcome, and schedules a retry if it failed and retries remain.</summary>
     /// <param name="delivery">The id of the delivery.</param>
-    /// <param name="outcome">How it ended.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Note(Guid delivery, DeliveryOutcome outcome, CancellationToken cancel = default) =>
         _transactions.Run(async db =>

@@ -10,8 +10,8 @@ namespace Interview.Data.Teams.Webhooks;
 
 /// <summary>Publishes an event when a result becomes final or a final result changes.</summary>
 /// <remarks>
-/// An act only notes, in its transaction, whose results it may have changed. They are compared a moment later, so that
-/// no one who marks waits for a thousand attempts to be read.
+/// An action only flags the results that it may have changed. They're compared shortly afterward, so that a grader
+/// never waits for a thousand attempts to load.
 /// </remarks>
 internal sealed class FinalResultPublisher(
     ITransactionRunner transactions,

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Teams.Webhooks;
 
-/// <summary>Publishes the status changes that no command did: passed deadlines, and writes by older nodes.</summary>
+/// <summary>Publishes the status changes that no command published: passed deadlines and older nodes' writes.</summary>
 internal sealed class InvitationStatusPublisher(
     ITransactionRunner transactions,
     IDbContextFactory<InterviewDb> contexts,

@@ -1,12 +1,9 @@
 namespace Interview.Data.Teams.Webhooks;
 
-/// <summary>An address that is told of events.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Address">The address.</param>
-/// <param name="CreatedAt">Since when.</param>
+/// <summary>A webhook endpoint that receives an organization's events.</summary>
+/// <param name="Address">The endpoint's URL.</param>
 public sealed record Webhook(Guid Id, string Address, DateTimeOffset CreatedAt);
 
-/// <summary>A new address that is told of events.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Secret">What signs all that is sent there; it is told only here.</param>
+/// <summary>A newly created webhook endpoint and its signing secret.</summary>
+/// <param name="Secret">The signing secret, which is returned only once.</param>
 public sealed record NewWebhook(Guid Id, string Secret);

@@ -4,18 +4,18 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Webhooks;
 
-/// <summary>The addresses that organizations have told of events, and what was sent there.</summary>
+/// <summary>Manages organizations' webhook endpoints and their delivery history.</summary>
 public sealed class WebhookEndpoints
 {
-    /// <summary>How many addresses an organization can have.</summary>
+    /// <summary>The maximum number of webhook endpoints per organization.</summary>
     public const int Most = 10;
 
-    /// <summary>The longest address, in characters.</summary>
+    /// <summary>The maximum length of an endpoint's URL, in characters.</summary>
     public const int AddressMost = 500;
 
     private const int MaxDeliveriesShown = 50;
 
-    /// <summary>The mark and the length that Standard Webhooks has for secrets.</summary>
+    /// <summary>The secret's prefix. It and the secret's length follow the Standard Webhooks specification.</summary>
     private const string SecretPrefix = "whsec_";
     private const int SecretBytes = 32;
 
@@ -26,7 +26,7 @@ public sealed class WebhookEndpoints
         _authorizer = authorizer;
     }
 
-    /// <summary>Adds an address; null where it is none, or there are too many.</summary>
+    /// <summary>Adds a webhook endpoint. Returns null if the URL is invalid or the endpoint limit is reached.</summary>
     public Task<NewWebhook?> Add(
         Guid user, Guid organization, string address, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
@@ -52,7 +52,7 @@ public sealed class WebhookEndpoints
             return new NewWebhook(row.Id, secret);
         }, cancel);
 
-    /// <summary>The addresses, the oldest first.</summary>
+    /// <summary>Lists an organization's webhook endpoints, oldest first.</summary>
     public Task<IReadOnlyList<Webhook>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<Webhook>>(user, organization, TeamRight.Manage, async work =>
             await QueryWebhooks(work)
@@ -60,11 +60,11 @@ public sealed class WebhookEndpoints
                 .Select(row => new Webhook(row.Id, row.Address, row.CreatedAt))
                 .ToListAsync(cancel), cancel);
 
-    /// <summary>Removes an address with all that was, or will be, sent there.</summary>
+    /// <summary>Deletes a webhook endpoint, along with its past and pending deliveries.</summary>
     public Task<bool> Remove(Guid user, Guid organization, Guid webhook, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, work => Remove(work, webhook), cancel);
 
-    /// <summary>The last events that were sent to any of the addresses, the newest first.</summary>
+    /// <summary>Lists the most recent deliveries across an organization's endpoints, newest first.</summary>
     public Task<IReadOnlyList<Delivery>?> Deliveries(
         Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<Delivery>>(user, organization, TeamRight.Manage, async work =>
@@ -87,7 +87,7 @@ public sealed class WebhookEndpoints
                     item.row.DeliveredAt))
                 .ToListAsync(cancel), cancel);
 
-    /// <summary>Sends an event again, with all its tries, whether it has arrived or not.</summary>
+    /// <summary>Requeues a delivery with its retry count reset, even if it was already delivered.</summary>
     public Task<bool> SendAgain(Guid user, Guid organization, Guid delivery, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
         {
@@ -100,7 +100,7 @@ public sealed class WebhookEndpoints
                     .SetProperty(row => row.DeliveredAt, (DateTimeOffset?)null)) == 1;
         }, cancel);
 
-    /// <summary>Writes an event that is about no one. The caller sends it, and notes how that ended.</summary>
+    /// <summary>Creates a test delivery with no candidate data. The caller sends it and records the outcome.</summary>
     public Task<DueDelivery?> Test(Guid user, Guid organization, Guid webhook, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
         {
@@ -124,7 +124,7 @@ public sealed class WebhookEndpoints
     internal static IQueryable<WebhookRow> QueryWebhooks(TeamContext work) =>
         QueryWithTrackers(work).Where(row => row.Tracker == null);
 
-    /// <summary>Both webhooks and applicant tracking systems.</summary>
+    /// <summary>Queries the organization's webhook endpoints and applicant tracking systems.</summary>
     internal static IQueryable<WebhookRow> QueryWithTrackers(TeamContext work) =>
         work.Db.Webhooks.Where(row => row.OrganizationId == work.Organization);
 }

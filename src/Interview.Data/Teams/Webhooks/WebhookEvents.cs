@@ -7,7 +7,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Webhooks;
 
-/// <summary>Writes events in the transaction of what they tell: neither is ever there without the other.</summary>
+/// <summary>Queues webhook events in the same transaction as the change that they describe.</summary>
 internal static class WebhookEvents
 {
     public const string InvitationUpdated = "invitation.updated";

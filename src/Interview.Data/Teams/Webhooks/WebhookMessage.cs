@@ -19,7 +19,7 @@ public sealed record WebhookMessage(string Type, DateTimeOffset Timestamp, Webho
     ];
 }
 
-/// <summary>What an event is about. It has no names or scores, and null fields are omitted.</summary>
+/// <summary>The payload of a webhook event. It has no names or scores, and null fields are omitted.</summary>
 public sealed record WebhookData(
     [property: Description("In all events except webhook.test.")] Guid? AssessmentId = null,
     [property: Description("In all events except assessment.closed and webhook.test.")] Guid? CandidateId = null,
