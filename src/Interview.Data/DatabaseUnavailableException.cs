@@ -21,7 +21,9 @@ public sealed class DatabaseUnavailableException(string message, Exception inner
     public static bool IsCauseOf(Exception reason) =>
         reason is DatabaseUnavailableException || DatabaseInitializer.FindStorageError(reason) is DbException;
 
-    /// <summary>Whether the database is unreachable, read-only, busy, or full, so that a retry may succeed.</summary>
+    /// <summary>
+    /// Determines whether the database is unreachable, read-only, busy, or full, so that a retry may succeed.
+    /// </summary>
     public static bool IsOutage(Exception? reason) => reason switch
     {
         null => false,

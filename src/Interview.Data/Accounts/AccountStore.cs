@@ -60,11 +60,17 @@ internal sealed class AccountStore(
         || hash == ComputeLegacyHash(user, ComputeLegacyHash(user, code))
         || hasher.VerifyHashedPassword(user, hash, code) != PasswordVerificationResult.Failed;
 
-    /// <summary>Version 1.0 stored codes this way, and rehashed them when another code was used.</summary>
+    /// <summary>
+    /// Computes a recovery code's legacy hash. Version 1.0 stored codes this way, and rehashed them when another code
+    /// was used.
+    /// </summary>
     private static string ComputeLegacyHash(Account user, string code) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{user.Id} {code}")));
 
-    /// <summary>The database decides who gets an email address, since two users may request it concurrently.</summary>
+    /// <summary>
+    /// Saves an account unless its email is taken. The database decides who gets an email address, since two users may
+    /// request it concurrently.
+    /// </summary>
     private async Task<IdentityResult> SaveUnlessEmailTaken(Account user, Func<Task<IdentityResult>> save)
     {
         try

@@ -227,7 +227,7 @@ internal static class LearnerTables
     }
 
     /// <summary>
-    /// The visitor's active plan replaces one that the account has stopped, as if it had been started in the account.
+    /// Replaces the account's stopped plan with the visitor's active plan, as if it had been started in the account.
     /// </summary>
     private static async Task ReplaceStoppedPlan(InterviewDb db, Guid visitor, Guid account)
     {

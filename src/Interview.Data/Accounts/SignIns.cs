@@ -107,7 +107,7 @@ public sealed class SignIns
         return _transactions.Run(db => db.SignIns.Where(row => row.At <= ended).ExecuteDeleteAsync(), cancel);
     }
 
-    /// <summary>An account's valid sign-ins. A blocked account has none.</summary>
+    /// <summary>Queries an account's valid sign-ins. A blocked account has none.</summary>
     internal IQueryable<SignInRow> QueryActive(InterviewDb db, Guid account)
     {
         var ended = _time.GetNow() - Lifetime;

@@ -47,7 +47,7 @@ public sealed class UsedCodes
         return added == 1;
     }
 
-    /// <summary>Ten digits until the year 2286, so the strings sort chronologically.</summary>
+    /// <summary>Formats Unix seconds, which have ten digits until 2286, so the strings sort chronologically.</summary>
     private static string FormatUnixSeconds(DateTimeOffset time) =>
         time.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
 }

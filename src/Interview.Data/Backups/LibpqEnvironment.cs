@@ -49,7 +49,7 @@ internal sealed class LibpqEnvironment : IDisposable
 
     public void Dispose() => _folder?.Delete(recursive: true);
 
-    /// <summary>An IPv6 address has a port only if it's in brackets.</summary>
+    /// <summary>Splits an endpoint into host and port. An IPv6 address has a port only if it's in brackets.</summary>
     private static (string Host, string? Port) SplitPort(string endpoint)
     {
         var colon = endpoint.LastIndexOf(':');
@@ -79,7 +79,10 @@ internal sealed class LibpqEnvironment : IDisposable
         }
     }
 
-    /// <summary>libpq can't read PFX, has no variable for a key's password, and rejects keys others can read.</summary>
+    /// <summary>
+    /// Exports the client key to a private PEM file. libpq can't read PFX, has no variable for a key's password, and
+    /// rejects keys others can read.
+    /// </summary>
     private void AddClientCertificate(string path, NpgsqlConnectionStringBuilder connection)
     {
         using var certificate = LoadCertificate(path, connection);

@@ -53,7 +53,7 @@ public sealed class ExerciseProofs : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _proved.Dispose();
 
-    /// <summary>Whether the judge finds no errors in any of the questions.</summary>
+    /// <summary>Determines whether the judge finds no errors in any of the questions.</summary>
     internal async Task<bool> AreValid(Guid author, IEnumerable<Question> questions, CancellationToken cancel)
     {
         foreach (var question in questions)

@@ -10,7 +10,9 @@ public interface IJudgeQueue
     Task<T?> Run<T>(Guid? asker, Func<CancellationToken, T> work, CancellationToken cancel)
         where T : class;
 
-    /// <summary>Like <see cref="Run"/>, but ahead of other work, because the session's clock is running.</summary>
+    /// <summary>
+    /// Queues work like <see cref="Run"/>, but with priority, because the session's clock is running.
+    /// </summary>
     Task<T?> RunForCandidate<T>(Guid session, Func<CancellationToken, T> work, CancellationToken cancel)
         where T : class => Run(session, work, cancel);
 }

@@ -131,7 +131,10 @@ public sealed class AnswerLog
         return rows.ToLookup(row => (row.SessionId!.Value, row.Place!.Value), row => row.Verdict!);
     }
 
-    /// <summary>A member's trial of a set must not bring reserved questions into reviews or progress.</summary>
+    /// <summary>
+    /// Determines whether an attempt's question isn't reserved. A member's trial of a set must not bring reserved
+    /// questions into reviews or progress.
+    /// </summary>
     private static bool IsPublic(LoggedAttempt tried) => !QuestionIds.IsReserved(tried.Answer.Question);
 
     /// <summary>

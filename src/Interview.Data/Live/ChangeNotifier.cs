@@ -9,7 +9,7 @@ internal sealed class ChangeNotifier
     private readonly Lock _lock = new();
     private readonly Dictionary<Guid, HashSet<ChangeSubscription>> _watches = [];
 
-    /// <summary>Whether an entity has subscribers on this server.</summary>
+    /// <summary>Determines whether an entity has subscribers on this server.</summary>
     public bool HasSubscribers(Guid id)
     {
         lock (_lock)

@@ -21,7 +21,7 @@ internal static class DocumentVersions
     /// <summary>Successive deletions within this window count as one.</summary>
     private static readonly TimeSpan DeletionWindow = TimeSpan.FromSeconds(30);
 
-    /// <summary>The versions of a document, newest first.</summary>
+    /// <summary>Queries the versions of a document, newest first.</summary>
     public static IQueryable<MockVersionRow> Query(InterviewDb db, Guid id, MockPaper paper) =>
         db.MockVersions.Where(row => row.SessionId == id && row.Paper == paper).OrderByDescending(row => row.Number);
 
@@ -72,7 +72,7 @@ internal static class DocumentVersions
 
     private static bool HasContent(MockVersionRow row) => HasContent(row.Paper, row.Text);
 
-    /// <summary>Each shape of a drawing has an id.</summary>
+    /// <summary>Determines whether a document is nonempty. Each shape of a drawing has an id.</summary>
     private static bool HasContent(MockPaper paper, string text) => paper switch
     {
         MockPaper.Notes or MockPaper.Sizing => !string.IsNullOrWhiteSpace(text),

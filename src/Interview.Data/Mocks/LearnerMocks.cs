@@ -9,7 +9,8 @@ namespace Interview.Data.Mocks;
 internal static class LearnerMocks
 {
     /// <summary>
-    /// The interviews in which a learner is the candidate. The learner owns them, regardless of the interviewer.
+    /// Queries the interviews in which a learner is the candidate. The learner owns them, regardless of the
+    /// interviewer.
     /// </summary>
     public static IQueryable<MockSessionRow> QueryAsCandidate(InterviewDb db, Guid learner) =>
         db.MockSessions.Where(row => row.CandidateId == learner);
@@ -38,7 +39,7 @@ internal static class LearnerMocks
     public static IQueryable<MockEventRow> ListEventsAsInterviewer(InterviewDb db, Guid learner) =>
         db.MockEvents.Where(row => row.By == MockRole.Interviewer && ListLedBy(db, learner).Contains(row.SessionId));
 
-    /// <summary>The notes that a learner took as the interviewer.</summary>
+    /// <summary>Returns the notes that a learner took as the interviewer.</summary>
     public static IQueryable<MockPaperRow> ListPrivateNotes(InterviewDb db, Guid learner) =>
         db.MockPapers.Where(row => row.Paper == MockPaper.Private && ListLedBy(db, learner).Contains(row.SessionId));
 

@@ -82,15 +82,15 @@ internal static class MockRules
     };
 
     /// <summary>
-    /// In a solo round, points require evidence. Earlier releases allowed self-grading, and those rounds can continue
-    /// that way.
+    /// Determines whether a round has manual grades. In a solo round, points require evidence. Earlier releases allowed
+    /// self-grading, and those rounds can continue that way.
     /// </summary>
     private static bool HasManualGrades(MockSession session) =>
         session.Events.Any(mockEvent => mockEvent.Kind == MockEventKind.Marked);
 
     /// <summary>
-    /// The interviewer controls the clock and the questions; a solo candidate controls both. Either participant can end
-    /// the round, because the other may have left.
+    /// Determines whether the sender's role may add an event. The interviewer controls the clock and the questions; a
+    /// solo candidate controls both. Either participant can end the round, because the other may have left.
     /// </summary>
     private static bool IsAllowedForRole(MockSession session, NewMockEvent next)
     {

@@ -8,7 +8,9 @@ namespace Interview.Data.Mocks;
 /// <summary>Queries the mock interviews that a user participates in or can join.</summary>
 internal static class MockSeats
 {
-    /// <summary>The interviews in which a user has a seat. No lookup for that user returns any others.</summary>
+    /// <summary>
+    /// Queries the interviews in which a user has a seat. No lookup for that user returns any others.
+    /// </summary>
     public static IQueryable<MockSessionRow> QueryForUser(InterviewDb db, Guid user)
     {
         var closed = TeamOffboarding.QueryRevokedRooms(db);
@@ -16,7 +18,9 @@ internal static class MockSeats
             row => row.CandidateId == user || (row.InterviewerId == user && !closed.Any(id => id == row.Id)));
     }
 
-    /// <summary>The interview that an invitation link points to, if it hasn't ended and has an open seat.</summary>
+    /// <summary>
+    /// Queries the interview that an invitation link points to, if it hasn't ended and has an open seat.
+    /// </summary>
     public static IQueryable<MockSessionRow> QueryJoinable(InterviewDb db, string inviteKey)
     {
         var closed = TeamOffboarding.QueryRevokedRooms(db);

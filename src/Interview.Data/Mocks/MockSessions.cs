@@ -92,7 +92,7 @@ public sealed class MockSessions
             return await own.Select(row => (Guid?)row.Id).SingleOrDefaultAsync();
         }, cancel);
 
-    /// <summary>Whether a person has a seat in an interview, or can take one.</summary>
+    /// <summary>Determines whether a person has a seat in an interview, or can take one.</summary>
     public async Task<bool> CanJoin(Guid? user, string inviteKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -495,7 +495,7 @@ public sealed class MockSessions
         }, cancel);
     }
 
-    /// <summary>The number of the latest change, or null if the user has no seat.</summary>
+    /// <summary>Returns the number of the latest change, or null if the user has no seat.</summary>
     private async Task<int?> FindLastChange(Guid user, Guid id, CancellationToken cancel)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);

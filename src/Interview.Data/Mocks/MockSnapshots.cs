@@ -16,7 +16,7 @@ internal static class MockSnapshots
     // Keyed by content hash, so an entry is never stale.
     private static readonly ConcurrentDictionary<string, string> Cache = new(StringComparer.Ordinal);
 
-    /// <summary>The rounds that an earlier release started.</summary>
+    /// <summary>Queries the rounds that an earlier release started.</summary>
     public static IQueryable<MockSessionRow> QueryRoundsWithoutSnapshot(InterviewDb db) => db.MockSessions
         .Where(row => row.ContentHash == null)
         .Where(row => db.MockEvents.Any(start => start.SessionId == row.Id && start.Kind == MockEventKind.Started));
@@ -32,7 +32,7 @@ internal static class MockSnapshots
         await rounds.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ContentHash, hash));
     }
 
-    /// <summary>The snapshots of some rounds, by round. Rounds without one are skipped.</summary>
+    /// <summary>Returns the snapshots of some rounds, by round. Rounds without one are skipped.</summary>
     public static async Task<Dictionary<Guid, string>> Load(
         InterviewDb db, IEnumerable<MockSessionRow> rounds, CancellationToken cancel)
     {

@@ -194,7 +194,10 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
         ConfigureKeys(modelBuilder.Entity<DataProtectionKey>());
     }
 
-    /// <summary>The columns predate the package that reads them, and have never been empty.</summary>
+    /// <summary>
+    /// Configures the Data Protection key table. The columns predate the package that reads them, and have never been
+    /// empty.
+    /// </summary>
     private static void ConfigureKeys(EntityTypeBuilder<DataProtectionKey> keys)
     {
         keys.Property(key => key.FriendlyName).HasColumnName("name").IsRequired();

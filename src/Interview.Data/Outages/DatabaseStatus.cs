@@ -24,7 +24,9 @@ public sealed class DatabaseStatus(TimeProvider time)
     /// <summary>The current or most recent outage, if any.</summary>
     internal Outage? LatestOutage => _latest;
 
-    /// <summary>Whether an error means that the database is up, but had no capacity for the request.</summary>
+    /// <summary>
+    /// Determines whether an error means that the database is up, but had no capacity for the request.
+    /// </summary>
     public bool IsOverload(Exception? error) => error switch
     {
         null => false,

@@ -40,7 +40,10 @@ internal sealed class PostgreSqlMonitor(PostgreSqlServer server, DatabaseStatus 
         while (await timer.WaitForNextTickAsync(stoppingToken));
     }
 
-    /// <summary>PostgreSQL 14 and later report these on their own. A query would take longer to time out.</summary>
+    /// <summary>
+    /// Detects a read-only server from the parameters that PostgreSQL 14 and later push. A query would take longer to
+    /// time out.
+    /// </summary>
     private static bool IsReadOnly(NpgsqlConnection connection) =>
         connection.PostgresParameters.GetValueOrDefault("in_hot_standby") is "on"
         || connection.PostgresParameters.GetValueOrDefault("default_transaction_read_only") is "on";

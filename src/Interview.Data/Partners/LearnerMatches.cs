@@ -6,7 +6,7 @@ namespace Interview.Data.Partners;
 /// <summary>Updates matches when a participant is deleted or merged into another account.</summary>
 internal static class LearnerMatches
 {
-    /// <summary>The partners' seats that hold feedback from a learner.</summary>
+    /// <summary>Returns the partners' seats that hold feedback from a learner.</summary>
     public static IQueryable<MatchSeatRow> ListSeatsWithFeedbackFrom(InterviewDb db, Guid learner) =>
         QueryForLearner(db, learner)
             .SelectMany(match => match.Seats)

@@ -20,11 +20,11 @@ internal sealed class MatchContext(
     public IQueryable<MatchRow> Matches => db.Matches.Include(match => match.Seats)
         .AsTracking(isChange ? QueryTrackingBehavior.TrackAll : QueryTrackingBehavior.NoTracking);
 
-    /// <summary>The matches in which a user has a seat.</summary>
+    /// <summary>Queries the matches in which a user has a seat.</summary>
     public IQueryable<MatchRow> QueryMatches(Guid user) => Matches.Where(match =>
         db.MatchSeats.Where(seat => seat.UserId == user).Select(seat => seat.MatchId).Contains(match.Id));
 
-    /// <summary>A user's seat in a match, or null if they have none.</summary>
+    /// <summary>Returns a user's seat in a match, or null if they have none.</summary>
     public async Task<MatchSeatRow?> FindSeat(Guid user, Guid match)
     {
         if (await Matches.SingleOrDefaultAsync(row => row.Id == match) is not { } found)
@@ -36,7 +36,7 @@ internal sealed class MatchContext(
         return found.Seats.Find(seat => seat.UserId == user);
     }
 
-    /// <summary>The seat's user and their partner, or null if the partner has deleted their account.</summary>
+    /// <summary>Returns the seat's user and their partner, or null if the partner has deleted their account.</summary>
     public Task<(PartnerUser Own, PartnerUser Other)?> FindPair(MatchSeatRow seat) =>
         FindPair(seat.UserId, seat.Other?.UserId);
 

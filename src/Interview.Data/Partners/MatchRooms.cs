@@ -155,7 +155,8 @@ public sealed class MatchRooms
     }
 
     /// <summary>
-    /// Both users showed up, so both count as having attended. A lost connection never counts against them.
+    /// Ends a match that a partner left early. Both users showed up, so both count as having attended. A lost
+    /// connection never counts against them.
     /// </summary>
     private static async Task LeaveEarly(MatchContext work, MatchSeatRow leaves)
     {

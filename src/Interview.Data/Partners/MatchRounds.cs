@@ -37,7 +37,7 @@ internal static class MatchRounds
         ];
     }
 
-    /// <summary>The first round that hasn't ended, or null.</summary>
+    /// <summary>Returns the first round that hasn't ended, or null.</summary>
     public static async Task<MatchRound?> FindCurrent(InterviewDb db, MatchRow match) =>
         (await ListForMatch(db, match)).Find(round => !round.IsEnded);
 
@@ -87,8 +87,8 @@ internal static class MatchRounds
             work.Now);
 
     /// <summary>
-    /// The app takes over a running round, at the same point and with the same documents. A round that hasn't started
-    /// is deleted. The clock runs only if the candidate is present.
+    /// Hands a running round to the built-in interviewer, at the same point and with the same documents. A round that
+    /// hasn't started is deleted. The clock runs only if the candidate is present.
     /// </summary>
     public static async Task ConvertToSolo(MatchContext work, MatchRow match, MatchSeatRow? stays)
     {

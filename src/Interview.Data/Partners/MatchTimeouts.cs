@@ -11,7 +11,7 @@ internal static class MatchTimeouts
     /// </summary>
     private static readonly TimeSpan Overtime = TimeSpan.FromMinutes(10);
 
-    /// <summary>Whether <see cref="Advance"/> may have something to do.</summary>
+    /// <summary>Determines whether <see cref="Advance"/> may have something to do.</summary>
     public static bool IsDue(MatchRow match, DateTimeOffset now) => match.State switch
     {
         MatchState.Proposed => match.Seats.Count < 2 || now >= match.AnswerBy,

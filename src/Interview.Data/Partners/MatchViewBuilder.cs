@@ -41,7 +41,7 @@ internal static class MatchViewBuilder
         return view.State == MatchState.Agreed ? WithBookingDetails(view, seat, work.Now) : view;
     }
 
-    /// <summary>The times to which a match can be rescheduled. Its current time counts as taken.</summary>
+    /// <summary>Returns the times to which a match can be rescheduled. Its current time counts as taken.</summary>
     public static IEnumerable<Slot> ListAlternativeTimes(
         MatchSeatRow seat, (PartnerUser Own, PartnerUser Other)? both, DateTimeOffset now) =>
         both is var (own, other) && seat.Match is { EndedAt: null, Kind: not MatchOrigin.Now } match
@@ -50,7 +50,10 @@ internal static class MatchViewBuilder
                 own.Seeker.Free.And(other.Seeker.Free), match.Rounds, now + Fit.Notice(own.Seeker, other.Seeker))
             : [];
 
-    /// <summary>An overdue match shows as ended, even before the background service records that.</summary>
+    /// <summary>
+    /// Returns a match's current state. An overdue match shows as ended, even before the background service records
+    /// that.
+    /// </summary>
     public static MatchState GetEffectiveState(MatchRow match, DateTimeOffset now) => match.State switch
     {
         MatchState.Proposed when MatchTimeouts.IsDue(match, now) => MatchState.Declined,

@@ -66,7 +66,7 @@ public sealed class PartnerLine
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.InLineUntil, DateTimeOffset.UnixEpoch)),
         cancel);
 
-    /// <summary>The open match from the queue, or another match whose room is open.</summary>
+    /// <summary>Returns the open match from the queue, or another match whose room is open.</summary>
     private static Guid? FindCurrentMatch(PartnerUser person, DateTimeOffset now) => person.Seats
         .FirstOrDefault(seat => seat.Match is { EndedAt: null, Kind: MatchOrigin.Now }
             || (seat.Match.State == MatchState.Agreed && now >= seat.Match.StartsAt - Deadlines.ToPrepare))?.MatchId;

@@ -14,7 +14,7 @@ internal static class PartnerPools
         "aol.com", "proton.me", "protonmail.com", "gmx.com", "gmx.de", "web.de", "mail.ru", "yandex.ru", "qq.com",
         "163.com");
 
-    /// <summary>An account's pools or, if it has none, the reason.</summary>
+    /// <summary>Returns an account's pools or, if it has none, the reason.</summary>
     public static (ImmutableArray<string> Circles, PartnerAccess Access) GetForAccount(
         PartnerScope scope, Account? account, IEnumerable<Guid> teams) => (scope, account) switch
         {

@@ -101,7 +101,8 @@ public sealed class PartnerProfiles
         cancel);
 
     /// <summary>
-    /// Whether the app has invited someone to this time on the user's behalf, so that one acceptance would book it.
+    /// Determines whether the app has invited someone to this time on the user's behalf, so that one acceptance would
+    /// book it.
     /// </summary>
     private static bool HasPendingInvitation(MatchSeatRow seat) =>
         seat is { HasAgreed: true, Match: { State: MatchState.Proposed, Kind: MatchOrigin.Asked, Moves: 0 } };

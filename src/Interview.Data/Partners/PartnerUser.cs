@@ -36,7 +36,7 @@ internal sealed record PartnerUser(
             .MaxBy(seat => seat.Match.StartsAt)?.OwesInterview ?? false,
     };
 
-    /// <summary>Whether the user can be invited to a time outside their stated availability.</summary>
+    /// <summary>Determines whether the user can be invited to a time outside their stated availability.</summary>
     public bool CanBeInvited(DateTimeOffset now) =>
         Row.TakesQuestions && CanBook && now >= Row.AskedAt + AskingAround.Rest;
 }

@@ -23,7 +23,7 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
 
     public async Task<PartnerUser?> Find(Guid user) => (await Read(row => row.UserId == user)).SingleOrDefault();
 
-    /// <summary>The users who looked for a partner in the last week.</summary>
+    /// <summary>Returns the users who looked for a partner in the last week.</summary>
     public Task<List<PartnerUser>> ListActive() => Read(row => row.ActiveUntil > now);
 
     public async Task<List<PartnerUser>> Read(Expression<Func<PartnerRow, bool>> which)
@@ -59,7 +59,9 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
         return access == PartnerAccess.Open ? PartnerAccess.NoProfile : access;
     }
 
-    /// <summary>For each account, which of the given teams invited its email address or assessed its browser.</summary>
+    /// <summary>
+    /// Loads, for each account, the given teams that invited its email address or assessed its browser.
+    /// </summary>
     [SuppressMessage("Usage", "MA0011", Justification = "Only ToUpper() without a culture translates to SQL.")]
     private async Task<ILookup<Guid, Guid>> LoadApplications(List<Guid> teams, List<Account> accounts)
     {
@@ -115,7 +117,9 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
         return new PartnerUser(row, seeker, seats, Reliability.Of(kept, now), access);
     }
 
-    /// <summary>Whether the user booked this time or said they can't make it. An invitation doesn't block it.</summary>
+    /// <summary>
+    /// Determines whether the user booked this time or said they can't make it. An invitation doesn't block it.
+    /// </summary>
     private static bool BlocksTime(MatchSeatRow seat) => seat.Match switch
     {
         { State: MatchState.Agreed } or { State: MatchState.Proposed, Kind: not MatchOrigin.Asked } => true,

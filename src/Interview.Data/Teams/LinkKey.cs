@@ -12,6 +12,6 @@ internal static class LinkKey
     /// <summary>Generates 256 random bits, encoded as 43 characters.</summary>
     public static string Generate() => Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(Bytes));
 
-    /// <summary>SHA-256 as lowercase hex. A key is too long to guess, so it needs no salt.</summary>
+    /// <summary>Returns a key's SHA-256 as lowercase hex. A key is too long to guess, so it needs no salt.</summary>
     public static string Hash(string key) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(key)));
 }

@@ -67,7 +67,7 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization,
         return _lastEntry.Value;
     }
 
-    /// <summary>The assessment and candidate that an ID refers to, if any.</summary>
+    /// <summary>Returns the assessment and candidate that an ID refers to, if any.</summary>
     private async Task<(Guid? Assessment, int? Number)> ResolveSubject(Guid subject)
     {
         var candidate = await Db.Candidates

@@ -7,7 +7,7 @@ namespace Interview.Data.Teams;
 /// <summary>Queries scoped to the rows that the current member may see in their organization.</summary>
 internal static class TeamQueries
 {
-    /// <summary>The assessments that the member can see.</summary>
+    /// <summary>Queries the assessments that the member can see.</summary>
     public static IQueryable<AssessmentRow> QueryAssessments(this TeamContext work)
     {
         var organization = work.Organization;
@@ -19,7 +19,7 @@ internal static class TeamQueries
     public static IQueryable<AssessmentRow> QueryAssessment(this TeamContext work, Guid id) =>
         work.QueryAssessments().Where(row => row.Id == id);
 
-    /// <summary>The question sets. Viewers who are restricted to specific assessments see none.</summary>
+    /// <summary>Queries the question sets. Viewers who are restricted to specific assessments see none.</summary>
     public static IQueryable<QuestionSetRow> QuerySets(this TeamContext work)
     {
         var (organization, seesAll) = (work.Organization, work.Given is null);
@@ -48,7 +48,7 @@ internal static class TeamQueries
             .Select(version => version.Frozen)
             .SingleAsync(cancel));
 
-    /// <summary>The next candidate number, reserved until the transaction ends.</summary>
+    /// <summary>Returns the next candidate number, reserved until the transaction ends.</summary>
     public static async Task<int> ReserveNextNumber(InterviewDb db, Guid assessment)
     {
         await db.Assessments.Where(row => row.Id == assessment)

@@ -24,7 +24,7 @@ public sealed class VisitorAccounts
     /// <summary>Creates a visitor, and returns the ID to store in the cookie.</summary>
     public Task<Guid> Create(CancellationToken cancel = default) => _transactions.Run(Add, cancel);
 
-    /// <summary>Whether there is a visitor with this id.</summary>
+    /// <summary>Determines whether there is a visitor with this id.</summary>
     public async Task<bool> Exists(Guid id, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);

@@ -30,7 +30,9 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
         return $"{what} {subject} in team {loss.OrganizationId}";
     }
 
-    /// <summary>The entries to add to the restored log, including those of earlier restores that still apply.</summary>
+    /// <summary>
+    /// Returns the entries to add to the restored log, including those of earlier restores that still apply.
+    /// </summary>
     public List<AuditEntryRow> ListEntries() =>
     [
         .. ListCandidateLosses(),
@@ -39,7 +41,7 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
             .OfType<AuditEntryRow>(),
     ];
 
-    /// <summary>Whether a link would allow a second attempt that the team hasn't granted.</summary>
+    /// <summary>Determines whether a link would allow a second attempt that the team hasn't granted.</summary>
     public bool NeedsWithdrawal(AuditEntryRow loss) =>
         loss.Act == TeamAct.LostAttempt
         && HasNoAttempt(loss.Subject)

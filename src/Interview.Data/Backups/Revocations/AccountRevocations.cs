@@ -42,7 +42,10 @@ internal static class AccountRevocations
         return entry.Act is not (UserAct.Add or UserAct.Export or UserAct.ResetPassword);
     }
 
-    /// <summary>A team may have passed to a member whose account is newer than the backup.</summary>
+    /// <summary>
+    /// Throws if deleting the user would delete a surviving team. A team may have passed to a member whose account is
+    /// newer than the backup.
+    /// </summary>
     private static async Task EnsureNoTeamIsLost(InterviewDb db, Guid userId, HashSet<Guid> survivingTeams)
     {
         var teamsWithoutOthers = await db.Members

@@ -85,11 +85,13 @@ public sealed record AssessmentTerms
     public DateTimeOffset? RenewDeadline(DateTimeOffset? deadline, DateTimeOffset now) =>
         deadline <= (ComputeDeadline(now) ?? now) || deadline <= OpensAt ? ComputeDeadline(now) : deadline;
 
-    /// <summary>Whether an invitation can get this deadline: in the future, while the assessment is open.</summary>
+    /// <summary>
+    /// Determines whether an invitation can get this deadline: in the future, while the assessment is open.
+    /// </summary>
     public bool AllowsDeadline(DateTimeOffset deadline, DateTimeOffset now) =>
         deadline > now && deadline > OpensAt && deadline <= ClosesAt;
 
-    /// <summary>The earlier of an invitation's own deadline and the assessment's closing time.</summary>
+    /// <summary>Returns the earlier of an invitation's own deadline and the assessment's closing time.</summary>
     public DateTimeOffset ClampDeadline(DateTimeOffset? deadline) => deadline < ClosesAt ? deadline.Value : ClosesAt;
 
     /// <summary>Returns a percentage of the time limit, rounded up to whole minutes.</summary>
@@ -114,12 +116,12 @@ public sealed record AssessmentTerms
         && EmailedNames.IsText(EmailText, EmailTextMost)
         && (ExtraPercentMost == 0 || ExtraPercents.Contains(ExtraPercentMost));
 
-    /// <summary>Whether a candidate can start at the given time.</summary>
+    /// <summary>Determines whether a candidate can start at the given time.</summary>
     internal bool IsOpenAt(DateTimeOffset now, DateTimeOffset? deadline = null) =>
         OpensAt <= now && now < ClampDeadline(deadline);
 
     /// <summary>
-    /// Whether candidates who started under the other terms saw the same rules on time, help, and evidence.
+    /// Determines whether candidates who started under the other terms saw the same rules on time, help, and evidence.
     /// </summary>
     internal bool HasSameRules(AssessmentTerms other) =>
         (Minutes, Help, RecordsFocus, RecordsPastes)

@@ -41,7 +41,7 @@ public sealed record Candidate(
     /// <summary>The candidate's ID in the team's own system, if any.</summary>
     public string? ExternalId { get; init; }
 
-    /// <summary>The details for an invitation email with a new link.</summary>
+    /// <summary>Returns the details for an invitation email with a new link.</summary>
     public NewCandidate ToRenewed(AssessmentTerms terms, DateTimeOffset now) =>
         new(Name ?? "", Email ?? "", ExtraMinutes) { Deadline = terms.RenewDeadline(Deadline, now) };
 }

@@ -180,7 +180,10 @@ public sealed class CandidateData
         }
     }
 
-    /// <summary>A choice is kept as it was saved because corrections still apply to it.</summary>
+    /// <summary>
+    /// Returns the saved response to a choice question, or null. A choice is kept as it was saved because corrections
+    /// still apply to it.
+    /// </summary>
     private static string? GetSavedChoice(PaperItem item) =>
         item.Question is ChoiceQuestion or TrueFalseQuestion ? item.Scoring.Saved.Response : null;
 

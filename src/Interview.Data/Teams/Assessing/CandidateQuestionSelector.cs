@@ -39,7 +39,9 @@ internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
         ];
     }
 
-    /// <summary>The expected fraction of each question's points, based on its level and the answers so far.</summary>
+    /// <summary>
+    /// Returns the expected fraction of each question's points, based on its level and the answers so far.
+    /// </summary>
     private static async Task<Func<FrozenItem, double>> LoadExpectedScores(
         InterviewDb db, AssessmentRow assessment, FrozenSet set, CancellationToken cancel)
     {
@@ -85,7 +87,7 @@ internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
         return asked.ToLookup(item => item.ContentHash, item => unchecked((ulong)item.Seed), StringComparer.Ordinal);
     }
 
-    /// <summary>The questions that have variants.</summary>
+    /// <summary>Returns the questions that have variants.</summary>
     private async Task<List<Question>> LoadQuestionsWithVariants(
         InterviewDb db, IEnumerable<FrozenItem> items, CancellationToken cancel)
     {

@@ -159,11 +159,11 @@ public sealed class Candidates
         return [.. rows.Zip(keys, (row, key) => new CandidateLink(row.Id, key))];
     }
 
-    /// <summary>Whether these people can be invited in one batch.</summary>
+    /// <summary>Determines whether these people can be invited in one batch.</summary>
     internal static bool AreValid(IReadOnlyList<NewCandidate> people) =>
         people.Count is > 0 and <= MaxInvitations && people.All(IsValid);
 
-    /// <summary>Whether a person can be invited.</summary>
+    /// <summary>Determines whether a person can be invited.</summary>
     internal static bool IsValid(NewCandidate person) =>
         EmailedNames.IsPlain(person.Name)
         && person.Name.Length <= MaxNameLength

@@ -45,7 +45,7 @@ internal sealed record GradedAttempt(AttemptMetadata Sitting, ImmutableArray<Pap
         Items = [.. Items.Select(item => item.TakesMarks ? item with { Score = null } : item)],
     };
 
-    /// <summary>The answers that need a grade and that the member can still grade.</summary>
+    /// <summary>Returns the answers that need a grade and that the member can still grade.</summary>
     public IEnumerable<PaperItem> ListAwaitingGrade(Guid member) => Items.Where(item => item.MarksMissing > 0
         && item.FindGradeBy(member) is null
         && !Sitting.Reviews.Any(review => review.Reviewer == member && review.Marks.IsEmpty));

@@ -17,14 +17,14 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
     /// <summary>Returns the quiz slug for an assessment's sessions, which also finds anonymized attempts.</summary>
     public static string GetQuizSlug(Guid assessment) => $"{QuizSlugPrefix}{assessment:n}";
 
-    /// <summary>An assessment's finished sessions.</summary>
+    /// <summary>Queries an assessment's finished sessions.</summary>
     public static IQueryable<SessionRow> QueryFinished(InterviewDb db, Guid assessment, DateTimeOffset now)
     {
         var quiz = GetQuizSlug(assessment);
         return QueryFinishedSessions(db, now).Where(row => row.Quiz == quiz);
     }
 
-    /// <summary>The IDs of an assessment's finished sessions.</summary>
+    /// <summary>Queries the IDs of an assessment's finished sessions.</summary>
     public static IQueryable<Guid> QueryFinishedIds(InterviewDb db, Guid assessment, DateTimeOffset now) =>
         QueryFinished(db, assessment, now).Select(row => row.Id);
 

@@ -138,7 +138,9 @@ internal sealed partial record Invitation
     /// <summary>Ends a browser's access to the attempt and its result. The link still works.</summary>
     public Invitation ReleaseBrowser() => SetBrowser(null);
 
-    /// <summary>An open tab knows only the learner's ID, so a new ID keeps it from answering.</summary>
+    /// <summary>
+    /// Binds the attempt to a browser. An open tab knows only the learner's ID, so a new ID keeps it from answering.
+    /// </summary>
     private Invitation SetBrowser(Guid? browser) => With(Row with
     {
         BrowserId = browser,

@@ -41,7 +41,7 @@ public static class InvitationEmails
     private static IQueryable<MemberRow> QueryOwners(InterviewDb db) =>
         db.Members.Where(row => row.Role == TeamRole.Owner);
 
-    /// <summary>The number of emails that an owner's organizations sent in the last 24 hours.</summary>
+    /// <summary>Returns the number of emails that an owner's organizations sent in the last 24 hours.</summary>
     private static async Task<int> CountRecentlySent(TeamContext work, Guid owner, TeamAct act)
     {
         var owned = QueryOwners(work.Db).Where(row => row.UserId == owner).Select(row => row.OrganizationId);

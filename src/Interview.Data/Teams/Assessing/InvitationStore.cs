@@ -85,7 +85,10 @@ internal static partial class InvitationStore
             (item.Assessment.OrganizationId, new Invitation(item.Row, item.Session, item.Assessment.Terms, now)));
     }
 
-    /// <summary><see cref="InvitationStatusPublisher"/> sends "finished" later, after the result.</summary>
+    /// <summary>
+    /// Returns the status to publish now. <see cref="InvitationStatusPublisher"/> sends "finished" later, after the
+    /// result.
+    /// </summary>
     private static InvitationStatus? GetStatusToPublish(Invitation before, Invitation after) =>
         after.Status == before.Status || after.Status == InvitationStatus.Finished
             ? after.Row.PublishedStatus

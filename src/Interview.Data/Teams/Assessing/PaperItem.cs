@@ -79,6 +79,6 @@ public sealed record PaperItem(
     /// <summary>Whether the question was drawn from a pool, so other candidates may have gotten another.</summary>
     internal bool IsDrawn => Slot?.Part is DrawnPart;
 
-    /// <summary>The grade that a member gave this answer, or null.</summary>
+    /// <summary>Returns the grade that a member gave this answer, or null.</summary>
     internal ReviewMark? FindGradeBy(Guid member) => Marks.FirstOrDefault(given => given.Reviewer == member)?.Mark;
 }

@@ -64,7 +64,10 @@ internal sealed record StoredAttempts(
         });
     }
 
-    /// <summary>A candidate who drew an excluded question keeps the same total as everyone else.</summary>
+    /// <summary>
+    /// Removes excluded questions' points. A candidate who drew an excluded question keeps the same total as everyone
+    /// else.
+    /// </summary>
     private static ImmutableArray<PaperItem> ApplyExclusions(List<PaperItem> items)
     {
         var kept = items.Where(item => !item.IsLeftOut).Sum(item => item.Points);

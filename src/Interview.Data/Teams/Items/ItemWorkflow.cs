@@ -3,7 +3,9 @@ namespace Interview.Data.Teams.Items;
 /// <summary>The workflow that takes an organization's question from draft to use in a set.</summary>
 internal static class ItemWorkflow
 {
-    /// <summary>The state after a step, or null if the step isn't allowed for this role or in this state.</summary>
+    /// <summary>
+    /// Returns the state after a step, or null if the step isn't allowed for this role or in this state.
+    /// </summary>
     public static ItemState? GetNextState(ItemState state, ItemStep step, TeamRole role) => (state, step) switch
     {
         (_, ItemStep.Commented) when role.Allows(TeamRight.Review) => state,

@@ -187,7 +187,7 @@ public sealed class TeamItems
         return true;
     }
 
-    /// <summary>The organization's questions that new versions of its sets can use.</summary>
+    /// <summary>Returns the organization's questions that new versions of its sets can use.</summary>
     internal async Task<List<Question>> ListPublished(TeamContext work, CancellationToken cancel)
     {
         var rows = await QueryRows(work)
@@ -195,7 +195,7 @@ public sealed class TeamItems
         return [.. rows.Select(_own.ToQuestion).OfType<Question>()];
     }
 
-    /// <summary>The current text of one of the organization's questions, unless it's retired.</summary>
+    /// <summary>Returns the current text of one of the organization's questions, unless it's retired.</summary>
     internal async Task<Question?> FindQuestion(TeamContext work, string id, CancellationToken cancel)
     {
         var key = OwnQuestions.ParseKey(id);

@@ -67,7 +67,7 @@ public sealed class RepeatableInvitations
         }, cancel);
     }
 
-    /// <summary>The response to an earlier request with the same idempotency key, or null.</summary>
+    /// <summary>Returns the response to an earlier request with the same idempotency key, or null.</summary>
     private static async Task<InvitationAnswer?> FindReplay(TeamContext work, Batch batch)
     {
         // The lock lets a concurrent request for the same person see this invitation.

@@ -100,7 +100,7 @@ public sealed class Estimates
         _authorizer.Read<IReadOnlyList<(Guid Assessment, string Title)>>(
             user, organization, TeamRight.Review, async work => await LoadPending(work, cancel), cancel);
 
-    /// <summary>Whether any candidate has finished, not counting colleagues.</summary>
+    /// <summary>Determines whether any candidate has finished, not counting colleagues.</summary>
     internal static Task<bool> HasScores(TeamContext work, Guid assessment) =>
         GradedAttempts.QueryFinishedIds(work.Db, assessment, work.Now)
             .AnyAsync(session => !work.Db.Candidates.Any(row => row.SessionId == session && row.IsColleague));

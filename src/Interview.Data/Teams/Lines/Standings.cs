@@ -55,12 +55,12 @@ internal sealed class Standings
         }));
 
     /// <summary>
-    /// The points added for drawing harder questions than other candidates, or subtracted for easier ones.
+    /// Returns the points added for drawing harder questions than other candidates, or subtracted for easier ones.
     /// </summary>
     public double ComputeAdjustment(GradedAttempt paper) =>
         -paper.Items.Sum(item => item.IsDrawn ? item.Points * _ease.GetValueOrDefault(item.ContentHash) : 0);
 
-    /// <summary>The score group, or null if there is no passing score or an answer is still unscored.</summary>
+    /// <summary>Returns the score group, or null if there is no passing score or an answer is still unscored.</summary>
     public ScoreGroup? FindGroup(GradedAttempt paper) =>
         (paper.IsScored ? Compare(paper) : null) switch
         {
@@ -70,7 +70,9 @@ internal sealed class Standings
             _ => ScoreGroup.Below,
         };
 
-    /// <summary>How much higher each drawn answer scored than the answers to the questions that everyone got.</summary>
+    /// <summary>
+    /// Returns how much higher each drawn answer scored than the answers to the questions that everyone got.
+    /// </summary>
     private static IEnumerable<(string, double)> ComputeScoreDeltas(GradedAttempt paper)
     {
         var common = paper.Items.Sum(item => item.IsDrawn ? 0 : item.Points);
@@ -81,8 +83,8 @@ internal sealed class Standings
     }
 
     /// <summary>
-    /// A typed passing score may be within the margin of error of either end. Zero still fails, and a perfect score
-    /// still passes.
+    /// Compares an attempt with the passing score. A typed passing score may be within the margin of error of either
+    /// end. Zero still fails, and a perfect score still passes.
     /// </summary>
     private int? Compare(GradedAttempt paper) =>
         TypedPassingScore is { } typed && (paper.Points <= 0 || paper.Points >= paper.Highest)

@@ -19,11 +19,11 @@ internal sealed record StoredEstimates(ImmutableArray<MemberEstimates> Judges)
         ]);
     }
 
-    /// <summary>The members who have estimated every slot.</summary>
+    /// <summary>Returns the members who have estimated every slot.</summary>
     public List<MemberEstimates> ListComplete(ImmutableArray<SetSlot> slots) =>
         [.. Judges.Where(judge => slots.All(slot => judge.Estimates.ContainsKey(slot.Number)))];
 
-    /// <summary>The passing score, or null until enough members have finished estimating.</summary>
+    /// <summary>Returns the passing score, or null until enough members have finished estimating.</summary>
     public CutScore? ComputePassingScore(ImmutableArray<SetSlot> slots) => CutScore.Of(
         [.. slots.Select(slot => slot.Points)],
         ListComplete(slots).Select(judge => slots.Select(slot => judge.Estimates[slot.Number])));

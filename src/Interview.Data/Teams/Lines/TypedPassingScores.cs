@@ -50,7 +50,7 @@ public sealed class TypedPassingScores
             });
         }, cancel);
 
-    /// <summary>The typed passing score, scaled to the questions that still count; or null.</summary>
+    /// <summary>Returns the typed passing score, scaled to the questions that still count; or null.</summary>
     internal static double? FindTyped(StoredAttempts stored) =>
         Round(stored.Assessment.PassingScore * GetCountedShare(stored));
 

@@ -9,7 +9,7 @@ namespace Interview.Data.Teams.Marking;
 /// </summary>
 internal static class Graders
 {
-    /// <summary>The IDs of the members who grade.</summary>
+    /// <summary>Queries the IDs of the members who grade.</summary>
     public static IQueryable<Guid> QueryIds(InterviewDb db, Guid assessment) => QueryEligible(db, assessment)
         .Where(member => db.Markers
             .Where(row => row.AssessmentId == assessment && row.MemberId == member.UserId)
@@ -17,14 +17,14 @@ internal static class Graders
             .FirstOrDefault() ?? member.Role == TeamRole.Reviewer)
         .Select(member => member.UserId);
 
-    /// <summary>The members expected to grade: the graders, or curators and owners if there are none.</summary>
+    /// <summary>Returns the members expected to grade: the graders, or curators and owners if there are none.</summary>
     public static async Task<List<Guid>> ListResponsible(InterviewDb db, Guid assessment, CancellationToken cancel) =>
         await QueryIds(db, assessment).ToListAsync(cancel) is [_, ..] markers
             ? markers
             : await QueryEligible(db, assessment).Where(member => member.Role != TeamRole.Reviewer)
                 .Select(member => member.UserId).ToListAsync(cancel);
 
-    /// <summary>The assessments for which <c>ListResponsible</c> includes the current member.</summary>
+    /// <summary>Queries the assessments for which <c>ListResponsible</c> includes the current member.</summary>
     public static IQueryable<AssessmentRow> QueryAssignedAssessments(TeamContext work)
     {
         var eligible = QueryWithReviewRight(work.Db).Where(member => member.OrganizationId == work.Organization);
@@ -42,16 +42,18 @@ internal static class Graders
             || (isFallback && !assignments.Any(row => row.AssessmentId == assessment.Id)));
     }
 
-    /// <summary>The members whose role allows grading.</summary>
+    /// <summary>Queries the members whose role allows grading.</summary>
     public static IQueryable<MemberRow> QueryEligible(InterviewDb db, Guid assessment) => QueryWithReviewRight(db)
         .Where(member => db.Assessments.Any(
             row => row.Id == assessment && row.OrganizationId == member.OrganizationId));
 
-    /// <summary>Whether only one team member is allowed to grade.</summary>
+    /// <summary>Determines whether only one team member is allowed to grade.</summary>
     public static async Task<bool> HasSingleGrader(TeamContext work) =>
         await QueryWithReviewRight(work.Db).CountAsync(member => member.OrganizationId == work.Organization) < 2;
 
-    /// <summary>Whether the current member grades, and has colleagues whose opinions could sway them.</summary>
+    /// <summary>
+    /// Determines whether the current member grades, and has colleagues whose opinions could sway them.
+    /// </summary>
     public static async Task<bool> IsBlindGrader(TeamContext work, Guid assessment, CancellationToken cancel) =>
         work.Role.Allows(TeamRight.Review)
         && await QueryIds(work.Db, assessment).ContainsAsync(work.User, cancel)

@@ -69,7 +69,7 @@ public sealed class MarkingTeams
                 : await work.QueryAssessment(assessment).AnyAsync(), cancel);
 
     /// <summary>
-    /// The first two grades of each answer. If the viewer is a grader, skips answers they haven't graded yet.
+    /// Returns the first two grades of each answer. If the viewer is a grader, skips answers they haven't graded yet.
     /// </summary>
     private static List<(ReviewerGrade One, ReviewerGrade Other)> ListGradePairs(
         IEnumerable<PaperItem> answers, Guid? blind) =>

@@ -24,7 +24,9 @@ internal static class CompanyDomain
 
     private static readonly IdnMapping Idn = new() { UseStd3AsciiRules = true };
 
-    /// <summary>The domain in lowercase ASCII, or null if there is none or it's a public email provider.</summary>
+    /// <summary>
+    /// Returns the domain in lowercase ASCII, or null if there is none or it's a public email provider.
+    /// </summary>
     public static string? Find(string? address)
     {
         var parts = address?.Split('@');

@@ -29,11 +29,11 @@ internal sealed class CreatorLookup
         return new CreatorLookup(made.ToLookup(entry => entry.Entry.Subject));
     }
 
-    /// <summary>The creator of an invitation, key, webhook, or join rule.</summary>
+    /// <summary>Returns the creator of an invitation, key, webhook, or join rule.</summary>
     public Maker GetCreator(Guid thing) => GetFirstCreator(_made[thing]);
 
     /// <summary>
-    /// The creator of a results link. The audit log records its assessment, time, and lifetime in days.
+    /// Returns the creator of a results link. The audit log records its assessment, time, and lifetime in days.
     /// </summary>
     public Maker GetCreator(ReportLinkRow link) => GetFirstCreator(_made[link.AssessmentId].Where(entry =>
         entry.Entry.At.AddDays(int.Parse(entry.Entry.Detail, CultureInfo.InvariantCulture)) == link.ExpiresAt));

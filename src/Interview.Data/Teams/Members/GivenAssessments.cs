@@ -56,7 +56,7 @@ public sealed class GivenAssessments
         }, cancel);
 
     /// <summary>
-    /// The only assessments a member can see. Null means all, as it does for other roles and API keys.
+    /// Returns the only assessments a member can see. Null means all, as it does for other roles and API keys.
     /// </summary>
     internal static IReadOnlyList<Guid>? GetVisibleIds(MemberRow? member) =>
         member is { Role: TeamRole.Viewer, Assessments: { } json }

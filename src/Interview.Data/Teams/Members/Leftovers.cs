@@ -64,7 +64,8 @@ public sealed class Leftovers
     }
 
     /// <summary>
-    /// An owner's decision counts only while they remain an owner, so no one can keep their own key for later.
+    /// Lists the leftovers that need a decision. An owner's decision counts only while they remain an owner, so no one
+    /// can keep their own key for later.
     /// </summary>
     private static async Task<List<Leftover>> ListUnresolved(TeamContext work, CancellationToken cancel)
     {

@@ -30,7 +30,7 @@ internal static class TeamOffboarding
     private static readonly List<TeamRole> ManagerRoles = ListRolesWith(TeamRight.Manage);
     private static readonly List<TeamRole> ReviewerRoles = ListRolesWith(TeamRight.Review);
 
-    /// <summary>The member invitations whose creators are still allowed to invite.</summary>
+    /// <summary>Queries the member invitations whose creators are still allowed to invite.</summary>
     public static IQueryable<MemberInvitationRow> QueryAuthorizedInvitations(InterviewDb db) =>
         db.MemberInvitations.Where(invitation => db.AuditEntries.Any(made =>
             made.OrganizationId == invitation.OrganizationId
@@ -41,7 +41,9 @@ internal static class TeamOffboarding
                 && member.UserId == made.By
                 && ManagerRoles.Contains(member.Role))));
 
-    /// <summary>The interviews in candidate reports whose interviewers can no longer review for that team.</summary>
+    /// <summary>
+    /// Queries the interviews in candidate reports whose interviewers can no longer review for that team.
+    /// </summary>
     public static IQueryable<Guid> QueryRevokedRooms(InterviewDb db) =>
         from interview in db.CandidateInterviews
         join candidate in db.Candidates on interview.CandidateId equals candidate.Id

@@ -64,7 +64,7 @@ public sealed class CandidateReminders
         }
     }
 
-    /// <summary>The candidates who received their invitation but haven't acted on it.</summary>
+    /// <summary>Queries the candidates who received their invitation but haven't acted on it.</summary>
     private static IQueryable<CandidateRow> QueryAwaitingReminder(InterviewDb db) => db.Candidates.Where(row =>
         row.AwaitsReminder
         && row.SessionId == null

@@ -50,7 +50,10 @@ public sealed class OpenReviews
 
     private static News GetApprovalNotice(bool isOwn) => isOwn ? News.None : News.ApprovalDue;
 
-    /// <summary>Change requests go to the author and to the member who requested the review.</summary>
+    /// <summary>
+    /// Returns the member's change request notice, if any. Change requests go to the author and to the member who
+    /// requested the review.
+    /// </summary>
     private static News GetChangesNotice(TeamContext work, bool isOwn, List<ItemEventRow> steps) =>
         steps is [.., var asked, { Step: ItemStep.SentBack }]
         && (isOwn || asked.By == work.User)

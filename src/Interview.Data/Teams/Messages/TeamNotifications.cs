@@ -81,7 +81,7 @@ internal static class TeamNotifications
         await work.Db.SaveChangesAsync();
     }
 
-    /// <summary>When to notify a member, given the time of their last email.</summary>
+    /// <summary>Returns when to notify a member, given the time of their last email.</summary>
     public static DateTimeOffset ComputeDueTime(News kind, DateTimeOffset? toldAt, DateTimeOffset now) =>
         toldAt + (RoutineNews.HasFlag(kind) ? CandidateDigestInterval : UrgentDigestInterval) ?? now;
 

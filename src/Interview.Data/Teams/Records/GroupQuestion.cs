@@ -24,6 +24,6 @@ public sealed record GroupQuestion(string Name, string Title, ImmutableArray<str
         ]),
     ];
 
-    /// <summary>The name of the counter for an answer.</summary>
+    /// <summary>Returns the name of the counter for an answer.</summary>
     internal string GetCounterName(string group) => $"{Name}/{group}";
 }

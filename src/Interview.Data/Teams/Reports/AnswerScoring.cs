@@ -56,7 +56,7 @@ internal sealed record AnswerScoring(ScoredAnswer Saved, string? Reread, Immutab
         ? answer with { Score = correct.Contains(answer.Question.Describe(response).Plain) ? 1 : 0 }
         : answer;
 
-    /// <summary>An answer that can't be mapped is left unchanged.</summary>
+    /// <summary>Rescores an answer against corrected text. An answer that can't be mapped is left unchanged.</summary>
     private ScoredAnswer ApplyCorrection(ScoredAnswer before, Correction correction)
     {
         if (correction.Text.DrawLike(Saved.Question) is not { } variant)

@@ -26,7 +26,7 @@ internal sealed record AnswersVersion(
                 db.SessionItems.Count(row => row.SessionId == session.Id && row.DraftLateSeconds != null)))
             .ToListAsync(cancel);
 
-    /// <summary>Whether an answer, a verdict, or late text that needs a grade can still arrive.</summary>
+    /// <summary>Determines whether an answer, a verdict, or late text that needs a grade can still arrive.</summary>
     public bool CanChange(GradedAttempt attempt, DateTimeOffset now) => attempt.Candidate is not null
         && (now < EndedAt + LateWriteWindow
             || attempt.Items.Any(item => item is { IsBeingJudged: true } or { Response: null, Rubric.IsEmpty: false }));

@@ -37,12 +37,12 @@ internal static class AttemptScores
         };
     }
 
-    /// <summary>The scores grouped by part of the topic slug, excluding ungraded answers.</summary>
+    /// <summary>Returns the scores grouped by part of the topic slug, excluding ungraded answers.</summary>
     public static ImmutableArray<(string Key, Tally Tally)> TallyByTopic(
         GradedAttempt paper, Func<string, string> part) =>
         Tally.By(ListGraded(paper), item => part(item.Question.Topic), item => item.Score!.Value);
 
-    /// <summary>The scores grouped by level, excluding ungraded answers.</summary>
+    /// <summary>Returns the scores grouped by level, excluding ungraded answers.</summary>
     public static ImmutableArray<(int Key, Tally Tally)> TallyByLevel(GradedAttempt paper) =>
         Tally.By(ListGraded(paper), item => item.Question.Level, item => item.Score!.Value);
 

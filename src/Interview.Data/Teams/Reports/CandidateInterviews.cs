@@ -183,7 +183,7 @@ public sealed class CandidateInterviews
     }
 
     /// <summary>
-    /// The team hosting an interview, or null for a practice interview, even one attached to a report.
+    /// Returns the team hosting an interview, or null for a practice interview, even one attached to a report.
     /// </summary>
     internal static async Task<MockHost?> FindHost(InterviewDb db, MockSessionRow session, CancellationToken cancel)
     {

@@ -30,7 +30,9 @@ public sealed record Correction
 
     internal CorrectionEntry Entry { get; init; }
 
-    /// <summary>The indexes of the options that count as correct, or null if the answer key can't be changed.</summary>
+    /// <summary>
+    /// Returns the indexes of the options that count as correct, or null if the answer key can't be changed.
+    /// </summary>
     /// <param name="text">The version of the question used for grading.</param>
     /// <param name="corrections">Its corrections, the oldest first.</param>
     internal static IReadOnlyList<int>? FindAnswerKey(Question text, IEnumerable<Correction> corrections) =>

@@ -25,7 +25,7 @@ internal sealed record CorrectionEntry(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public IReadOnlyList<int>? Key { get; init; }
 
-    /// <summary>A question's entries, oldest first.</summary>
+    /// <summary>Returns a question's entries, oldest first.</summary>
     public static ImmutableArray<CorrectionEntry> Deserialize(CorrectionRow row) => row.Entries is { } json
         ? JsonSerializer.Deserialize<ImmutableArray<CorrectionEntry>>(json)
         : [new CorrectionEntry(row.CorrectedHash, Same: null, Reason: "", Guid.Empty)];

@@ -25,7 +25,7 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Sheets, 
     /// <summary>For an undo, the candidates whose decision is older than the correction.</summary>
     public HashSet<Guid> DecidedEarlier { get; init; } = [];
 
-    /// <summary>The next correction, or null if the request doesn't amount to one.</summary>
+    /// <summary>Returns the next correction, or null if the request doesn't amount to one.</summary>
     public Correction? PlanNext(CorrectionRequest request, Question? today) => request switch
     {
         _ when Corrections is [.., { IsLeftOut: true }] => null,

@@ -82,7 +82,7 @@ public sealed record ItemReport(
                 .Select(answer => new[] { answer.Item.Score!.Value, answer.Others }),
         ]).Items[0];
 
-    /// <summary>The fraction of points that a candidate earned on all other graded questions.</summary>
+    /// <summary>Returns the fraction of points that a candidate earned on all other graded questions.</summary>
     private static double ComputeRestScore(GradedAttempt paper, PaperItem item)
     {
         var (points, highest) = (0.0, 0.0);

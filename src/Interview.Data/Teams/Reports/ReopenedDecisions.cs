@@ -34,7 +34,7 @@ internal static class ReopenedDecisions
         }
     }
 
-    /// <summary>The candidates whose latest decision is older than an ID. IDs are ordered by time.</summary>
+    /// <summary>Returns the candidates whose latest decision is older than an ID. IDs are ordered by time.</summary>
     public static async Task<HashSet<Guid>> ListDecidedBefore(
         TeamContext work, Guid assessment, Guid id, CancellationToken cancel)
     {

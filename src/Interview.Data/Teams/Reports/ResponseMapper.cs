@@ -44,8 +44,8 @@ internal sealed class ResponseMapper
     public ImmutableArray<RewordedPart> Reworded { get; }
 
     /// <summary>
-    /// The equivalent response to the corrected question. Null if it refers to a removed part, or if the answer key
-    /// requires a part that the candidate never saw.
+    /// Returns the equivalent response to the corrected question. Null if it refers to a removed part, or if the answer
+    /// key requires a part that the candidate never saw.
     /// </summary>
     public string? Map(string response)
     {
@@ -83,7 +83,9 @@ internal sealed class ResponseMapper
 
     private string MapChoices(string response) => string.Join(',', response.Split(',').Select(MapIndex));
 
-    /// <summary>A removed part maps to a value that no question accepts.</summary>
+    /// <summary>
+    /// Maps a part's index to its new value. A removed part maps to a value that no question accepts.
+    /// </summary>
     private string MapIndex(string place) => place.Length == 0 ? ""
         : _places.TryGetValue(int.Parse(place, CultureInfo.InvariantCulture), out var now)
             ? now.ToString(CultureInfo.InvariantCulture)

@@ -18,7 +18,9 @@ public sealed record ReviewMark(int Place, ImmutableArray<int> Found)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsThird { get; init; }
 
-    /// <summary>Whether it contains only rubric points, without duplicates, and its comment isn't too long.</summary>
+    /// <summary>
+    /// Determines whether the grade has only valid, distinct rubric points and its comment isn't too long.
+    /// </summary>
     internal bool IsValidFor(PaperItem item) => Found.Distinct().Count() == Found.Length
         && Found.All(point => point >= 0 && point < item.Rubric.Length)
         && (Comment?.Length ?? 0) <= CandidateReviews.CommentMost;

@@ -163,7 +163,7 @@ public sealed class QuestionSets
             return before is null || after is null ? null : SetChange.Between(before, after);
         }, cancel);
 
-    /// <summary>A published version of an organization's set, or null.</summary>
+    /// <summary>Returns a published version of an organization's set, or null.</summary>
     internal static async Task<FrozenSet?> FindVersion(TeamContext work, Guid set, int number, CancellationToken cancel)
     {
         var own = QuerySet(work, set);
@@ -174,7 +174,7 @@ public sealed class QuestionSets
         return json is null ? null : FrozenSet.Deserialize(json);
     }
 
-    /// <summary>Whether the title is valid for a set.</summary>
+    /// <summary>Determines whether the title is valid for a set.</summary>
     internal static bool IsValidTitle(string title) => !string.IsNullOrWhiteSpace(title) && title.Length <= TitleMost;
 
     /// <summary>Adds a set whose title is already validated, and returns its ID.</summary>
@@ -256,7 +256,8 @@ public sealed class QuestionSets
     }
 
     /// <summary>
-    /// The version that matches the draft, published now if necessary. Null if the draft has errors or needs approval.
+    /// Returns the version that matches the draft, published now if necessary. Null if the draft has errors or needs
+    /// approval.
     /// </summary>
     internal async Task<int?> EnsurePublished(TeamContext work, Guid set)
     {

@@ -48,7 +48,7 @@ public sealed record SetDefinition(
         ],
     };
 
-    /// <summary>The ID shared by a question and all questions that are never asked with it.</summary>
+    /// <summary>Returns the ID shared by a question and all questions that are never asked with it.</summary>
     internal string GetExclusionGroup(string question)
     {
         var group = Apart.FirstOrDefault(ids => ids.Contains(question, StringComparer.Ordinal));
@@ -109,7 +109,7 @@ public sealed record DrawnPart(int Count, string Topic, int From, int To, string
             : all;
     }
 
-    /// <summary>Whether a question can be drawn.</summary>
+    /// <summary>Determines whether a question can be drawn.</summary>
     public bool Matches(Question question) => Matches(question.Id, question.Topic, question.Level, question.Kind);
 
     internal bool Matches(FrozenItem item) => Matches(item.Question, item.Topic, item.Level, item.Kind);

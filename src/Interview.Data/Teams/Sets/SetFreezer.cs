@@ -101,7 +101,9 @@ internal sealed class SetFreezer
         Questions.Count(question => FrozenItem.IsAnswerPublic(question) && _definition.Names(question))
         + Enumerable.Range(0, _draws.Count).Sum(ComputeMaxPublicDrawn);
 
-    /// <summary>An upper bound for any candidate, since earlier draws may use up the team's own questions.</summary>
+    /// <summary>
+    /// Returns the most public questions that a draw can yield, as earlier draws may use up the team's own.
+    /// </summary>
     private int ComputeMaxPublicDrawn(int index)
     {
         var draw = _draws[index].Draw;
@@ -170,8 +172,8 @@ internal sealed class SetFreezer
             : null;
 
     /// <summary>
-    /// Each question in an earlier draw may use up a group that this draw needs. The remainder must be enough for every
-    /// seed.
+    /// Validates a draw. Each question in an earlier draw may use up a group that this draw needs. The remainder must
+    /// be enough for every seed.
     /// </summary>
     private string? FindError(DrawnPart draw)
     {

@@ -73,7 +73,7 @@ public sealed class SetReviews
         }, cancel);
     }
 
-    /// <summary>Whether the organization requires a second person to approve its sets.</summary>
+    /// <summary>Determines whether the organization requires a second person to approve its sets.</summary>
     internal static Task<bool> AreRequired(TeamContext work) =>
         work.Db.Organizations.AnyAsync(row => row.Id == work.Organization && row.ReviewsSets);
 

@@ -37,7 +37,7 @@ internal static class SetSampler
             average);
     }
 
-    /// <summary>All questions that a draw can give a candidate.</summary>
+    /// <summary>Returns all questions that a draw can give a candidate.</summary>
     public static IReadOnlyList<FrozenItem> GetPool(FrozenSet set, DrawnPart draw)
     {
         var taken = GetFixedGroups(set.Definition);
@@ -77,7 +77,7 @@ internal static class SetSampler
         return [.. sections];
     }
 
-    /// <summary>The exclusion groups of the questions that everyone gets.</summary>
+    /// <summary>Returns the exclusion groups of the questions that everyone gets.</summary>
     private static HashSet<string> GetFixedGroups(SetDefinition definition) => definition.Sections
         .SelectMany(section => section.Parts).OfType<FixedPart>()
         .Select(part => definition.GetExclusionGroup(part.Question)).ToHashSet(StringComparer.Ordinal);

@@ -21,7 +21,7 @@ public static class TeamQuestionCatalog
         return bank.Find(id) ?? bank.MockQuestions.FirstOrDefault(stage => stage.Id == id);
     }
 
-    /// <summary>Who can read the question and its answer.</summary>
+    /// <summary>Returns who can read the question and its answer.</summary>
     public static QuestionVisibility GetVisibility(this Question question)
     {
         if (OwnQuestions.IsOwn(question.Id))

@@ -38,7 +38,9 @@ internal sealed class InvitationStatusPublisher(
         }
     }
 
-    /// <summary>The invitations whose status can change with time, or with their assessment's closing date.</summary>
+    /// <summary>
+    /// Queries the invitations whose status can change with time, or with their assessment's closing date.
+    /// </summary>
     internal static IQueryable<CandidateRow> QueryActive(InterviewDb db, DateTimeOffset now)
     {
         var open = db.Assessments.Where(row => row.Terms.ClosesAt > now).Select(row => row.Id);
