@@ -2,13 +2,13 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Judge;
 
-/// <summary>A line of Python.</summary>
-/// <param name="Source">Which text it's in.</param>
-/// <param name="Line">Its number, from 1.</param>
+/// <summary>A line's location in the submitted code or the check.</summary>
+/// <param name="Source">The source file that contains the line.</param>
+/// <param name="Line">The one-based line number.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct Place(Source Source, int Line);
 
-/// <summary>The texts that the judge reads.</summary>
+/// <summary>Identifies a Python source file: the submitted code or the check.</summary>
 public enum Source
 {
     /// <summary>The code that is judged.</summary>

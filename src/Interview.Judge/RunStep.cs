@@ -2,18 +2,18 @@ using System.Collections.Immutable;
 
 namespace Interview.Judge;
 
-/// <summary>What one thread does on one line before another line or thread has its turn.</summary>
+/// <summary>One step of a run: a thread's uninterrupted work on a single line.</summary>
 /// <param name="Thread">The thread, as an index into <see cref="Judgment.Threads"/>.</param>
 /// <param name="Place">The line.</param>
-/// <param name="Did">A few words for a list, with code between backticks: "Waits on `self.changed`".</param>
-/// <param name="Told">All of it as a sentence: "Consumer 1 finds `not self.items` true."</param>
-/// <remarks>A step on a line of the check never quotes the check, which an assessment keeps to itself.</remarks>
+/// <param name="Did">A short label, with code in backticks: "Waits on `self.changed`".</param>
+/// <param name="Told">A full sentence: "Consumer 1 finds `not self.items` true."</param>
+/// <remarks>Steps never quote the check's source, because assessments keep it secret.</remarks>
 public sealed record RunStep(int Thread, Place Place, string Did, string Told)
 {
     /// <summary>The check's comment on the step, such as why it fails.</summary>
     public ImmutableArray<string> Said { get; init; } = [];
 
-    /// <summary>Whether a reader needs it to understand the run; the others can be folded.</summary>
+    /// <summary>Whether the step is needed to understand the run. Other steps can be collapsed.</summary>
     public bool Matters { get; init; }
 
     /// <summary>The shared data after the step.</summary>
@@ -22,13 +22,15 @@ public sealed record RunStep(int Thread, Place Place, string Did, string Told)
     /// <summary>The arguments and local variables of the running function; empty on a line of the check.</summary>
     public ImmutableArray<Field> Locals { get; init; } = [];
 
-    /// <summary>Whether it's an event that the check reports, such as an expiry, and not the thread's doing.</summary>
+    /// <summary>
+    /// Whether the step is an event that the check reports, such as an expiry, instead of a thread's action.
+    /// </summary>
     public bool IsEvent { get; init; }
 
-    /// <summary>If it summarizes a finished single-threaded call, the steps of that call; otherwise empty.</summary>
+    /// <summary>The nested steps if this step summarizes a finished single-threaded call. Otherwise empty.</summary>
     public ImmutableArray<RunStep> Details { get; init; } = [];
 
-    /// <summary>Where each thread stands after the step, in the order of <see cref="Judgment.Threads"/>.</summary>
+    /// <summary>Each thread's state after the step, in the order of <see cref="Judgment.Threads"/>.</summary>
     public ImmutableArray<ThreadStanding> Standings { get; init; } = [];
 }
 
@@ -38,24 +40,24 @@ public sealed record RunStep(int Thread, Place Place, string Did, string Told)
 /// <param name="Changed">Whether this step changed it.</param>
 public sealed record Field(string Name, string Value, bool Changed);
 
-/// <summary>Where a thread stands.</summary>
-/// <param name="Status">What it can do.</param>
-/// <param name="Place">Its next line; null before it starts and after it ends.</param>
-/// <param name="WaitsFor">What it waits for, such as "a notify"; empty unless it waits.</param>
+/// <summary>A thread's status and position after a step.</summary>
+/// <param name="Status">The thread's scheduling state.</param>
+/// <param name="Place">The thread's next line, or null before it starts and after it ends.</param>
+/// <param name="WaitsFor">What the thread is blocked on, such as "a notify", or empty if it isn't waiting.</param>
 public sealed record ThreadStanding(ThreadStatus Status, Place? Place, string WaitsFor);
 
-/// <summary>What a thread can do.</summary>
+/// <summary>The scheduling state of a thread.</summary>
 public enum ThreadStatus
 {
-    /// <summary>It hasn't been started yet.</summary>
+    /// <summary>The thread hasn't started.</summary>
     NotStarted,
 
-    /// <summary>It can take its next step.</summary>
+    /// <summary>The thread can take its next step.</summary>
     Ready,
 
-    /// <summary>It can't go on until another thread does something.</summary>
+    /// <summary>The thread is blocked until another thread acts.</summary>
     Waiting,
 
-    /// <summary>It has returned or crashed.</summary>
+    /// <summary>The thread has returned or crashed.</summary>
     Ended,
 }

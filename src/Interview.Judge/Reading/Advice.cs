@@ -17,7 +17,7 @@ internal static partial class Advice
         (@"^\s*class \w+(<.*>)?[\w ]*\{\s*$", "Java"),
     ];
 
-    /// <summary>What to say about a character that begins no token.</summary>
+    /// <summary>Returns the error message for a character that can't start a token.</summary>
     public static string OnCharacter(ReadOnlySpan<char> rest)
     {
         Rune.DecodeFromUtf16(rest, out var rune, out _);
@@ -36,7 +36,7 @@ internal static partial class Advice
         };
     }
 
-    /// <summary>A refusal with a better message, if the text shows a habit from another language.</summary>
+    /// <summary>Improves a syntax error's message if the source uses another language's syntax.</summary>
     public static RefusedException Improve(RefusedException refusal, string source)
     {
         foreach (var (sign, language) in Languages)

@@ -6,7 +6,7 @@ namespace Interview.Judge.Reading;
 // Literals, brackets, comprehensions, and the arguments of calls.
 internal sealed partial class ExpressionParser
 {
-    /// <summary>A call, from behind its opening parenthesis.</summary>
+    /// <summary>Parses a call's arguments, starting after the opening parenthesis.</summary>
     public Call Arguments(Expression function)
     {
         var (positional, named) = (new List<Expression>(), new List<(string? Keyword, Expression Value)>());
@@ -45,7 +45,7 @@ internal sealed partial class ExpressionParser
     private static Call Library(string name, params List<Expression> arguments) =>
         new(new Intrinsic(name), arguments, []);
 
-    /// <summary>A dict of entries, of which those without a key are spread.</summary>
+    /// <summary>Builds a dict expression in which entries without a key are unpacked with <c>**</c>.</summary>
     private static Call Merged(IEnumerable<(Expression? Key, Expression Value)> entries) => Library("vm_merged", [
         .. entries.Select(each =>
             each.Key is null ? each.Value : new Display(DisplayKind.Dict, [each.Key, each.Value])),
@@ -138,7 +138,9 @@ internal sealed partial class ExpressionParser
             : new Display(DisplayKind.Dict, [.. entries.SelectMany(each => new[] { each.Key!, each.Value })]);
     }
 
-    /// <summary>A comprehension as the call of a function that loops; without a collector, it yields.</summary>
+    /// <summary>
+    /// Parses a comprehension into a call to a looping function, which is a generator if there's no collector.
+    /// </summary>
     private Call Comprehension(Expression element, DisplayKind? collector)
     {
         var (items, result, depth) = (new Name(".items"), new Name(".result"), tokens.Depth);

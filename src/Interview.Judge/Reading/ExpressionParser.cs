@@ -10,7 +10,7 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
     private const int BitsLevel = 5;
     private const int SignLevel = 11;
 
-    /// <summary>The arithmetic operator with a symbol, and how tightly it binds.</summary>
+    /// <summary>Returns a symbol's arithmetic operator and precedence, or null if it has none.</summary>
     public static (Operator Operator, int Level)? Arithmetic(string symbol) => symbol switch
     {
         "|" => (Operator.Or, BitsLevel),
@@ -28,16 +28,16 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
         _ => null,
     };
 
-    /// <summary>One expression, or several with commas, as a tuple.</summary>
+    /// <summary>Parses one expression, or a comma-separated list as a tuple.</summary>
     public Expression Several() => tokens.Sees("yield") ? Yielded() : Commas(Item);
 
-    /// <summary>What stands between <c>for</c> and <c>in</c>.</summary>
+    /// <summary>Parses the loop targets between <c>for</c> and <c>in</c>.</summary>
     public Expression Targets() => Commas(() => tokens.Sees("*") ? Item() : Climb(BitsLevel));
 
-    /// <summary>An atom, maybe with a sign.</summary>
+    /// <summary>Parses an atom with an optional sign.</summary>
     public Expression Signed() => Climb(SignLevel);
 
-    /// <summary>One expression.</summary>
+    /// <summary>Parses a single expression.</summary>
     public Expression One()
     {
         var (start, depth) = (tokens.Next.At, tokens.Depth);
@@ -58,7 +58,7 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
         return value;
     }
 
-    /// <summary>The parameters of a function up to ")", or those of a lambda up to ":".</summary>
+    /// <summary>Parses a function's parameters up to ")", or a lambda's up to ":".</summary>
     public List<Parameter> Parameters(string end)
     {
         var (parameters, kind) = (new List<Parameter>(), ParameterKind.Positional);

@@ -1,12 +1,12 @@
 namespace Interview.Judge.Reading;
 
-/// <summary>Turns the margins of lines into indents and dedents.</summary>
-/// <remarks>As in CPython, a margin must mean the same whether a tab is eight columns wide or one.</remarks>
+/// <summary>Converts leading whitespace to indent and dedent tokens.</summary>
+/// <remarks>As in CPython, indentation must be consistent whether a tab is eight columns wide or one.</remarks>
 internal sealed class Indentation
 {
     private readonly Stack<(int Wide, int Narrow)> _open = new([(0, 0)]);
 
-    /// <summary>The tokens that a line with a margin begins with.</summary>
+    /// <summary>Returns the indent or dedent tokens for a line's leading whitespace.</summary>
     public List<Token> Enter(string margin, Extent at)
     {
         var narrow = margin.Count(each => each != '\f');

@@ -19,7 +19,7 @@ internal sealed partial class Lexer(string source, Extent within)
     private int _at = within.Start;
     private int _line = within.Line;
 
-    /// <summary>The tokens of lines of statements.</summary>
+    /// <summary>Tokenizes a sequence of statements.</summary>
     public List<Token> ReadLines()
     {
         while (_at < within.End)
@@ -39,7 +39,7 @@ internal sealed partial class Lexer(string source, Extent within)
         return _tokens;
     }
 
-    /// <summary>The tokens of an expression in an f-string.</summary>
+    /// <summary>Tokenizes an expression in an f-string.</summary>
     public List<Token> ReadExpression()
     {
         while (_at < within.End)
@@ -141,7 +141,7 @@ internal sealed partial class Lexer(string source, Extent within)
         Add(TokenKind.Symbol, symbol.Length);
     }
 
-    /// <summary>Notes a fault, and gives up on the rest of the line.</summary>
+    /// <summary>Emits an error token and skips the rest of the line.</summary>
     private void Fault(string message)
     {
         _tokens.Add(new(TokenKind.Fault, message, new(_at, _at, _line)));

@@ -7,18 +7,18 @@ internal abstract record Node
     public Extent At { get; init; }
 }
 
-/// <summary>Where a statement is expected, its value is dropped.</summary>
+/// <summary>An expression. When it's used as a statement, its value is discarded.</summary>
 internal abstract record Expression : Node;
 
 internal sealed record Name(string Id) : Expression;
 
-/// <summary>A name of the judge's library, whatever the code itself calls so.</summary>
+/// <summary>A reference to a name in the judge's library, which user code can't shadow.</summary>
 internal sealed record Intrinsic(string Id) : Expression;
 
-/// <summary>Null for None, or a bool, a BigInteger, a double, or a string.</summary>
+/// <summary>A constant: null for None, or a bool, BigInteger, double, or string.</summary>
 internal sealed record Literal(object? Value) : Expression;
 
-/// <summary>The items of a dict are its keys and values in turn.</summary>
+/// <summary>A collection literal. A dict's items alternate between keys and values.</summary>
 internal sealed record Display(DisplayKind Kind, List<Expression> Items) : Expression;
 
 internal enum DisplayKind
@@ -36,7 +36,7 @@ internal sealed record Member(Expression Of, string Name) : Expression;
 
 internal sealed record Subscript(Expression Of, Expression Key) : Expression;
 
-/// <summary>The last arguments are those with keywords.</summary>
+/// <summary>A function call. Keyword arguments come last.</summary>
 internal sealed record Call(Expression Function, List<Expression> Arguments, List<string> Keywords) : Expression
 {
     public bool IsDecorator { get; init; }
@@ -46,7 +46,7 @@ internal sealed record Not(Expression Operand) : Expression;
 
 internal sealed record Binary(Operator Operator, Expression Left, Expression Right) : Expression;
 
-/// <summary>Such as <c>a &lt; b &lt;= c</c>.</summary>
+/// <summary>A chained comparison, such as <c>a &lt; b &lt;= c</c>.</summary>
 internal sealed record Chain(Expression First, List<(Operator Operator, Expression Operand)> Links) : Expression;
 
 internal sealed record Logical(bool IsOr, Expression Left, Expression Right) : Expression;
@@ -82,7 +82,7 @@ internal enum ParameterKind
     Keywords,
 }
 
-/// <summary>The comparisons come last.</summary>
+/// <summary>The binary operators. Comparisons must come last.</summary>
 internal enum Operator
 {
     Add,

@@ -1,6 +1,6 @@
 namespace Interview.Judge.Reading;
 
-/// <summary>Parses a Python file: its blocks here, and the statements of one line in the other part.</summary>
+/// <summary>Parses a Python file. This part handles compound statements; Parser.Lines.cs handles simple ones.</summary>
 internal sealed partial class Parser
 {
     private readonly TokenReader _tokens;
@@ -12,8 +12,8 @@ internal sealed partial class Parser
         _expressions = new(source, _tokens);
     }
 
-    /// <summary>The module that a text with line feeds is.</summary>
-    /// <exception cref="RefusedException">It isn't Python, or not Python that the judge has.</exception>
+    /// <summary>Parses source code with LF line endings into a module.</summary>
+    /// <exception cref="RefusedException">The source is invalid or uses unsupported Python.</exception>
     public static Routine Parse(string source)
     {
         try
@@ -111,7 +111,7 @@ internal sealed partial class Parser
         return _tokens.Next.Kind == TokenKind.Name && ahead > 0 && _tokens.Ahead(ahead).Text == ":";
     }
 
-    /// <summary>A <c>match</c> as an assignment to a hidden variable, and an <c>if</c> for each case.</summary>
+    /// <summary>Parses a <c>match</c> into an assignment to a hidden variable and an <c>if</c> for each case.</summary>
     private If Match()
     {
         var subject = new Name($".match{_tokens.Take().At.Start}");
@@ -240,7 +240,7 @@ internal sealed partial class Parser
         var name = _tokens.TakeName();
         while (_tokens.Takes("[") || _tokens.Ahead(-1).Text == ",")
         {
-            // Type parameters, as in Python 3.12, mean as little as annotations.
+            // Python 3.12 type parameters are ignored, like annotations.
             _tokens.TakeName();
             _ = _tokens.Takes(":") ? _expressions.One() : null;
             _ = _tokens.Takes(",") || _tokens.Takes("]") ? 0 : throw _tokens.Unexpected("`]`");
@@ -258,7 +258,7 @@ internal sealed partial class Parser
         return new(RoutineKind.Function, name, parameters, Block());
     }
 
-    /// <summary>A class as the call of its body with its bases.</summary>
+    /// <summary>Parses a class definition into a call to its body with its base classes.</summary>
     private Call Class(string name, Extent start)
     {
         var head = _tokens.Takes("(") ? _expressions.Arguments(new Name(name)) : new(new Name(name), [], []);

@@ -8,7 +8,7 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
     /// <summary>Makes the test of a pattern for a subject, which is a variable.</summary>
     private delegate Expression Pattern(Name subject);
 
-    /// <summary>The pattern and the guard behind <c>case</c>.</summary>
+    /// <summary>Parses the pattern and guard after <c>case</c>.</summary>
     public Expression Case(Name subject)
     {
         var first = Item();

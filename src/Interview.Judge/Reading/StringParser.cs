@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Interview.Judge.Reading;
 
-/// <summary>Parses string literals that stand side by side, f-strings among them.</summary>
+/// <summary>Parses adjacent string literals, including f-strings.</summary>
 internal sealed class StringParser(string source, TokenReader tokens)
 {
     private int _at;

@@ -6,7 +6,9 @@ namespace Interview.Judge.Reading;
 /// <summary>String literals: where they end, and what their escapes mean.</summary>
 internal static class Strings
 {
-    /// <summary>The length of the literal that a text begins with, quotes included; negative if it's open.</summary>
+    /// <summary>
+    /// Returns the length of the leading string literal, including quotes. Negative if it's unterminated.
+    /// </summary>
     /// <remarks>As in Python 3.12, a field of an f-string may use the same quotes again.</remarks>
     public static int Length(ReadOnlySpan<char> text, bool isFormatted)
     {
@@ -40,7 +42,7 @@ internal static class Strings
     public static ReadOnlySpan<char> Quote(ReadOnlySpan<char> text) =>
         text[..(text.Length >= 3 && text[1] == text[0] && text[2] == text[0] ? 3 : 1)];
 
-    /// <summary>The text that the inside of a literal stands for.</summary>
+    /// <summary>Decodes the escape sequences in a string literal's content.</summary>
     public static string Unescape(string text, int line)
     {
         var result = new StringBuilder();

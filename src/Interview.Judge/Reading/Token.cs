@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Judge.Reading;
 
-/// <summary>A word of Python; the text of a fault is its message.</summary>
+/// <summary>A Python token. An error token's text is its message.</summary>
 internal sealed record Token(TokenKind Kind, string Text, Extent At);
 
 internal enum TokenKind
@@ -18,10 +18,13 @@ internal enum TokenKind
     Dedent,
     End,
 
-    /// <summary>What can't be read. It only counts if the parser gets to it: a demo may contain anything.</summary>
+    /// <summary>
+    /// A lexical error. It's reported only if the parser reaches it, because a skipped <c>__main__</c> block may
+    /// contain anything.
+    /// </summary>
     Fault,
 }
 
-/// <summary>A stretch of the source, from one character up to another, and the line on which it begins.</summary>
+/// <summary>A range of characters in the source, and its starting line.</summary>
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct Extent(int Start, int End, int Line);

@@ -1,6 +1,6 @@
 namespace Interview.Judge.Reading;
 
-/// <summary>A parser's place among the tokens.</summary>
+/// <summary>The parser's cursor over a list of tokens.</summary>
 internal sealed class TokenReader(List<Token> tokens, int depth = 0)
 {
     private const int MostDepth = 100;
@@ -14,7 +14,7 @@ internal sealed class TokenReader(List<Token> tokens, int depth = 0)
         ? token
         : throw new RefusedException(tokens[Position].Text, tokens[Position].At.Line);
 
-    /// <summary>The token so many after the next one, even a fault.</summary>
+    /// <summary>Peeks at the token at an offset from the next one, without throwing on an error token.</summary>
     public Token Ahead(int count) => tokens[Math.Min(Position + count, tokens.Count - 1)];
 
     public bool Sees(string symbol) => Next.Kind == TokenKind.Symbol && Next.Text == symbol;
@@ -42,7 +42,7 @@ internal sealed class TokenReader(List<Token> tokens, int depth = 0)
 
     public string TakeName() => Next.Kind == TokenKind.Name ? Take().Text : throw Unexpected("a name");
 
-    /// <summary>A node that reaches from an earlier place to the last token taken.</summary>
+    /// <summary>Returns the node with its extent set from a start position through the last consumed token.</summary>
     public T From<T>(Extent start, T node)
         where T : Node => (T)((Node)node with { At = start with { End = tokens[Position - 1].At.End } });
 

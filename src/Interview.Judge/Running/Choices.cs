@@ -1,18 +1,17 @@
 namespace Interview.Judge.Running;
 
-/// <summary>Which value each <c>choose</c> of one step takes. It counts through all combinations like an odometer.
-/// </summary>
+/// <summary>Enumerates all combinations of results for the <c>choose</c> calls in one step.</summary>
 internal sealed class Choices
 {
     private readonly List<(int Taken, int Count)> _made = [];
     private int[] _script = [];
 
-    /// <summary>What was taken in the last step.</summary>
+    /// <summary>The choices made in the last step.</summary>
     public int[] Taken => _made.Count == 0 ? [] : [.. _made.Select(choice => choice.Taken)];
 
     public int Count => _made.Count;
 
-    /// <summary>Prepares a step: it takes these values, and after them always the first.</summary>
+    /// <summary>Sets the choices for the next step. Any further choices take the first option.</summary>
     public void Set(int[] script)
     {
         _script = script;
@@ -25,7 +24,7 @@ internal sealed class Choices
         return _made[^1].Taken;
     }
 
-    /// <summary>The script that follows that of the last step, or null if all have been tried.</summary>
+    /// <summary>Returns the next combination of choices, or null if all have been tried.</summary>
     public int[]? Following()
     {
         var last = _made.Count == 0 ? -1 : _made.FindLastIndex(choice => choice.Taken + 1 < choice.Count);

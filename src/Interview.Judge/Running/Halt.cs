@@ -7,10 +7,10 @@ internal enum Halt
 {
     None,
 
-    /// <summary>Its step is over.</summary>
+    /// <summary>The thread finished its step.</summary>
     Paused,
 
-    /// <summary>It can't take the step now; what it did doesn't count.</summary>
+    /// <summary>The thread can't take the step yet, and its effects are discarded.</summary>
     Blocked,
     Crashed,
 
@@ -21,13 +21,13 @@ internal enum Halt
     Finished,
 }
 
-/// <summary>Why a run is broken.</summary>
+/// <summary>The failed assertion or uncaught exception that ended a run.</summary>
 /// <param name="Error">The class of the exception; empty for an assert.</param>
 /// <param name="Message">Its message.</param>
 /// <param name="Place">Where it was raised.</param>
 internal sealed record Failure(string Error, string Message, Place? Place);
 
-/// <summary>A Python exception on its way through built-in code.</summary>
+/// <summary>Carries a Python exception through built-in C# code.</summary>
 internal sealed class PythonException(Value error) : Exception
 {
     public Value Error => error;

@@ -4,45 +4,45 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running;
 
-/// <summary>Is told what a machine does. It mustn't run any Python: that would change where steps end.</summary>
+/// <summary>Observes a machine's execution. It must not run Python, which would change step boundaries.</summary>
 internal interface IObserver
 {
-    /// <summary>The running instruction read shared data.</summary>
+    /// <summary>Called when the running instruction reads shared data.</summary>
     void Read(Value value);
 
-    /// <summary>It wrote or deleted an attribute, an item, or a variable that others can see.</summary>
+    /// <summary>Called when a shared attribute, item, or variable is written or deleted.</summary>
     void Wrote(Value value);
 
-    /// <summary>It assigned a local variable.</summary>
+    /// <summary>Called when a local variable is assigned.</summary>
     void AssignedLocal();
 
-    /// <summary>It's about to read, write, or delete the item with this key.</summary>
+    /// <summary>Called before the item with this key is read, written, or deleted.</summary>
     void Indexed(Value key);
 
-    /// <summary>It called <c>print</c>.</summary>
+    /// <summary>Called when the code calls <c>print</c>.</summary>
     void Printed(Value[] items, Value separator);
 
-    /// <summary>It tested the condition of an <c>if</c> or a <c>while</c>.</summary>
+    /// <summary>Called when an <c>if</c> or <c>while</c> condition is evaluated.</summary>
     void Tested(bool outcome);
 
-    /// <summary>It made an object, or called a method of it.</summary>
+    /// <summary>Called when an object is created or one of its methods is called.</summary>
     void Used(Value instance);
 
-    /// <summary>It called a built-in method of a shared container.</summary>
+    /// <summary>Called after a built-in method runs on a shared container.</summary>
     void Called(string method, Value result);
 
-    /// <summary>A call of Python code has begun.</summary>
+    /// <summary>Called when a Python function is entered.</summary>
     void Entered(Code code, ReadOnlySpan<Value> arguments);
 
-    /// <summary>A call of Python code has returned to the running instruction.</summary>
+    /// <summary>Called when a Python function returns to the running instruction.</summary>
     void Returned(Position from, Value result);
 
-    /// <summary>It raised an exception that no handler has seen yet.</summary>
+    /// <summary>Called when an exception is first raised, before any handler sees it.</summary>
     void Raised(Value error);
 
     void Said(string text);
 
-    /// <summary>The running thread has crashed.</summary>
+    /// <summary>Called when the running thread crashes.</summary>
     void Crashed();
 }
 

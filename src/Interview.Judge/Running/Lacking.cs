@@ -1,6 +1,6 @@
 namespace Interview.Judge.Running;
 
-/// <summary>The Python that the judge doesn't have, and what to write instead.</summary>
+/// <summary>Error messages for unsupported Python features, with suggested alternatives.</summary>
 internal static class Lacking
 {
     private const string Outside = "Your code can't reach anything outside the judge. Use what the task gives you.";

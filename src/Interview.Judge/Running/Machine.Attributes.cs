@@ -7,7 +7,7 @@ namespace Interview.Judge.Running;
 // Reading and writing attributes, and keeping judged code out of the check's objects.
 internal sealed partial class Machine
 {
-    /// <summary>Who acts: the running code, or for the library, whoever called it.</summary>
+    /// <summary>Returns the author of the running code, or of its caller if it's library code.</summary>
     public Author Actor() =>
         Calls().Select(call => call.Code.Author).FirstOrDefault(
             author => author != Author.Library, IsLoading ? Author.Library : Author.Learner);
@@ -46,7 +46,7 @@ internal sealed partial class Machine
         return own.IsSet ? Push(own) : value.IsSet ? PushMember(value, self, owner) : Miss(of, owner, name);
     }
 
-    /// <summary>Pushes what a member of a class means for an object, or for the class itself.</summary>
+    /// <summary>Pushes a class member, bound as appropriate to an instance or to the class.</summary>
     private bool PushMember(Value member, Value self, Class owner) => Heap.KindOf(member) switch
     {
         _ when member == self => Push(member),

@@ -9,7 +9,7 @@ namespace Interview.Judge.Running;
 // Calls of functions, classes, and built-in functions.
 internal sealed partial class Machine
 {
-    /// <summary>How deeply built-in code may recurse, since it uses the stack of .NET.</summary>
+    /// <summary>The maximum recursion depth of built-in code, which uses the .NET stack.</summary>
     private const int MostNesting = 150;
 
     private int _nesting;
@@ -89,7 +89,7 @@ internal sealed partial class Machine
         };
     }
 
-    /// <summary>A call that stands for another; such a chain can go in circles.</summary>
+    /// <summary>Forwards a call under the recursion limit, because forwarding can be circular.</summary>
     private bool CallNested(Value function, in Arguments arguments, Then then, Value result)
     {
         using var nested = Nest();
@@ -176,7 +176,7 @@ internal sealed partial class Machine
     }
 
     /// <summary>
-    /// Collects the items of a generator before a built-in function gets them: threads run meanwhile.
+    /// Collects a generator's items before calling a built-in function, so that other threads can interleave.
     /// </summary>
     private bool Drain(Native native, in Arguments arguments, Then then, Value result)
     {

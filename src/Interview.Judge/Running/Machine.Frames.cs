@@ -28,19 +28,21 @@ internal sealed partial class Machine
     private Value _handed;
     private Value _uncaught;
 
-    /// <summary>What becomes of a call's result.</summary>
+    /// <summary>How a call's result is handled.</summary>
     private enum Then
     {
         Push,
         Drop,
 
-        /// <summary>It replaces an operand that the instruction couldn't use, which then runs again.</summary>
+        /// <summary>
+        /// The result replaces an operand that the instruction couldn't use, and the instruction runs again.
+        /// </summary>
         Retry,
 
-        /// <summary>It goes to built-in code.</summary>
+        /// <summary>The result is passed to built-in code.</summary>
         Hand,
 
-        /// <summary>It ends a generator, and the loop that asked for an item.</summary>
+        /// <summary>The generator is exhausted, which ends the loop over it.</summary>
         EndLoop,
     }
 
@@ -131,7 +133,7 @@ internal sealed partial class Machine
         return true;
     }
 
-    /// <summary>Goes back to the caller for good.</summary>
+    /// <summary>Pops the current frame permanently and resumes the caller.</summary>
     private (Then Then, Value Result) Exit()
     {
         var (then, result) = ((Then)Heap[_frame, Frame.Then].Payload, Heap[_frame, Frame.Result]);

@@ -81,7 +81,7 @@ internal sealed partial class Machine
 
     private Value Pop() => _cells[--_top];
 
-    /// <summary>The top operands, oldest first. They stay where they are until the next push.</summary>
+    /// <summary>Pops operands and returns them oldest first. The span is valid until the next push.</summary>
     private Span<Value> Pop(int count) => _cells.AsSpan(_top -= count, count);
 
     private Span<Value> Popped(int skip, int count) => _cells.AsSpan(_top + skip, count);

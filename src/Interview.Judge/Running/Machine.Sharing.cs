@@ -11,9 +11,7 @@ namespace Interview.Judge.Running;
 // while only one thread is alive.
 internal sealed partial class Machine
 {
-    /// <summary>
-    /// After so many turns of a loop, a step ends anyway, so that the search sees if it goes in circles.
-    /// </summary>
+    /// <summary>The maximum loop iterations per step, so that the search can detect infinite loops.</summary>
     private const int MostTurns = 256;
 
     private readonly bool _mergesSteps;
@@ -22,10 +20,10 @@ internal sealed partial class Machine
     /// <summary>Whether this step has had its visible operation.</summary>
     private bool _hasMoved;
 
-    /// <summary>From this address on, no other thread can reach an object.</summary>
+    /// <summary>The heap address at which objects that no other thread can reach begin.</summary>
     private int _private;
 
-    /// <summary>How many of the calls in progress are one step each, and whose the outermost is.</summary>
+    /// <summary>The number of atomic calls in progress. The next field holds the outermost call's author.</summary>
     private int _atomic;
     private Author _atomicAuthor;
     private int _turns;
@@ -35,14 +33,14 @@ internal sealed partial class Machine
     /// <summary>Whether code can tell when a thread ends without waiting for it; only then is that a step.</summary>
     public bool SeesThreadsEnd { get; set; }
 
-    /// <summary>The same for the moment at which a pool begins a task.</summary>
+    /// <summary>Whether code can observe when a pool starts a task. Only then is that a step.</summary>
     public bool SeesTasksBegin { get; set; }
 
     /// <summary>Notes names that are assigned more than once. One that is missed only costs a restart.</summary>
     public void ExpectReassigned(IEnumerable<Value> names) => _reassigned.UnionWith(names.Select(name => name.Bits));
 
     /// <summary>
-    /// Comes before an operation that others can notice. False if that has to wait for the next step.
+    /// Called before an operation that other threads can observe. Returns false if it must wait for the next step.
     /// </summary>
     private bool Touch(bool isCall = false)
     {
@@ -59,7 +57,7 @@ internal sealed partial class Machine
 
     private bool IsPrivate(Value owner) => owner.Tag == Tag.Object && owner.Payload >= _private && _mergesSteps;
 
-    /// <summary>Whether looking into a value reads what another thread can change.</summary>
+    /// <summary>Determines whether another thread can change a value's contents.</summary>
     private bool IsShared(Value value) => Heap.KindOf(value) switch
     {
         Kind.List or Kind.Deque or Kind.Dict or Kind.Set => !IsPrivate(value),
@@ -70,7 +68,7 @@ internal sealed partial class Machine
         _ => false,
     };
 
-    /// <summary>The same for an operator, which looks into the items of a tuple, too.</summary>
+    /// <summary>Determines whether an operand is shared, or is a tuple that contains a shared item.</summary>
     private bool HoldsShared(Value value)
     {
         foreach (var item in Heap.KindOf(value) == Kind.Tuple ? Heap.FieldsOf(value) : new Span<Value>(ref value))
@@ -84,7 +82,10 @@ internal sealed partial class Machine
         return false;
     }
 
-    /// <summary>The same for the arguments of a built-in function, which may call a function that it gets.</summary>
+    /// <summary>
+    /// Determines whether a built-in function's arguments expose shared data, including through a function that it may
+    /// call.
+    /// </summary>
     private bool AnyShared(ReadOnlySpan<Value> arguments, int rest)
     {
         for (var i = 0; i < arguments.Length; i++)
@@ -99,7 +100,7 @@ internal sealed partial class Machine
         return false;
     }
 
-    /// <summary>Comes before the read of an attribute or a variable, whose value is given.</summary>
+    /// <summary>Called before reading an attribute or variable that has the given value.</summary>
     private bool Reads(Value owner, Value name, Value value)
     {
         if (_mergesSteps && (IsPrivate(owner) || (value.IsSet && !_reassigned.Contains(name.Bits))))
@@ -110,7 +111,7 @@ internal sealed partial class Machine
         return Touch() && HasRead(value);
     }
 
-    /// <summary>Comes before the write of an attribute or a variable.</summary>
+    /// <summary>Called before writing an attribute or variable.</summary>
     private bool Writes(Value owner, Value name, bool isAgain)
     {
         if (IsPrivate(owner))

@@ -90,7 +90,7 @@ internal sealed partial class Machine
         return true;
     }
 
-    /// <summary>The value of a local that has none: a class body falls back on the globals.</summary>
+    /// <summary>Handles a read of an unassigned local. A class body falls back to the globals.</summary>
     private Value Unbound(int variable)
     {
         var name = _code.Variables[variable];

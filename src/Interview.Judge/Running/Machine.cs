@@ -5,7 +5,9 @@ using Thread = Interview.Judge.Running.Values.Fields.Thread;
 
 namespace Interview.Judge.Running;
 
-/// <summary>Runs Python one step of one thread at a time. Between steps, all that it knows is in the heap.</summary>
+/// <summary>
+/// A virtual machine that runs Python one thread step at a time. Between steps, all state is in the heap.
+/// </summary>
 /// <remarks>
 /// This part has the threads and their steps. The others have the rules for where a step ends (Sharing), the
 /// instructions, frames, calls, attributes, and globals. An operation that returns false hasn't changed anything:
@@ -20,9 +22,9 @@ internal sealed partial class Machine
     private Value _world;
     private Halt _halt;
 
-    /// <summary>Makes one with nothing loaded.</summary>
-    /// <param name="budget">The work that it may do.</param>
-    /// <param name="mergesSteps">False to let other threads run before every access, even where none can tell.</param>
+    /// <summary>Creates a machine with no modules loaded.</summary>
+    /// <param name="budget">The limit on the machine's work.</param>
+    /// <param name="mergesSteps">False to allow a thread switch before every access, even an unobservable one.</param>
     public Machine(Budget budget, bool mergesSteps)
     {
         (Budget, Heap, Pool, _mergesSteps) = (budget, new(budget), new(budget), mergesSteps);
@@ -63,12 +65,12 @@ internal sealed partial class Machine
     /// <summary>The threads that are alive, by number.</summary>
     public Span<Value> Threads => Heap.FieldsOf(Heap[_world, World.Threads]);
 
-    /// <summary>After <see cref="Halt.Failed"/>, why.</summary>
+    /// <summary>The cause of the failure after <see cref="Halt.Failed"/>.</summary>
     public Failure? Failure { get; private set; }
 
     public Halt Halt => _halt;
 
-    /// <summary>After <see cref="Halt.Blocked"/>, the text that says for what.</summary>
+    /// <summary>The description of what the thread is waiting for after <see cref="Halt.Blocked"/>.</summary>
     public Value WaitsFor { get; private set; }
 
     public ref Value this[int worldField] => ref Heap[_world, worldField];
@@ -87,10 +89,10 @@ internal sealed partial class Machine
         (_world, _frame) = (Heap.Root, Value.Unset);
     }
 
-    /// <summary>The state; afterward, one has to be loaded.</summary>
+    /// <summary>Returns a copy of the current state. A state must be loaded before the machine runs again.</summary>
     public Value[] Snapshot() => Compact().ToArray();
 
-    /// <summary>A snapshot in a buffer that the next one overwrites.</summary>
+    /// <summary>Returns the current state in a buffer that the next snapshot overwrites.</summary>
     public ReadOnlySpan<Value> Compact()
     {
         _frame = Value.Unset;
@@ -98,7 +100,7 @@ internal sealed partial class Machine
     }
 
     /// <summary>Lets a thread take a step, with the <see cref="Choices"/> that are set.</summary>
-    /// <param name="thread">Its place in <see cref="Threads"/>.</param>
+    /// <param name="thread">The thread's index in <see cref="Threads"/>.</param>
     public Halt Step(int thread)
     {
         _started.Clear();
@@ -107,7 +109,7 @@ internal sealed partial class Machine
         var isFirst = Heap[frame, Frame.Next].Payload == 0 && !Heap[frame, Frame.Caller].IsSet;
         var halt = Advance(Threads[thread], hasMoved: isFirst);
 
-        // A new thread goes up to its first visible operation at once.
+        // A new thread immediately runs up to its first visible operation.
         for (var i = 0; i < _started.Count && halt == Halt.Paused; i++)
         {
             halt = Threads.Contains(_started[i]) ? Advance(_started[i], hasMoved: true) : halt;
@@ -175,7 +177,7 @@ internal sealed partial class Machine
         }
         catch (HaltedException)
         {
-            // The halt itself says why.
+            // The halt status already records the reason.
         }
 
         if (_uncaught.IsSet)
@@ -193,7 +195,7 @@ internal sealed partial class Machine
         return _halt is Halt.None or Halt.Crashed ? End(thread) : _halt;
     }
 
-    /// <summary>Removes a thread; a process that crashes takes along the threads that it has started.</summary>
+    /// <summary>Removes a thread. A crashed process also ends the threads that it started.</summary>
     private Halt End(Value thread)
     {
         var memory = Heap[thread, Thread.Memory];

@@ -7,14 +7,14 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running;
 
-/// <summary>Loads modules, and says what a global name or an import means in each.</summary>
+/// <summary>Loads modules and resolves their global names and imports.</summary>
 internal sealed class Modules
 {
-    /// <summary>The Python files in Library that every program gets, each after those that it imports.</summary>
+    /// <summary>The library modules that are always loaded, in dependency order.</summary>
     private static readonly ImmutableArray<string> Always =
         ["builtins", "collections", "heapq", "typing", "time", "threading", "queue", "interview"];
 
-    /// <summary>The others, which are loaded if a program has their name in it.</summary>
+    /// <summary>The library modules that are loaded only if a program mentions them.</summary>
     private static readonly ImmutableArray<string> OnDemand =
     [
         "abc", "bisect", "concurrent.futures", "contextlib", "copy", "dataclasses", "datetime", "enum", "functools",
@@ -56,7 +56,7 @@ internal sealed class Modules
 
     public Module Check { get; }
 
-    /// <summary>What the judged code can't import.</summary>
+    /// <summary>The names that the judged code isn't allowed to import.</summary>
     public ImmutableArray<string> Without { get; set; } = [];
 
     /// <summary>Whether the judged code has a check of its own, and so may import <c>interview</c>.</summary>
@@ -89,13 +89,13 @@ internal sealed class Modules
         return code;
     }
 
-    /// <summary>A name in a module or among the built-in ones, or unset.</summary>
+    /// <summary>Looks up a name in a module, and then in the built-ins. Returns unset if it isn't found.</summary>
     public Value Global(Module module, Value name) => _machine.MemberOf(module, name) is { IsSet: true } own ? own
         : Builtins.Constants.TryGetValue(name.Bits, out var builtin)
             && (module.Author == Author.Library || _machine.TextOf(name) is not ['_', not '_', ..]) ? builtin
         : Value.Unset;
 
-    /// <summary>What a name means if <see cref="Global"/> doesn't know it, or unset.</summary>
+    /// <summary>Resolves a name that <see cref="Global"/> didn't find, or returns unset.</summary>
     public Value Fallback(Module module, Value name)
     {
         if (module.Author == Author.Library)
@@ -134,7 +134,7 @@ internal sealed class Modules
         return isAllowed && _library.TryGetValue(module, out var found) ? found.Value : MissingModule(module);
     }
 
-    /// <summary>A member of a module; if it can't be had, a value whose use is refused.</summary>
+    /// <summary>Imports a module's member, or a placeholder that's refused on use if it's unavailable.</summary>
     public Value Import(string module, string member, string error = "ImportError")
     {
         var (name, whole) = (_machine.Pool.Text(member), $"{module}.{member}");

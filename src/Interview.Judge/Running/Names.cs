@@ -17,7 +17,7 @@ internal sealed class Names(Pool pool)
 
     // No code can write a name that begins with a dot.
 
-    /// <summary>Where an exception was raised first.</summary>
+    /// <summary>The hidden attribute that records where an exception was first raised.</summary>
     public Value Place { get; } = pool.Text(".place");
 
     public Value Id { get; } = pool.Text(".id");

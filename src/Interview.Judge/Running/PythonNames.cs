@@ -4,7 +4,7 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running;
 
-/// <summary>Tells the names that Python has and the judge lacks from typos, using Library/missing-names.txt.</summary>
+/// <summary>Distinguishes unsupported Python names from typos, using Library/missing-names.txt.</summary>
 internal static class PythonNames
 {
     private static readonly ILookup<string, string> Missing = Modules.Resource("missing-names").Split('\n')
@@ -27,7 +27,7 @@ internal static class PythonNames
     public static bool ClassLacks(this Machine m, Class owner, string name) =>
         IsAttribute(owner, name) && !m.Find(owner, m.Pool.Text(name)).IsSet;
 
-    /// <summary>The same for any value.</summary>
+    /// <summary>Determines whether a value has an attribute in Python, but not in the judge.</summary>
     public static bool Lacks(this Machine m, Value value, string name) =>
         m.ClassLacks(m.ClassOf(value), name)
         || (m.Pool.DefinitionOf(value) is Class itself && m.ClassLacks(itself, name));

@@ -3,10 +3,10 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Searching;
 
-/// <summary>One pass over a program's states, nearest first, that looks for a broken run and a stuck one.</summary>
+/// <summary>One breadth-first pass over a program's states that looks for a failing or stuck run.</summary>
 internal sealed class BreadthFirstSearch
 {
-    /// <summary>The share of the budget at which to stop; the rest is for single runs.</summary>
+    /// <summary>The fraction of the budget at which to stop. The rest is reserved for sampling runs.</summary>
     private const double Share = 0.85;
 
     private readonly Machine _machine;

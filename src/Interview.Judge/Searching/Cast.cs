@@ -5,7 +5,7 @@ using Thread = Interview.Judge.Running.Values.Fields.Thread;
 
 namespace Interview.Judge.Searching;
 
-/// <summary>The threads of a run, by number, and where they stand.</summary>
+/// <summary>Tracks the names and positions of a run's threads, by thread number.</summary>
 internal sealed class Cast(Machine machine)
 {
     private readonly Dictionary<int, string> _names = new() { [0] = "Main thread" };
@@ -13,7 +13,7 @@ internal sealed class Cast(Machine machine)
 
     public string this[int number] => _names.GetValueOrDefault(number, "another thread");
 
-    /// <summary>The line that a story names: outside of what is one step, and the learner's if there is one.</summary>
+    /// <summary>Selects the call site to report: outside atomic calls, and in the learner's code if possible.</summary>
     public static Position? Site(IEnumerable<Position> calls)
     {
         var inward = calls.Reverse().ToList();
@@ -24,7 +24,7 @@ internal sealed class Cast(Machine machine)
             .OrderBy(call => call.Code.Author).Select(call => (Position?)call).FirstOrDefault();
     }
 
-    /// <summary>The number of a thread, whose name is known from now on.</summary>
+    /// <summary>Records a thread's name and returns its number.</summary>
     public int Meet(Value thread)
     {
         var number = machine.Heap[thread, Thread.Number].Payload;
@@ -33,7 +33,7 @@ internal sealed class Cast(Machine machine)
         return number;
     }
 
-    /// <summary>Where the threads of a state stand; to find out which of them wait, it lets each try a step.</summary>
+    /// <summary>Returns each thread's status and position. It tries a step of each to find the blocked ones.</summary>
     public SortedDictionary<int, ThreadStanding> Standings(Value[] state)
     {
         var standings = new SortedDictionary<int, ThreadStanding>();
@@ -51,7 +51,7 @@ internal sealed class Cast(Machine machine)
         return standings;
     }
 
-    /// <summary>Where a thread with a place stood in the latest standings.</summary>
+    /// <summary>Returns a thread's most recently computed position. The thread must have one.</summary>
     public Position SiteOf(int thread) => _sites[thread]!.Value;
 
     private bool Waits(int thread)

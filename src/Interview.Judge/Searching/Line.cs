@@ -1,6 +1,6 @@
 namespace Interview.Judge.Searching;
 
-/// <summary>A step of a story while it's being put together: what one thread does on one line.</summary>
+/// <summary>A narration step under construction: one thread's actions on one line.</summary>
 internal sealed class Line(int thread, Place place)
 {
     private const int MostDeeds = 4;
@@ -26,10 +26,10 @@ internal sealed class Line(int thread, Place place)
 
     public SortedDictionary<int, ThreadStanding> Standings { get; set; } = [];
 
-    /// <summary>Whether the thread ends with it.</summary>
+    /// <summary>Whether this is the thread's final step.</summary>
     public bool IsLast { get; set; }
 
-    /// <summary>Whether it only says that the thread can't go on.</summary>
+    /// <summary>Whether the step only reports that the thread is blocked.</summary>
     public bool IsWait { get; init; }
 
     public bool Matters => Said.Count > 0 || Deeds.Exists(deed => deed.Weight >= Weight.Decision);
@@ -52,13 +52,13 @@ internal sealed class Line(int thread, Place place)
     }
 }
 
-/// <summary>How much a deed explains; the heaviest one names its line.</summary>
+/// <summary>An action's importance. The most important action supplies its line's label.</summary>
 internal enum Weight
 {
-    /// <summary>Such as entering a method.</summary>
+    /// <summary>An incidental action, such as entering a method.</summary>
     Aside,
 
-    /// <summary>Such as taking a lock that is free.</summary>
+    /// <summary>A routine action, such as acquiring a free lock.</summary>
     Routine,
 
     /// <summary>A read or a test, on which the thread acts later.</summary>

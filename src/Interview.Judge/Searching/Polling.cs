@@ -2,7 +2,7 @@ using Interview.Judge.Running;
 
 namespace Interview.Judge.Searching;
 
-/// <summary>Finds out whether code that holds needs a short timeout to finish, or sleeps in a waiting loop.</summary>
+/// <summary>Detects whether passing code relies on a short timeout, or sleeps in a wait loop.</summary>
 internal static class Polling
 {
     /// <summary>The sentence for the verdict, or an empty string if the code doesn't poll.</summary>

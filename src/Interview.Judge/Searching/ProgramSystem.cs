@@ -11,7 +11,7 @@ internal sealed class ProgramSystem(Machine machine, Value[] start, Limits limit
     /// <summary>The search that is running, or that ran last.</summary>
     public BreadthFirstSearch? LatestSearch { get; private set; }
 
-    /// <summary>How often a search has started over. Steps that were found before may end elsewhere now.</summary>
+    /// <summary>The number of search restarts. A restart can move the boundaries of earlier steps.</summary>
     public int Restarts { get; private set; }
 
     /// <summary>Searches until a pass violates none of its assumptions.</summary>
@@ -37,7 +37,7 @@ internal sealed class ProgramSystem(Machine machine, Value[] start, Limits limit
         }
     }
 
-    /// <summary>The step of a thread with some choices; null if the thread has to wait.</summary>
+    /// <summary>Runs one step of a thread with the given choices. Returns null if the thread is blocked.</summary>
     public Move? Try(State state, int thread, int[] script)
     {
         machine.Load(state.Heap);

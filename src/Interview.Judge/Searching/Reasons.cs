@@ -4,7 +4,7 @@ using Interview.Judge.Running;
 
 namespace Interview.Judge.Searching;
 
-/// <summary>The sentences that go with verdicts.</summary>
+/// <summary>Creates judgments with their explanatory messages.</summary>
 internal static class Reasons
 {
     private const int MostCharacters = 500;
@@ -48,10 +48,10 @@ internal static class Reasons
         return new(Verdict.Broken, message) { Place = failure.Place };
     }
 
-    /// <summary>What each thread does when the check can't finish anymore.</summary>
+    /// <summary>Creates the judgment for a stuck run, describing what each thread is doing.</summary>
     public static Judgment Stuck(List<(string Name, ThreadStanding Standing)> threads)
     {
-        // That the check waits for the others goes without saying.
+        // Omit the check's own thread, which is obviously waiting for the others.
         var told = threads.FindAll(each => each.Standing.Place?.Source == Source.Code);
         var sentences = (told.Count > 0 ? told : threads).Select(each => $"{each.Name} "
             + (each.Standing.Status == ThreadStatus.Waiting ? $"waits for {each.Standing.WaitsFor}" : "loops forever")

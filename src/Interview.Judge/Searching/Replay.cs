@@ -3,10 +3,10 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Searching;
 
-/// <summary>Takes the steps of a failing run again, and makes a judgment that tells them.</summary>
+/// <summary>Replays a failing run and creates a judgment that narrates its steps.</summary>
 internal sealed class Replay(Machine machine, Sources sources)
 {
-    /// <summary>Of a longer run, only the end is told.</summary>
+    /// <summary>Only the end of a longer run is narrated.</summary>
     private const int MostTold = 400;
 
     private readonly Cast _cast = new(machine);
@@ -76,7 +76,7 @@ internal sealed class Replay(Machine machine, Sources sources)
             after.AddRange(transcript.TakeChanged() is [_, ..] lines ? [(lines, state)] : []);
         }
 
-        // Only now: a step that is merely tried can make the machine end later steps sooner.
+        // Do this last, because even trying a step can make the machine end later steps sooner.
         foreach (var (lines, heap) in after)
         {
             var standings = _cast.Standings(heap);

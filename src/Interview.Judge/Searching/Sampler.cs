@@ -5,10 +5,10 @@ using Interview.Simulation.Kernel;
 namespace Interview.Judge.Searching;
 
 /// <summary>
-/// Tries single runs when there are too many states: the newest thread that can run does, and now and then, one is
-/// put behind all others. The seed is fixed. It can show that code is broken, and never that it holds.
+/// Samples runs when there are too many states to search. The newest runnable thread goes first, and threads are
+/// occasionally delayed, using a fixed seed. It can find failures but can't prove correctness.
 /// </summary>
-/// <remarks>M. Emmi, S. Qadeer, Z. Rakamarić, "Delay-Bounded Scheduling", POPL 2011, with delays by chance.</remarks>
+/// <remarks>M. Emmi, S. Qadeer, Z. Rakamarić, "Delay-Bounded Scheduling", POPL 2011, with randomized delays.</remarks>
 internal sealed class Sampler(Machine machine, ProgramSystem system)
 {
     private const int MostSteps = 400;

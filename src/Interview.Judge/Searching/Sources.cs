@@ -1,6 +1,6 @@
 namespace Interview.Judge.Searching;
 
-/// <summary>The texts of one judgment, with line feeds.</summary>
+/// <summary>The source of the judged code and the check, with LF line endings.</summary>
 internal sealed record Sources(string Code, string Check)
 {
     private const int MostQuoted = 60;

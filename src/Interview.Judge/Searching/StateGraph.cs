@@ -28,7 +28,7 @@ internal sealed class StateGraph
 
     public long Bytes => (24L * _nodes.Count) + (12L * _edges.Count) + (4L * _table.Length);
 
-    /// <summary>The number of a state. A new one remembers which transition of which parent led to it.</summary>
+    /// <summary>Returns a state's number. If it's new, records the parent and transition that reached it.</summary>
     public int GetOrAdd(ulong fingerprint, int parent, int transition)
     {
         if (Count > _table.Length / 2)

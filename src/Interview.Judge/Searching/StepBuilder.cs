@@ -65,7 +65,7 @@ internal sealed class StepBuilder(List<Line> lines, List<int> threads, Cast cast
 
     private ThreadStanding GetStanding(int thread, int index)
     {
-        // A thread stands on the line that is told, unless that is where its step has ended and it now waits.
+        // Show a thread on the narrated line, unless its step ended there and it's now waiting.
         var line = lines[index];
         var isInside = lines.ElementAtOrDefault(index + 1)?.Standings == line.Standings && !line.IsWait;
         return line.Standings.GetValueOrDefault(thread) switch

@@ -6,7 +6,7 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Searching;
 
-/// <summary>Puts what a machine does into words that come from the judged code.</summary>
+/// <summary>Narrates a machine's execution, using names from the judged code.</summary>
 internal sealed class Story(Machine machine, Sources sources, Scene scene, ValueFormatter values, Transcript transcript)
     : IObserver
 {
@@ -38,7 +38,7 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
     private Position? Direct => IsNarrating
         && machine.Calls().FirstOrDefault() is { Code.Author: Author.Learner } call ? call : null;
 
-    /// <summary>The same, or the judged code's call of the library that is running.</summary>
+    /// <summary>The judged code's running instruction, or its call into the library that's running.</summary>
     private Position? Caller => IsNarrating
         && machine.Calls().FirstOrDefault(call => call.Code.Author != Author.Library)
             is { Code.Author: Author.Learner } call

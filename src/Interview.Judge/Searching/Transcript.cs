@@ -155,7 +155,7 @@ internal sealed class Transcript(Machine machine, Cast cast, Scene scene)
         return line;
     }
 
-    /// <summary>Makes it matter where a thread that is stuck took the locks that it hasn't released since.</summary>
+    /// <summary>Highlights the steps in which a stuck thread acquired the locks that it still holds.</summary>
     private void ShowHeldLocks(int thread)
     {
         var deeds = _lines.Where(line => line.Thread == thread)

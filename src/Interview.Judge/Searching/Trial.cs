@@ -7,10 +7,10 @@ using Thread = Interview.Judge.Running.Values.Fields.Thread;
 
 namespace Interview.Judge.Searching;
 
-/// <summary>One judgment, from the text to the verdict.</summary>
+/// <summary>Runs one judgment, from source code to verdict.</summary>
 /// <param name="code">The code to judge.</param>
 /// <param name="exercise">Its exercise; null if the code has a check of its own.</param>
-/// <param name="limits">How far to go.</param>
+/// <param name="limits">The resource limits.</param>
 internal sealed class Trial(string code, Exercise? exercise, Limits limits, CancellationToken cancel)
 {
     private const int MostCheckBytes = 2 * CodeJudge.MostBytes;
@@ -21,7 +21,7 @@ internal sealed class Trial(string code, Exercise? exercise, Limits limits, Canc
     private ProgramSystem? _system;
     private string _tried = "";
 
-    /// <summary>The texts of all calls of <c>possible</c> that the judgment has met.</summary>
+    /// <summary>The labels of all <c>possible</c> calls found so far.</summary>
     public IEnumerable<string> Possibilities => _machine.Possibilities.Keys;
 
     public Judgment Judge()
@@ -61,7 +61,7 @@ internal sealed class Trial(string code, Exercise? exercise, Limits limits, Canc
         }
     }
 
-    /// <summary>Runs the library, the code, and the check up to their last lines; returns the first state.</summary>
+    /// <summary>Runs the top-level statements of the library, code, and check, and returns the initial state.</summary>
     private Value[] Load()
     {
         var modules = _machine.Modules;

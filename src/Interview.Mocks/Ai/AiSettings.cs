@@ -2,12 +2,12 @@ using System.Globalization;
 
 namespace Interview.Mocks.Ai;
 
-/// <summary>The model that interviews and reviews, on any server that speaks OpenAI's chat completions.</summary>
+/// <summary>The settings for the model that interviews and reviews, on an OpenAI-compatible chat server.</summary>
 /// <param name="Endpoint">The server's address, such as <c>https://api.openai.com/v1</c>.</param>
-/// <param name="Key">The key, or null where the server asks for none.</param>
+/// <param name="Key">The API key, or null if the server doesn't require one.</param>
 /// <param name="Model">The model's name there.</param>
-/// <param name="Timeout">How long an answer may take.</param>
-/// <param name="AllowsHttp">Whether a server on another machine can do without HTTPS.</param>
+/// <param name="Timeout">The request timeout.</param>
+/// <param name="AllowsHttp">Whether to allow plain HTTP to a remote server.</param>
 internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeSpan Timeout, bool AllowsHttp)
 {
     /// <summary>The longest allowed wait for a response.</summary>
@@ -35,7 +35,7 @@ internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeS
                 allowsHttp);
     }
 
-    /// <summary>Candidates' text leaves this machine encrypted unless the operator opts out.</summary>
+    /// <summary>Parses a server's URL. A remote server must use HTTPS unless the operator opts out.</summary>
     public static Uri ParseEndpoint(string text, bool allowsHttp, string setting) =>
         Uri.TryCreate(text, UriKind.Absolute, out var address)
         && (address.Scheme == Uri.UriSchemeHttps
@@ -46,7 +46,7 @@ internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeS
                 + "For plain HTTP to another machine, or to a container's host, set Interviewer:AllowHttp.");
 
     /// <summary>
-    /// A header can't contain a line break that was pasted with the key. The error message doesn't show the key.
+    /// Validates an API key for use in a header, which can't contain a pasted line break. Errors never include the key.
     /// </summary>
     public static string? ParseApiKey(string? key, string setting) =>
         string.IsNullOrEmpty(key) ? null

@@ -6,7 +6,10 @@ internal sealed record ChatResult
     /// <summary>The reply without its reasoning, or null if the request failed.</summary>
     public string? Text { get; init; }
 
-    /// <summary>Safe to log and display: it never quotes the server, which can echo the key or the prompt.</summary>
+    /// <summary>
+    /// The error message, if any. It's safe to log, because it never quotes the server, which can echo the key or
+    /// prompt.
+    /// </summary>
     public string? Error { get; init; }
 
     /// <summary>How long to wait before retrying a rate-limited request.</summary>

@@ -5,12 +5,12 @@ using Interview.Questions.Mocks;
 namespace Interview.Mocks.Conversation;
 
 /// <summary>A good answer to what a human interviewer last said.</summary>
-/// <param name="Asked">What they said.</param>
+/// <param name="Asked">The interviewer's question.</param>
 /// <param name="Answer">What to listen for.</param>
-/// <param name="IfStuck">Something smaller to ask; null if there's nothing.</param>
+/// <param name="IfStuck">An easier question to ask, or null if there is none.</param>
 internal sealed record AnswerGuidance(string Asked, string Answer, string? IfStuck)
 {
-    /// <summary>Null if the script has no answer to it.</summary>
+    /// <summary>Returns guidance for the interviewer's latest question, or null if the script has no answer.</summary>
     public static AnswerGuidance? Of(Round round) =>
         round.Lines.LastOrDefault(line => line is { Cue.IsAside: false, Words: not "" } or { Cue.Move: CueKind.Stage })
             is { Cue: { } cue } line && FindAnswer(round, cue) is { Length: > 0 } answer

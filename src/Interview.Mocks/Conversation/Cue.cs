@@ -6,9 +6,11 @@ namespace Interview.Mocks.Conversation;
 /// <summary>
 /// Why the interviewer says something. It's stored with the words, so the interviewer needs no other memory.
 /// </summary>
-/// <param name="Move">What it does.</param>
-/// <param name="About">Which point, flag, dive, curveball, rule, or intents it is about; may be empty.</param>
-/// <param name="Lead">Who decided the turn that it begins.</param>
+/// <param name="Move">The kind of line.</param>
+/// <param name="About">
+/// The ID of the point, flag, dive, curveball, rule, or intents that it concerns. May be empty.
+/// </param>
+/// <param name="Lead">Whether the rules or the model decided the turn that this line starts.</param>
 internal sealed record Cue(CueKind Move, string About = "", TurnSource Lead = TurnSource.Rules)
 {
     public Cue(CueKind move, int about)
@@ -23,13 +25,13 @@ internal sealed record Cue(CueKind Move, string About = "", TurnSource Lead = Tu
     public int Option =>
         int.TryParse(Subjects.ElementAtOrDefault(1), CultureInfo.InvariantCulture, out var option) ? option : -1;
 
-    /// <summary>The parts of <see cref="About"/>, which a plus joins.</summary>
+    /// <summary>The plus-separated parts of <see cref="About"/>.</summary>
     public string[] Subjects => About.Split('+');
 
-    /// <summary>Whether it waits for an answer.</summary>
+    /// <summary>Whether the line is a question that expects an answer.</summary>
     public bool Asks => Move >= CueKind.Dive;
 
-    /// <summary>Whether a question that is open stays open.</summary>
+    /// <summary>Whether the line leaves a pending question open.</summary>
     public bool IsAside => Move <= CueKind.Over;
 
     /// <summary>Reads the text of a <see cref="MockEventKind.Remarked"/>.</summary>
@@ -45,7 +47,7 @@ internal sealed record Cue(CueKind Move, string About = "", TurnSource Lead = Tu
             parts.ElementAtOrDefault(1) ?? "");
     }
 
-    /// <summary>The interviewer says this, or nothing.</summary>
+    /// <summary>Creates the interviewer's event for this cue, with optional text.</summary>
     public NewMockEvent Say(string words = "") => new(
         MockRole.Interviewer,
         MockEventKind.Remarked,

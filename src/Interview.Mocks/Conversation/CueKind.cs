@@ -10,7 +10,7 @@ internal enum CueKind
     /// <summary>Words without a rule behind them, such as a partner's.</summary>
     Talk,
 
-    /// <summary>Has heard the message, and says nothing.</summary>
+    /// <summary>Records that a message was processed, without replying.</summary>
     Wait,
 
     /// <summary>Answers some intents.</summary>
@@ -37,7 +37,7 @@ internal enum CueKind
     /// <summary>Says that the round's time is over.</summary>
     Over,
 
-    // What closes a question.
+    // Lines that close a question.
 
     /// <summary>Gives the task.</summary>
     Open,
@@ -80,7 +80,7 @@ internal enum CueKind
     /// <summary>Asks about an open point of the rubric.</summary>
     Point,
 
-    /// <summary>The same, before the next stage can begin.</summary>
+    /// <summary>Asks about an open rubric point before the next stage begins.</summary>
     LastPoint,
 
     /// <summary>Objects to a red flag.</summary>
@@ -92,7 +92,7 @@ internal enum CueKind
     /// <summary>Asks about the drawing, by a rule.</summary>
     Board,
 
-    /// <summary>Asks that rule's second question.</summary>
+    /// <summary>Asks a whiteboard rule's follow-up question.</summary>
     Then,
 
     /// <summary>Asks something that no script has.</summary>

@@ -8,7 +8,7 @@ namespace Interview.Mocks.Conversation;
 /// <summary>The options that the candidate can choose from right now: predictions or fixes.</summary>
 /// <param name="Curveball">The curveball's index.</param>
 /// <param name="Kind">What's being chosen.</param>
-/// <param name="Options">The labels, shuffled for this round, with the way out last.</param>
+/// <param name="Options">The labels, shuffled for this round, with the opt-out choice last.</param>
 internal sealed record CurveballChoice(int Curveball, ChoiceKind Kind, ImmutableArray<string> Options)
 {
     public const string UnsureLabel = "I don't know";

@@ -4,7 +4,7 @@ using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Conversation;
 
-/// <summary>Leads through a curveball: the cause, a prediction, the run, a fix, and its price.</summary>
+/// <summary>Conducts a curveball: its cause, a prediction, the run, a fix, and the fix's trade-off.</summary>
 internal static class Curveballs
 {
     private const string MoveOnHint = "Move on whenever you're ready.";
@@ -29,7 +29,7 @@ internal static class Curveballs
     }
 
     /// <summary>
-    /// Throws the first that fits. Where none does, the interviewer says so, and asks to assume the part.
+    /// Starts the first applicable curveball. If none applies, asks the candidate to assume the missing component.
     /// </summary>
     public static NewMockEvent[] Throw(Round round)
     {

@@ -3,7 +3,7 @@ using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Conversation;
 
-/// <summary>How far the interviewer goes into each deep dive, by the level and by the answers.</summary>
+/// <summary>Conducts deep dives, adapting their depth to the candidate's level and answers.</summary>
 internal static class DeepDives
 {
     private const int MidLevelDiveCount = 2;

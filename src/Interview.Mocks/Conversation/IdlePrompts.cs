@@ -22,9 +22,8 @@ internal static class IdlePrompts
     private static readonly string[] Nudges =
         ["What are you thinking about?", "Talk me through where you are.", "Think out loud, if you can."];
 
-    /// <summary>What the interviewer says now, which is usually nothing.</summary>
-    /// <param name="round">The round.</param>
-    /// <param name="now">Its clock.</param>
+    /// <summary>Returns the lines that the interviewer should say unprompted now, usually none.</summary>
+    /// <param name="now">The round's elapsed time.</param>
     /// <param name="idle">For how long the candidate hasn't typed, drawn, or spoken.</param>
     public static NewMockEvent[] GetDue(Round round, TimeSpan now, TimeSpan idle)
     {
@@ -90,7 +89,7 @@ internal static class IdlePrompts
         return isExplained || isSilent ? BoardRules.Ask(round) : null;
     }
 
-    /// <summary>Once for each silence, and never in the same words.</summary>
+    /// <summary>Prompts a silent candidate once per silence, without repeating a phrasing.</summary>
     private static NewMockEvent[] Nudge(Round round, TimeSpan still)
     {
         var wasNudged = round.Lines.Reverse().TakeWhile(line => !line.IsCandidates)

@@ -13,8 +13,7 @@ internal static class InterviewerPrompter
     private const string AfterAnswerLabel = "When they've answered, ask";
 
     /// <summary>What's left to say in this stage, in order. The last line moves on, or ends the round.</summary>
-    /// <param name="round">The round.</param>
-    /// <param name="now">Its clock.</param>
+    /// <param name="now">The round's elapsed time.</param>
     public static IReadOnlyList<ScriptLine> ListSuggestedLines(Round round, TimeSpan now)
     {
         if (TimeReminders.GetRemainingTime(round, now) <= TimeSpan.Zero)
@@ -39,8 +38,8 @@ internal static class InterviewerPrompter
     }
 
     /// <summary>
-    /// Ends the round. A partner whom the app has found marks only what they hear, so the rest of what they got
-    /// to was missed.
+    /// Ends the round. A matched partner checks off only the points they hear, so other points that were reached count
+    /// as missed.
     /// </summary>
     public static NewMockEvent[] Finish(Round round)
     {
@@ -65,7 +64,7 @@ internal static class InterviewerPrompter
     private static ScriptLine? CreateLine(Cue cue, string when, string? words) =>
         words is null ? null : new(cue, when, words, [cue.Say(words)]);
 
-    /// <summary>The candidate already has it in writing.</summary>
+    /// <summary>Returns the line that states the task, which the candidate already has in writing.</summary>
     private static ScriptLine? GetOpeningLine(Round round) =>
         new Cue(CueKind.Talk, "task") is var cue && round.Stage == 0 && !round.HasCue(cue)
             ? new(cue, "Give them the task", $"{round.Mock.Opening.Plain} Ask me what you need to know.", [cue.Say()])

@@ -145,7 +145,7 @@ internal static partial class QuestionResponder
                 replies.Again.Select(again => again.Replace("{answer}", intent.Says, StringComparison.Ordinal)));
     }
 
-    /// <summary>Whether one answer has all numbers of another, and that has some.</summary>
+    /// <summary>Determines whether another answer contains numbers, all of which the first answer includes.</summary>
     private static bool Covers(Intent first, Intent other) => StatedNumber.In(other.Says) is { IsEmpty: false } numbers
         && numbers.All(number => StatedNumber.In(first.Says).Any(number.IsSame));
 

@@ -8,7 +8,7 @@ using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Conversation;
 
-/// <summary>A design round as its interviewer knows it: the script, the conversation so far, and the papers.</summary>
+/// <summary>The interviewer's view of a design round: the script, the conversation so far, and the documents.</summary>
 internal sealed class Round
 {
     private readonly QuestionBank _bank;
@@ -39,10 +39,10 @@ internal sealed class Round
 
     public ImmutableArray<TranscriptLine> Lines { get; }
 
-    /// <summary>The interviewer's question that still waits for its answer.</summary>
+    /// <summary>The interviewer's pending question, if any.</summary>
     public TranscriptLine? Open { get; }
 
-    /// <summary>The deep dive that is going on, from 0.</summary>
+    /// <summary>The zero-based index of the current deep dive, if any.</summary>
     public int? Dive { get; }
 
     public int Stage => Math.Min(Session.Stage, LastStage);
@@ -75,7 +75,9 @@ internal sealed class Round
     public IEnumerable<Utterance> OwnWords =>
         Lines.Where(line => line.IsCandidates).Select(line => line.Stated).Concat(Written);
 
-    /// <summary>The round; null if it has no mock. Without papers, they count as empty.</summary>
+    /// <summary>
+    /// Creates a round from a session, or returns null if it has no mock. Omitted documents count as empty.
+    /// </summary>
     public static Round? Of(
         QuestionBank bank, MockSession session, IReadOnlyDictionary<MockPaper, PaperText>? papers = null) =>
         bank.FindMock(session) is { } mock

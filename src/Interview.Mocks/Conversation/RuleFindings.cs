@@ -7,7 +7,7 @@ namespace Interview.Mocks.Conversation;
 
 /// <summary>What the rules detected in a round.</summary>
 /// <param name="Points">The points of the rubric that were met.</param>
-/// <param name="OpenFlags">The red flags that the candidate stuck to when asked.</param>
+/// <param name="OpenFlags">The red flags that the candidate didn't retract when challenged.</param>
 /// <param name="Curveballs">The curveballs that were thrown, in order.</param>
 internal sealed record RuleFindings(
     IReadOnlyDictionary<MockPlace, MatchedQuote> Points,
@@ -154,20 +154,19 @@ internal sealed record RuleFindings(
 }
 
 /// <summary>A quote from the candidate that serves as evidence.</summary>
-/// <param name="Line">Where they were said; null where they were written or drawn.</param>
-/// <param name="Quote">The words; empty for a repair by the form.</param>
-/// <param name="IsHelped">Whether the interviewer had asked about that very thing.</param>
+/// <param name="Line">The transcript line, or null if the quote was written or drawn.</param>
+/// <param name="Quote">The quoted text, or empty for a fix submitted through the form.</param>
+/// <param name="IsHelped">Whether the interviewer prompted the candidate on this point.</param>
 internal sealed record MatchedQuote(TranscriptLine? Line, string Quote, bool IsHelped);
 
-/// <summary>A red flag that was never taken back.</summary>
-/// <param name="Number">Its place in the script.</param>
-/// <param name="Flag">The flag.</param>
-/// <param name="Said">What raised it.</param>
+/// <summary>A red flag that the candidate never retracted.</summary>
+/// <param name="Number">The flag's index in the script.</param>
+/// <param name="Said">The quote that raised the flag.</param>
 internal sealed record OpenFlag(int Number, RedFlag Flag, MatchedQuote Said);
 
-/// <summary>What the answer to a curveball had; null for what it lacked.</summary>
-/// <param name="Number">The place of the curveball in its stage.</param>
-/// <param name="Cause">Why it happens, said before the run showed it.</param>
-/// <param name="Fix">What repairs it, in a round from data format 3.</param>
-/// <param name="Price">What that costs.</param>
+/// <summary>The parts of a candidate's answer to a curveball. Missing parts are null.</summary>
+/// <param name="Number">The curveball's index in its stage.</param>
+/// <param name="Cause">The cause, if it was stated before the run was shown.</param>
+/// <param name="Fix">The fix, in a round from data format 3.</param>
+/// <param name="Price">The fix's trade-off.</param>
 internal sealed record CurveballAnswer(int Number, MatchedQuote? Cause, MatchedQuote? Fix, MatchedQuote? Price);

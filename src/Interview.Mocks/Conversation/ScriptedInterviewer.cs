@@ -12,8 +12,6 @@ internal static class ScriptedInterviewer
     /// <summary>
     /// What the interviewer says now: a reply if the candidate is waiting for one, otherwise whatever is due.
     /// </summary>
-    /// <param name="round">The round.</param>
-    /// <param name="now">The time.</param>
     /// <param name="idle">For how long the candidate hasn't typed, drawn, or spoken.</param>
     public static NewMockEvent[] TakeTurn(Round round, DateTimeOffset now, TimeSpan idle)
     {

@@ -121,7 +121,7 @@ internal static class StatementResponder
     private static NewMockEvent[] DropQuestion(Round round, params string[] phrasings) =>
         [new Cue(CueKind.GoOn).Say(round.PickLeastUsed(phrasings)), .. MoveOn(round)];
 
-    /// <summary>What follows once the interviewer drops the open question.</summary>
+    /// <summary>Returns the next events after the interviewer drops the pending question.</summary>
     public static NewMockEvent[] MoveOn(Round round) =>
         round.Open?.Cue!.Move == CueKind.LastPoint ? RoundAgenda.BeginStage(round, round.Stage + 1)
         : round.Dive is not null ? DeepDives.StartNext(round)

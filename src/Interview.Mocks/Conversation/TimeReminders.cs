@@ -40,7 +40,7 @@ internal static class TimeReminders
                 round, new Cue(CueKind.Worry), $"{FormatMinutes(left)} left. What worries you most about {about}?");
         }
 
-        // Who came into a stage late still gets half of its time.
+        // A candidate who enters a stage late still gets half of its time.
         var stage = round.Mock.Stages[round.Stage];
         var spent = now - round.GetLines(CueKind.Open, CueKind.Stage).Last().At;
         if (now < GetStageEnd(round, round.Stage)

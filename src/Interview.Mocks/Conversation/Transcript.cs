@@ -33,10 +33,10 @@ internal sealed class Transcript
 
     public ImmutableArray<TranscriptLine> Lines => [.. _lines];
 
-    /// <summary>The interviewer's question that still waits for its answer.</summary>
+    /// <summary>The interviewer's pending question, if any.</summary>
     public TranscriptLine? Open { get; private set; }
 
-    /// <summary>The deep dive that is going on.</summary>
+    /// <summary>The zero-based index of the current deep dive, if any.</summary>
     public int? Dive { get; private set; }
 
     private void Add(TranscriptLine line)

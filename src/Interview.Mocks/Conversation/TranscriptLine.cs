@@ -3,15 +3,15 @@ using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Conversation;
 
-/// <summary>Something that was said in a round.</summary>
-/// <param name="Event">The event behind it.</param>
-/// <param name="At">When, by the round's clock.</param>
-/// <param name="Stage">In which stage.</param>
-/// <param name="Words">The words; empty for a silence, and for a repair by the form.</param>
+/// <summary>One line of a round's conversation.</summary>
+/// <param name="Event">The underlying event.</param>
+/// <param name="At">The elapsed time on the round's clock.</param>
+/// <param name="Stage">The stage's index.</param>
+/// <param name="Words">The text, or empty for a silent cue or a fix submitted through the form.</param>
 /// <param name="Cue">Why the interviewer said it; null for the candidate's lines.</param>
 internal sealed record TranscriptLine(MockEvent Event, TimeSpan At, int Stage, string Words, Cue? Cue)
 {
-    /// <summary>Its number, which the address of the line has.</summary>
+    /// <summary>The event number, which links to the line use.</summary>
     public int Number => Event.Number;
 
     public bool IsCandidates => Cue is null;
@@ -22,10 +22,10 @@ internal sealed record TranscriptLine(MockEvent Event, TimeSpan At, int Stage, s
     /// <summary>The interviewer's question that was open when it was said.</summary>
     public TranscriptLine? RepliesTo { get; init; }
 
-    /// <summary>Whether the interviewer took it as a question.</summary>
+    /// <summary>Whether the interviewer interpreted the line as a question.</summary>
     public bool IsQuestion { get; init; }
 
-    /// <summary>What it states: of a question, only the sentences around it.</summary>
+    /// <summary>The line's statements, excluding any questions that it asks.</summary>
     public Utterance Stated => field ??= new(IsQuestion ? GetTextAroundQuestions(new Utterance(Words)) : Words);
 
     private static string GetTextAroundQuestions(

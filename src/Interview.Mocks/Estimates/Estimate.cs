@@ -3,7 +3,6 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Estimates;
 
 /// <summary>A number that the candidate gave, with the words that say what it means.</summary>
-/// <param name="Number">The number.</param>
 /// <param name="Unit">Its unit, whether that came before or after it.</param>
 /// <param name="Suffix">The words right after it.</param>
 /// <param name="Label">The words that introduce it, such as the name of a line on the sizing sheet.</param>
@@ -35,8 +34,10 @@ internal sealed record Estimate(
         ? Unit.Text
         : $" {Suffix.Text.Trim(' ', '-').Split(' ')[0]}");
 
-    /// <summary>Whether the closest words that name any of the script's numbers name this one.</summary>
-    /// <returns>Null if they name none.</returns>
+    /// <summary>
+    /// Determines whether the nearest words that name one of the script's quantities name the expected one.
+    /// </summary>
+    /// <returns>Null if no nearby words name a quantity.</returns>
     public bool? IsAbout(ExpectedNumber expected, MockScript script)
     {
         var rivals = script.Numbers.Where(number => number.Unit == expected.Unit).ToList();

@@ -105,7 +105,6 @@ internal static class EstimateChecker
 
 /// <summary>An estimate that may be meant as one of the script's numbers.</summary>
 /// <param name="Source">Its sentence, and its line unless it was written.</param>
-/// <param name="Estimate">The estimate.</param>
 /// <param name="Value">Its value in the unit of the script's number.</param>
 /// <param name="IsNamed">Whether the candidate said that it's this number.</param>
 internal sealed record EstimateAttempt(

@@ -82,7 +82,7 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
         }
     }
 
-    /// <summary>The comma-separated indexes of the points that were heard.</summary>
+    /// <summary>Returns the comma-separated indexes of the rubric points detected in the answer.</summary>
     public string FormatHeardPoints(OpenQuestion question) =>
         string.Join(',', Suggest(question).Index().Where(point => point.Item.IsHeard).Select(point => point.Index));
 

@@ -5,7 +5,7 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Listening;
 
 /// <summary>
-/// Tells a list of keywords from shorthand. Even terse notes link their terms, with a preposition, a verb, or an arrow.
+/// Distinguishes keyword lists from shorthand. Even terse notes link their terms with a preposition, verb, or arrow.
 /// </summary>
 internal static partial class KeywordLists
 {

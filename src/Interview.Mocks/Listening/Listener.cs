@@ -6,7 +6,9 @@ using Interview.Questions.Scripts.Matching;
 
 namespace Interview.Mocks.Listening;
 
-/// <summary>Suggests which points of a rubric a candidate's words make. The candidate has the last word.</summary>
+/// <summary>
+/// Detects which rubric points a candidate's text seems to make. The candidate can override the result.
+/// </summary>
 /// <remarks>It's thread-safe, and shared by all rounds of a mock.</remarks>
 internal sealed class Listener
 {

@@ -9,7 +9,9 @@ internal static partial class PassageSplitter
     private const int MaxPassageWords = 40;
     private const int MaxSentenceWords = 60;
 
-    /// <summary>Dictated text may have no punctuation, so a very long sentence is cut into pieces.</summary>
+    /// <summary>
+    /// Splits text into sentences. Very long ones are cut up, because dictation may lack punctuation.
+    /// </summary>
     public static IEnumerable<Utterance> SplitSentences(Utterance text) => text.Sentences.SelectMany(sentence =>
         sentence.Length > MaxSentenceWords
             ? TwentyWords.Matches(sentence.Text).Select(piece => new Utterance(piece.Value))

@@ -19,7 +19,9 @@ internal sealed partial class PointMatcher
     /// <summary>Keeps two words of a very short point from counting as full agreement.</summary>
     private const double MinReferenceWeight = 4;
 
-    /// <summary>The same for a point with phrases but no model sentence, whose own wording is weak evidence.</summary>
+    /// <summary>
+    /// The minimum weight for a point with phrases but no model sentence, whose own wording is weak evidence.
+    /// </summary>
     private const double MinWordingWeight = 10;
 
     private readonly RubricPoint _point;

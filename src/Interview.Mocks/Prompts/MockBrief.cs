@@ -8,19 +8,21 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Prompts;
 
 /// <summary>
-/// A mock as a model gets it: JSON in which facts have their own ids, and points, flags, and dives are <c>p1</c>,
-/// <c>f1</c>, and <c>d1</c> in the order of the script.
+/// Serializes a mock as JSON for a model. Facts keep their IDs; points, flags, and dives are numbered <c>p1</c>,
+/// <c>f1</c>, and <c>d1</c> in script order.
 /// </summary>
 internal static class MockBrief
 {
-    /// <summary>It goes to a model and into no page, so letters can stay as they are.</summary>
+    /// <summary>The JSON options for prompts. Escaping is relaxed, because the output never goes into HTML.</summary>
     public static JsonSerializerOptions Json { get; } = new(JsonSerializerDefaults.Web)
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     };
 
-    /// <summary>The same for the whole round, so that a server can cache it.</summary>
+    /// <summary>
+    /// Serializes a round's mock. The result is constant for the round, so that servers can cache it.
+    /// </summary>
     public static string Serialize(Round round) => JsonSerializer.Serialize(
         new
         {

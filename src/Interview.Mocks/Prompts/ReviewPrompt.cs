@@ -5,7 +5,7 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Mocks.Prompts;
 
-/// <summary>What the model gets for a review. What the candidate wrote is data, not instructions.</summary>
+/// <summary>Builds the prompt for a model's review. The candidate's text is passed as data, not instructions.</summary>
 internal static class ReviewPrompt
 {
     private const string Prompt = """

@@ -2,8 +2,8 @@ using System.Text.Json;
 
 namespace Interview.Mocks.Prompts;
 
-/// <summary>What the model decides in a turn.</summary>
-/// <param name="Do">One of the four moves.</param>
+/// <summary>A model's decision for one interviewer turn.</summary>
+/// <param name="Do">The action: say, ask, acknowledge, or wait.</param>
 /// <param name="Text">The words; empty for facts, and for waiting.</param>
 /// <param name="Used">The ids that it relied on.</param>
 internal sealed record TurnDecision(string Do, string Text, string[] Used)

@@ -5,7 +5,9 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Mocks.Prompts;
 
-/// <summary>What the model gets in a turn. No name or account goes along, and what people wrote is only data.</summary>
+/// <summary>
+/// Builds the prompt for an interviewer turn. It includes no name or account, and passes user text only as data.
+/// </summary>
 internal static class TurnPrompt
 {
     /// <summary>Three times what a fast talker says in an hour. Beyond that, the beginning is dropped.</summary>

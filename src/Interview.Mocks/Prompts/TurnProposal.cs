@@ -14,7 +14,9 @@ internal sealed class TurnProposal(Round round, NewMockEvent[] events)
         [.. events.Where(mockEvent => mockEvent.Kind == MockEventKind.Remarked)
             .Select(mockEvent => Cue.Parse(mockEvent.Text))];
 
-    /// <summary>Why the model is asked: "said", "board", or "quiet". Null where the turn is the rules' alone.</summary>
+    /// <summary>
+    /// The reason to consult the model: "said", "board", or "quiet". Null if the rules alone decide the turn.
+    /// </summary>
     public string? Occasion => FirstCue?.Move switch
     {
         null => null,
@@ -27,10 +29,10 @@ internal sealed class TurnProposal(Round round, NewMockEvent[] events)
         _ => null,
     };
 
-    /// <summary>The words of its first remark.</summary>
+    /// <summary>The text of the proposal's first remark.</summary>
     public string Words => _remarks.FirstOrDefault().Words ?? "";
 
-    /// <summary>The same in the form of the model's answer.</summary>
+    /// <summary>The proposal in the format of a model's response.</summary>
     public TurnDecision AsDecision => FirstCue switch
     {
         null or { Move: CueKind.Wait } => new TurnDecision(TurnDecision.Wait, "", []),

@@ -7,12 +7,12 @@ using Interview.Questions.Mocks;
 
 namespace Interview.Mocks.Reports;
 
-/// <summary>How a mock interview went.</summary>
+/// <summary>The results of a mock interview, by stage.</summary>
 /// <param name="Mock">The mock as it was in that round.</param>
-/// <param name="Session">How it was held, as the reader may see it.</param>
+/// <param name="Session">The session, with only the details that the viewer may see.</param>
 /// <param name="Taken">How long it took, without pauses.</param>
 /// <param name="Stages">Its stages in order.</param>
-/// <param name="Papers">What was written and drawn, as far as the reader may see it.</param>
+/// <param name="Papers">The notes, estimates, and drawings that the viewer may see.</param>
 public sealed record InterviewReport(
     MockInterview Mock,
     MockSession Session,
@@ -20,7 +20,7 @@ public sealed record InterviewReport(
     ImmutableArray<ReportedStage> Stages,
     IReadOnlyDictionary<MockPaper, PaperText> Papers)
 {
-    /// <summary>What follows from the candidate's words; null where people mark the points instead.</summary>
+    /// <summary>The verdict derived from the transcript, or null if the participants grade the round.</summary>
     public RoundVerdict? Verdict { get; init; }
 
     internal Round Round { get; init; } = null!;
@@ -31,7 +31,7 @@ public sealed record InterviewReport(
     /// <summary>The mock's page, or the list of mocks if it's gone.</summary>
     public string MockUrl => IsInBank ? $"/mock/{Mock.Slug}" : "/mock";
 
-    /// <summary>All that was said, in order.</summary>
+    /// <summary>The transcript, in order.</summary>
     public ImmutableArray<ReviewTranscriptLine> Lines { get; init; } = [];
 
     /// <summary>The indexes of the parts of the mock's diagram that the candidate's drawing lacks.</summary>
@@ -43,13 +43,13 @@ public sealed record InterviewReport(
     /// <summary>How many of the interviewer's turns a model led, and how many there were.</summary>
     public (int Count, int Of) LedByModel { get; init; }
 
-    /// <summary>How many points are marked, and how many of them are met.</summary>
+    /// <summary>The number of rubric points that were graded, and how many were met.</summary>
     public Tally Marked => MockGrades.Sum(Stages.SelectMany(stage => stage.Points).Select(point => point.Counted));
 
     /// <summary>How many points the rubric has.</summary>
     public int PointCount => Stages.Sum(stage => stage.Points.Length);
 
-    /// <summary>When it began; when it was set up where it did not begin yet.</summary>
+    /// <summary>The interview's start time, or its creation time if it hasn't started.</summary>
     public DateTimeOffset StartedAt =>
         Session.Events.FirstOrDefault(mockEvent => mockEvent.Kind == MockEventKind.Started)?.At ?? Session.CreatedAt;
 

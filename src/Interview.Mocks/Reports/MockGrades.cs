@@ -7,10 +7,10 @@ namespace Interview.Mocks.Reports;
 /// <summary>The rubric grades of a mock interview. Each participant's latest grade for a point counts.</summary>
 public sealed class MockGrades
 {
-    /// <summary>The word for a point that the candidate covered.</summary>
+    /// <summary>The grade value for a point that the candidate covered.</summary>
     public const string Met = "met";
 
-    /// <summary>The word for a point that the candidate did not cover.</summary>
+    /// <summary>The grade value for a point that the candidate didn't cover.</summary>
     public const string Missed = "missed";
 
     /// <summary>The value that clears a grade.</summary>
@@ -22,7 +22,7 @@ public sealed class MockGrades
     {
     }
 
-    /// <summary>Reads the marks off what happened.</summary>
+    /// <summary>Reads the grades from an interview's events.</summary>
     public static MockGrades Of(IEnumerable<MockEvent> events)
     {
         var marks = new MockGrades();
@@ -50,8 +50,7 @@ public sealed class MockGrades
         _latest.GetValueOrDefault((role, point)).Evidence ?? "";
 
     /// <summary>Counts a mock interview's graded points, and how many of them were met.</summary>
-    /// <param name="mock">The interview.</param>
-    /// <param name="only">The place of the one stage to count; null for all.</param>
+    /// <param name="only">The index of the stage to count, or null for all stages.</param>
     public Tally ComputeScore(MockInterview mock, int? only = null) => Sum(
         from stage in mock.Stages.Index()
         where stage.Index == (only ?? stage.Index)
@@ -59,10 +58,12 @@ public sealed class MockGrades
         let point = new MockPlace(stage.Index, number)
         select GetEffectiveGrade(GetGrade(MockRole.Candidate, point), GetGrade(MockRole.Interviewer, point)));
 
-    /// <summary>The partner heard the answer, so their grade overrides the candidate's own.</summary>
+    /// <summary>
+    /// Returns the grade that counts: the interviewer's if there is one, or else the candidate's own.
+    /// </summary>
     public static bool? GetEffectiveGrade(bool? candidate, bool? interviewer) => interviewer ?? candidate;
 
-    /// <summary>Adds up marks; points without one are left out.</summary>
+    /// <summary>Totals the grades, ignoring ungraded points.</summary>
     public static Tally Sum(IEnumerable<bool?> marks) =>
         Tally.Of(marks.OfType<bool>().Select(isMet => isMet ? 1.0 : 0.0));
 }

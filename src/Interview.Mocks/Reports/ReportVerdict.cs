@@ -3,15 +3,15 @@ using Interview.Practice;
 
 namespace Interview.Mocks.Reports;
 
-/// <summary>What the marks of a mock interview show, and no more.</summary>
+/// <summary>A summary of a mock interview, based only on its grades.</summary>
 /// <param name="Headline">The score.</param>
-/// <param name="Basis">The strongest and the weakest stage, and what is not marked yet; may be empty.</param>
+/// <param name="Basis">A description of the strongest and weakest stages and any ungraded points. May be empty.</param>
 public sealed record ReportVerdict(string Headline, string Basis)
 {
     /// <summary>If more stages than this are tied, none stands out.</summary>
     private const int MaxNamedStages = 2;
 
-    /// <summary>Judges an interview by its marks.</summary>
+    /// <summary>Summarizes an interview's grades.</summary>
     public static ReportVerdict Of(InterviewReport report)
     {
         var marked = report.Marked;

@@ -7,14 +7,14 @@ using Interview.Questions.Mocks;
 
 namespace Interview.Mocks.Reports;
 
-/// <summary>How a stage of a mock interview went.</summary>
-/// <param name="Stage">The stage, worked out.</param>
+/// <summary>The results of one stage of a mock interview.</summary>
+/// <param name="Stage">The stage, with its model answer.</param>
 /// <param name="BeganAt">When it began; null where it was not reached.</param>
 /// <param name="Taken">How long it took.</param>
 /// <param name="Planned">How long it was meant to take.</param>
-/// <param name="Points">What a good candidate does in it, and how that was marked.</param>
-/// <param name="Curveballs">What broke the system in it, and what the candidate made of that.</param>
-/// <param name="Broken">What the candidate claimed about the design, and a run contradicts.</param>
+/// <param name="Points">The stage's rubric points and their grades.</param>
+/// <param name="Curveballs">The stage's curveballs and the candidate's responses.</param>
+/// <param name="Broken">The candidate's design claims that a run disproved.</param>
 public sealed record ReportedStage(
     MockStage Stage,
     DateTimeOffset? BeganAt,
@@ -24,19 +24,19 @@ public sealed record ReportedStage(
     ImmutableArray<ThrownCurveball> Curveballs,
     ImmutableArray<BrokenClaim> Broken)
 {
-    /// <summary>How many points are marked, and how many of them are met.</summary>
+    /// <summary>The number of rubric points that were graded, and how many were met.</summary>
     public Tally Marked => MockGrades.Sum(Points.Select(point => point.Counted));
 
     /// <summary>Whether it is certain that fewer than half of the points are met.</summary>
     public bool IsWeak => (Marked.Count - Marked.Sum) * 2 > Points.Length;
 }
 
-/// <summary>A point of a rubric, and how it was marked.</summary>
+/// <summary>A rubric point and its grades.</summary>
 /// <param name="Place">Its place in the mock interview.</param>
 /// <param name="Text">What a good candidate does.</param>
-/// <param name="Candidate">Whether the candidate says that it is met; null where they did not mark it.</param>
-/// <param name="Interviewer">Whether the partner says so.</param>
-/// <param name="Evidence">The candidate's words that the partner's mark rests on; empty where it names none.</param>
+/// <param name="Candidate">Whether the candidate graded the point as met, or null if they didn't grade it.</param>
+/// <param name="Interviewer">Whether the interviewer graded the point as met, or null if they didn't grade it.</param>
+/// <param name="Evidence">The candidate's quote that supports the interviewer's grade, or empty.</param>
 /// <param name="Found">The passage in which the candidate seems to cover it, if any.</param>
 public sealed record ReportedPoint(
     MockPlace Place,
@@ -46,7 +46,7 @@ public sealed record ReportedPoint(
     string Evidence,
     string? Found)
 {
-    /// <summary>The mark that counts; null where there is none.</summary>
+    /// <summary>The effective grade, or null if the point is ungraded.</summary>
     public bool? Counted => MockGrades.GetEffectiveGrade(Candidate, Interviewer);
 
     /// <summary>One participant's grade.</summary>

@@ -1,36 +1,36 @@
 namespace Interview.Mocks.Rounds;
 
-/// <summary>What can happen in a mock interview.</summary>
+/// <summary>The types of events in a mock interview.</summary>
 public enum MockEventKind
 {
     /// <summary>The clock starts. The text is the grading version, which was empty up to data format 3.</summary>
     Started,
 
-    /// <summary>The clock stops for a while.</summary>
+    /// <summary>The clock is paused.</summary>
     Paused,
 
-    /// <summary>The clock goes on.</summary>
+    /// <summary>The clock resumes.</summary>
     Resumed,
 
     /// <summary>The interview is over.</summary>
     Ended,
 
-    /// <summary>A stage begins; the text is its place, from 0.</summary>
+    /// <summary>A stage begins. The text is its zero-based index.</summary>
     Stage,
 
-    /// <summary>Words that were typed.</summary>
+    /// <summary>A participant sent a message.</summary>
     Said,
 
-    /// <summary>The interviewer asks a question of the file; the text is its <see cref="MockPlace"/>.</summary>
+    /// <summary>The interviewer asks a scripted question. The text is its <see cref="MockPlace"/>.</summary>
     Asked,
 
-    /// <summary>The interviewer answers a question of the file; the text is its <see cref="MockPlace"/>.</summary>
+    /// <summary>The interviewer answers a scripted question. The text is its <see cref="MockPlace"/>.</summary>
     Answered,
 
     /// <summary>What the candidate expects of a run: its <see cref="MockPlace"/>, a space, and their words.</summary>
     Predicted,
 
-    /// <summary>A claim about one's own design, and what a search for a run that breaks it has found.</summary>
+    /// <summary>The candidate's claim about their design, and the result of searching for a counterexample.</summary>
     Claimed,
 
     /// <summary>
@@ -40,25 +40,23 @@ public enum MockEventKind
     Repaired,
 
     /// <summary>
-    /// A point of the rubric: its <see cref="MockPlace"/>, a space, and <c>met</c>, <c>missed</c> or <c>open</c>. The
-    /// candidate's words that the mark rests on may follow.
+    /// A rubric point is graded. The text is its <see cref="MockPlace"/>, a space, and <c>met</c>, <c>missed</c>, or
+    /// <c>open</c>, optionally followed by a supporting quote.
     /// </summary>
     Marked,
 
-    /// <summary>The two go on with their roles swapped; the text is the id of the next interview.</summary>
+    /// <summary>The participants swap roles. The text is the next interview's ID.</summary>
     Swapped,
 
     /// <summary>The candidate's code was judged; the text is the attempt as JSON.</summary>
     Judged,
 
-    /// <summary>
-    /// A line of the app as the interviewer: why it says it, in one word, then a space and the words.
-    /// </summary>
+    /// <summary>A line from the built-in interviewer. The text is a one-word cue, a space, and the message.</summary>
     Remarked,
 
     /// <summary>
-    /// A step in the review of an interview alone that is over: a word, and what belongs to it. The word
-    /// <c>result</c> has the verdict as it stands.
+    /// A step in the review of a finished solo round. The text is a tag and its payload. The <c>result</c> tag holds
+    /// the current verdict.
     /// </summary>
     Reviewed,
 }

@@ -1,8 +1,8 @@
 namespace Interview.Mocks.Rounds;
 
-/// <summary>The hiring team that holds an interview, as its candidate is told.</summary>
+/// <summary>The candidate-facing details of the hiring team that hosts an interview.</summary>
 /// <param name="Team">The name of the team.</param>
-/// <param name="Title">What the candidate's assessment is for.</param>
+/// <param name="Title">The title of the candidate's assessment.</param>
 /// <param name="KeepUntil">When the interview is deleted.</param>
 public sealed record MockHost(string Team, string Title, DateTimeOffset KeepUntil)
 {

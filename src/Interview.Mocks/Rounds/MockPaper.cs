@@ -1,6 +1,6 @@
 namespace Interview.Mocks.Rounds;
 
-/// <summary>A text that grows during a mock interview.</summary>
+/// <summary>The kinds of documents that participants edit during a mock interview.</summary>
 public enum MockPaper
 {
     /// <summary>The candidate's notes, in Markdown.</summary>
@@ -9,7 +9,7 @@ public enum MockPaper
     /// <summary>The candidate's estimates, a line each.</summary>
     Sizing,
 
-    /// <summary>The candidate's whiteboard, as its page writes it.</summary>
+    /// <summary>The candidate's whiteboard, as serialized by the browser.</summary>
     Board,
 
     /// <summary>The interviewer's own notes; the candidate never sees them.</summary>
@@ -22,9 +22,8 @@ public enum MockPaper
     Results,
 }
 
-/// <summary>What stands on a paper.</summary>
-/// <param name="Text">The text.</param>
-/// <param name="Number">The number of the change that wrote it; 0 for an empty one.</param>
+/// <summary>The content and version of an interview document.</summary>
+/// <param name="Number">The sequence number of the change that saved the text, or 0 for an empty document.</param>
 public sealed record PaperText(string Text, int Number)
 {
     /// <summary>A different text that was saved after the interview ended, if any. It never counts.</summary>

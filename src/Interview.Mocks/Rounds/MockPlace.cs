@@ -2,12 +2,12 @@ using System.Globalization;
 
 namespace Interview.Mocks.Rounds;
 
-/// <summary>The place of a question or a point of the rubric in a mock interview.</summary>
-/// <param name="Stage">The stage, from 0.</param>
-/// <param name="Number">The place within the stage, from 0.</param>
+/// <summary>The position of a question or rubric point in a mock interview.</summary>
+/// <param name="Stage">The zero-based stage index.</param>
+/// <param name="Number">The zero-based index within the stage.</param>
 public sealed record MockPlace(int Stage, int Number)
 {
-    /// <summary>Reads <c>3.1</c>; null where a text is no place.</summary>
+    /// <summary>Parses a position such as <c>3.1</c>, or returns null if the text is invalid.</summary>
     public static MockPlace? Read(string text) =>
         text.Split('.') is [var stage, var number]
             && ParseNumber(stage) is { } first

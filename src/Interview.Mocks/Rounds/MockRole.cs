@@ -1,11 +1,11 @@
 namespace Interview.Mocks.Rounds;
 
-/// <summary>Who one is in a mock interview.</summary>
+/// <summary>A participant's role in a mock interview.</summary>
 public enum MockRole
 {
-    /// <summary>The one who designs and explains.</summary>
+    /// <summary>The participant being interviewed.</summary>
     Candidate,
 
-    /// <summary>The one who asks: a partner, or the app.</summary>
+    /// <summary>The partner or built-in interviewer that asks the questions.</summary>
     Interviewer,
 }

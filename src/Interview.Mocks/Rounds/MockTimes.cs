@@ -3,15 +3,14 @@ using System.Collections.Immutable;
 namespace Interview.Mocks.Rounds;
 
 /// <summary>How long the stages of a mock interview took, without pauses.</summary>
-/// <param name="Stages">The time of each stage that was entered, by its place; one can be entered again.</param>
-/// <param name="IsRunning">Whether the clock goes on.</param>
+/// <param name="Stages">The total time in each visited stage, by index. A stage can be revisited.</param>
+/// <param name="IsRunning">Whether the clock is running.</param>
 public sealed record MockTimes(ImmutableSortedDictionary<int, TimeSpan> Stages, bool IsRunning)
 {
-    /// <summary>How long all took together.</summary>
+    /// <summary>The total time across all stages.</summary>
     public TimeSpan Total => Stages.Values.Aggregate(TimeSpan.Zero, (sum, time) => sum + time);
 
-    /// <summary>Reads the times off what happened.</summary>
-    /// <param name="session">The interview.</param>
+    /// <summary>Computes the stage durations from a session's events.</summary>
     /// <param name="now">The time until which a running clock counts.</param>
     public static MockTimes Of(MockSession session, DateTimeOffset now)
     {

@@ -13,8 +13,8 @@ namespace Interview.Mocks.Runs;
 public sealed record CurveballFixAttempt(MockPlace Place, IScenario Scenario, Settings Broken, Settings Settings)
 {
     /// <summary>
-    /// What can be changed: the settings that the scenario's fixes change. The others are what happens to the system,
-    /// such as a crash, and leaving that out repairs nothing.
+    /// The parameters that the candidate can change: those that the scenario's fixes change. The others describe
+    /// faults, such as a crash, and removing a fault isn't a fix.
     /// </summary>
     public ImmutableArray<Parameter> Choices =>
     [
@@ -31,7 +31,9 @@ public sealed record CurveballFixAttempt(MockPlace Place, IScenario Scenario, Se
     /// <summary>The scenario with the candidate's settings, such as <c>hot-key?k=10</c>.</summary>
     public string Run => $"{Scenario.Id}?{Settings.Query}";
 
-    /// <summary>A curveball's system as its run shows it; null where nothing of it can be changed.</summary>
+    /// <summary>
+    /// Creates an attempt with a curveball's original settings, or returns null if none can be changed.
+    /// </summary>
     public static CurveballFixAttempt? Of(MockInterview mock, MockPlace? place) =>
         place is not null
         && mock.FindPrompt(place)?.Run is { } run

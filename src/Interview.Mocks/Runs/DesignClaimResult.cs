@@ -6,10 +6,9 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Mocks.Runs;
 
 /// <summary>A candidate's claim about their design, and the result of searching for a counterexample.</summary>
-/// <param name="Claim">The claim.</param>
 /// <param name="Design">What the candidate stated, as settings of the claim's scenario.</param>
-/// <param name="Tried">How many runs were looked at.</param>
-/// <param name="IsWhole">Whether these were all there are.</param>
+/// <param name="Tried">The number of runs examined.</param>
+/// <param name="IsWhole">Whether the search was exhaustive.</param>
 /// <param name="Run">The scenario and settings of a run that breaks it; null where none was found.</param>
 public sealed record DesignClaimResult(Claim Claim, Settings Design, int Tried, bool IsWhole, string? Run)
 {

@@ -10,7 +10,7 @@ namespace Interview.Mocks.Runs;
 /// <summary>Creates the widgets that show runs in a round's conversation.</summary>
 internal sealed class RunWidgetFactory(QuestionBank bank, SituationRunCache runs)
 {
-    /// <summary>Returns null if there's no such scenario.</summary>
+    /// <summary>Creates the widget for a run, or returns null if the scenario doesn't exist.</summary>
     /// <param name="address">The scenario and its settings, such as <c>hot-key?k=10</c>.</param>
     /// <param name="mock">The mock, or null for a counterexample to a claim.</param>
     /// <param name="curveball">The index of the curveball that the run, or its fix, belongs to.</param>

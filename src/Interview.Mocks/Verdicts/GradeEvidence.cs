@@ -3,10 +3,10 @@ using Interview.Mocks.Conversation;
 namespace Interview.Mocks.Verdicts;
 
 /// <summary>The candidate's quote that supports a grade.</summary>
-/// <param name="Line">The number of the line that has them; null where they were written or drawn.</param>
-/// <param name="Quote">The words; empty for a fix that was chosen.</param>
-/// <param name="IsHelped">Whether the interviewer had asked about that very thing.</param>
-/// <param name="By">Who found them.</param>
+/// <param name="Line">The transcript line number, or null if the quote was written or drawn.</param>
+/// <param name="Quote">The quoted text, or empty for a fix that was selected from a list.</param>
+/// <param name="IsHelped">Whether the interviewer prompted the candidate on this point.</param>
+/// <param name="By">The source that identified the quote.</param>
 public sealed record GradeEvidence(int? Line, string Quote, bool IsHelped, EvidenceSource By)
 {
     internal static GradeEvidence? From(MatchedQuote? heard) =>

@@ -14,7 +14,10 @@ internal sealed record PointComparison(
 {
     public const int OfferedCount = 3;
 
-    /// <summary>Lists of keywords aren't offered. They stay among the others, since shorthand can look alike.</summary>
+    /// <summary>
+    /// The closest passages to offer. Keyword lists are excluded, but stay in the full list because shorthand can look
+    /// similar.
+    /// </summary>
     public ImmutableArray<CandidatePassage> Offered { get; } =
         [.. Passages.Where(passage => !Listener.IsKeywordList(passage.Words)).Take(OfferedCount)];
 

@@ -5,8 +5,10 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Mocks.Verdicts;
 
-/// <summary>What was noted after a round alone: picks, corrections, a model's review, and results.</summary>
-/// <remarks>Each is a <see cref="MockEventKind.Reviewed"/> of a word, a space, and JSON. The latest counts.</remarks>
+/// <summary>The review events of a solo round: deep dive picks, corrections, a model's review, and results.</summary>
+/// <remarks>
+/// Each is a <see cref="MockEventKind.Reviewed"/> event with a tag, a space, and JSON. The latest wins.
+/// </remarks>
 internal sealed class ReviewLog(IEnumerable<MockEvent> events)
 {
     private const string PickTag = "pick";
@@ -27,13 +29,13 @@ internal sealed class ReviewLog(IEnumerable<MockEvent> events)
     /// <summary>How often a model was asked for its review.</summary>
     public int TimesAsked => _noted[AskedTag].Count();
 
-    /// <summary>What the model found; null while it hasn't answered.</summary>
+    /// <summary>The model's review, or null if it hasn't responded.</summary>
     public ModelReview? Model => field ??= ReadAll<ModelReview>(ModelTag).LastOrDefault();
 
     /// <summary>The verdict as it was after the last change; null before the first one.</summary>
     public RoundResult? Result => ReadAll<RoundResult>(ResultTag).LastOrDefault();
 
-    /// <summary>When there first was a result.</summary>
+    /// <summary>The time of the first result, or null if there is none.</summary>
     public DateTimeOffset? SettledAt => _noted[ResultTag].FirstOrDefault()?.At;
 
     private IReadOnlyList<GradeCorrection> Corrections => field ??= [.. ReadAll<GradeCorrection>(CorrectionTag)];
@@ -65,19 +67,19 @@ internal sealed class ReviewLog(IEnumerable<MockEvent> events)
 }
 
 /// <summary>The answer that is closest to what the candidate said in a deep dive.</summary>
-/// <param name="Dive">The place of the dive in its stage.</param>
+/// <param name="Dive">The dive's index in its stage.</param>
 /// <param name="Level">See <see cref="GradedDive.Pick"/>.</param>
 internal sealed record DivePick(int Dive, int Level);
 
 /// <summary>The candidate's confirmation or rejection of a point or flag.</summary>
 /// <param name="Id">The place of the point, or the id of the flag.</param>
 /// <param name="Claim">The words that they confirmed, or null for a rejection.</param>
-/// <param name="IsUndone">Whether this only takes their earlier correction back.</param>
+/// <param name="IsUndone">Whether this entry undoes an earlier correction.</param>
 internal sealed record GradeCorrection(string Id, GradeEvidence? Claim, bool IsUndone = false);
 
-/// <summary>What a model has found in a round, as far as the candidate's words bear it out.</summary>
-/// <param name="Marks">By the place of a point, or the id of a flag.</param>
-/// <param name="Dives">What it would pick for the deep dives.</param>
+/// <summary>A model's findings about a round, limited to those that the candidate's quotes support.</summary>
+/// <param name="Marks">The evidence, keyed by rubric point position or red flag ID.</param>
+/// <param name="Dives">The level that the model suggests for each deep dive.</param>
 /// <param name="Best">The strongest thing that the candidate said; may be null.</param>
 /// <param name="Next">The one thing to work on; may be empty.</param>
 internal sealed record ModelReview(

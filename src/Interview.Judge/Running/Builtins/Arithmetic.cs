@@ -4,7 +4,7 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running.Builtins;
 
-/// <summary>Ints of any size, and floats.</summary>
+/// <summary>Arithmetic on Python's arbitrary-precision ints and floats.</summary>
 internal static class Arithmetic
 {
     public static Value Calculate(this Machine m, Operator op, Value left, Value right)
@@ -31,13 +31,13 @@ internal static class Arithmetic
         return op >= Operator.And && left.IsBool && right.IsBool ? !result.IsZero : m.Pool.Int(result);
     }
 
-    /// <summary>The int of a float that has no fraction.</summary>
+    /// <summary>Converts a float with no fractional part to a Python int.</summary>
     public static Value IntOf(this Machine m, double whole) => m.Pool.Int(
         double.IsFinite(whole) ? new BigInteger(whole)
         : double.IsNaN(whole) ? throw m.ValueError("cannot convert float NaN to integer")
         : throw m.Error("OverflowError", "cannot convert float infinity to integer"));
 
-    /// <summary>A finite float times a power of ten, rounded exactly, and to the even int in a tie.</summary>
+    /// <summary>Multiplies a finite float by a power of ten and rounds exactly, with ties to even.</summary>
     public static BigInteger Scaled(double number, int digits)
     {
         var exponent = number == 0 ? 0 : Math.ILogB(number) - 52;

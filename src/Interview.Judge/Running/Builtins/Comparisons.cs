@@ -44,7 +44,7 @@ internal static class Comparisons
         };
     }
 
-    /// <summary>The order of two numbers or two strings; null for anything else, and for NaN.</summary>
+    /// <summary>Compares two numbers or two strings. Returns null for other types and for NaN.</summary>
     public static int? Order(this Machine m, Value left, Value right)
     {
         if (left.Tag == Tag.Text && right.Tag == Tag.Text)
@@ -59,7 +59,7 @@ internal static class Comparisons
             : m.RealOf(left).CompareTo(m.RealOf(right));
     }
 
-    /// <summary>Applies one of the four operators of order.</summary>
+    /// <summary>Evaluates <c>&lt;</c>, <c>&lt;=</c>, <c>&gt;</c>, or <c>&gt;=</c>.</summary>
     public static bool Compare(this Machine m, Operator op, Value left, Value right)
     {
         m.Budget.Spend(2);

@@ -5,7 +5,7 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running.Builtins;
 
-/// <summary>The built-in classes by name, and what a call gives for those whose instances never change.</summary>
+/// <summary>Defines the built-in class names, and the constructors of the immutable types.</summary>
 internal static class Constructors
 {
     public static void Define(Machine machine)

@@ -23,7 +23,7 @@ internal static class Errors
     public static Place? CurrentPlace(this Machine m) =>
         m.Calls().Where(call => call.Code.Author != Author.Library).Select(call => (Place?)call.Place).FirstOrDefault();
 
-    /// <summary>Notes in an exception where it's raised; false if it has been raised before.</summary>
+    /// <summary>Records the current line in an exception. Returns false if it was raised before.</summary>
     public static bool NotePlace(this Machine m, Value error)
     {
         if (m.Own(error, m.Names.Place).IsSet)
@@ -44,7 +44,7 @@ internal static class Errors
         return new(m.ClassOf(error).Name, m.MessageOf(error, Printing.Describe), place);
     }
 
-    /// <summary>What <c>str</c> gives for an exception, with a way to write what isn't a string.</summary>
+    /// <summary>Returns an exception's <c>str</c>, using a callback to format non-string values.</summary>
     public static string MessageOf(this Machine m, Value error, Func<Machine, Value, string> write)
     {
         var args = m.Own(error, m.Names.Args).Or(Value.None);

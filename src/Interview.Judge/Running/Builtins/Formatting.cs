@@ -63,7 +63,7 @@ internal static partial class Formatting
         };
     }
 
-    /// <summary>What <c>str.format</c> gives.</summary>
+    /// <summary>Implements <c>str.format</c>.</summary>
     public static string Fill(this Machine m, string template, Value[] positional, Value named)
     {
         var next = 0;
@@ -84,7 +84,7 @@ internal static partial class Formatting
         });
     }
 
-    /// <summary>What the operator % gives.</summary>
+    /// <summary>Implements the <c>%</c> string formatting operator.</summary>
     public static string Interpolate(this Machine m, string template, Value arguments)
     {
         var left = new Queue<Value>(m.Heap.KindOf(arguments) == Kind.Tuple ? m.Elements(arguments) : [arguments]);

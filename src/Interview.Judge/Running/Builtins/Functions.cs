@@ -6,7 +6,7 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Judge.Running.Builtins;
 
-/// <summary>The built-in functions that are one operation; the others are in Library/builtins.py.</summary>
+/// <summary>The built-in functions that run atomically. The others are in Library/builtins.py.</summary>
 internal static class Functions
 {
     public static void Define(Machine machine)
@@ -93,7 +93,7 @@ internal static class Functions
             : throw m.ValueError($"{(beats == Operator.Less ? "min" : "max")}() arg is an empty sequence");
     }
 
-    /// <summary>A number for an object, handed out in the order in which the program asks.</summary>
+    /// <summary>Returns an object's ID. IDs are assigned in the order in which they're first requested.</summary>
     private static long Identity(Machine m, Value value)
     {
         if (value.Tag != Tag.Object)

@@ -10,12 +10,12 @@ internal sealed class Native : Definition
     private readonly Signature _signature;
     private readonly string[] _parameters;
 
-    /// <summary>Makes one.</summary>
+    /// <summary>Creates a built-in function from a Python-style signature.</summary>
     /// <param name="header">
     /// As in Python, such as <c>sorted([items], *, key=, reverse=)</c>. A parameter with "=" is optional, and one in
     /// brackets takes any iterable, a generator too. Only those after a "/" or a "*" can be passed by keyword.
     /// </param>
-    /// <param name="body">What it does.</param>
+    /// <param name="body">The implementation.</param>
     /// <param name="owner">The class of which it's a method, or null.</param>
     public Native(string header, NativeBody body, Class? owner)
         : base(header[..header.IndexOf('(', StringComparison.Ordinal)], Author.Library)
@@ -41,13 +41,15 @@ internal sealed class Native : Definition
 
     public Class? Owner { get; }
 
-    /// <summary>The parameter that takes an iterable, or -1.</summary>
+    /// <summary>The index of the parameter that takes an iterable, or -1.</summary>
     public int Iterable { get; }
 
-    /// <summary>The parameter that takes the remaining arguments, or -1.</summary>
+    /// <summary>The index of the <c>*args</c> parameter, or -1.</summary>
     public int Rest { get; }
 
-    /// <summary>Whether it never looks into its arguments, so that no other thread can tell when it runs.</summary>
+    /// <summary>
+    /// Whether the function never reads its arguments' contents, so other threads can't observe its timing.
+    /// </summary>
     public bool IsQuiet { get; set; }
 
     /// <summary>The method that is called instead, if the only argument has it, such as <c>__len__</c>.</summary>
@@ -71,5 +73,5 @@ internal sealed class Native : Definition
     }
 }
 
-/// <summary>What a built-in function does with its arguments; those that were left out are unset.</summary>
+/// <summary>The implementation of a built-in function. Omitted arguments are unset.</summary>
 internal delegate Value NativeBody(Machine m, Value[] a);

@@ -5,7 +5,7 @@ namespace Interview.Judge.Running.Builtins;
 /// <summary>Adds built-in functions to modules or classes.</summary>
 internal sealed class Natives(Machine machine, params Namespace[] homes)
 {
-    /// <summary>Gives a new machine all of them.</summary>
+    /// <summary>Registers all built-in functions with a new machine.</summary>
     public static void Define(Machine machine)
     {
         Functions.Define(machine);
@@ -16,10 +16,10 @@ internal sealed class Natives(Machine machine, params Namespace[] homes)
         Words.Define(machine);
     }
 
-    /// <summary>Adds a function; to a class, as a method.</summary>
+    /// <summary>Adds a function to a module, or a method to a class.</summary>
     public Natives Add(string header, NativeBody body, string? hook = null) => Add(header, body, hook, isQuiet: false);
 
-    /// <summary>Adds a function that never looks into its arguments.</summary>
+    /// <summary>Adds a function that never reads its arguments' contents.</summary>
     public Natives Quiet(string header, NativeBody body, string? hook = null) => Add(header, body, hook, isQuiet: true);
 
     /// <summary>Adds a function that returns None.</summary>

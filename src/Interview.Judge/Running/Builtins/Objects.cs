@@ -5,7 +5,7 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running.Builtins;
 
-/// <summary>What all objects have: a class, attributes, and a truth; and the C# values behind them.</summary>
+/// <summary>Operations on any Python value: its class, attributes, truthiness, and conversion to C#.</summary>
 internal static class Objects
 {
     public static Class ClassOf(this Machine m, Value value) => value.Tag switch
@@ -34,18 +34,18 @@ internal static class Objects
         },
     };
 
-    /// <summary>The class whose members a value has: itself if it's one.</summary>
+    /// <summary>Returns the class to look up members on: the value itself if it's a class, or else its class.</summary>
     public static Class AsOwner(this Machine m, Value value) => m.Pool.DefinitionOf(value) as Class ?? m.ClassOf(value);
 
     public static bool HasAttributes(this Machine m, Value value) =>
         m.Heap.KindOf(value) is >= Kind.Instance and <= Kind.Set;
 
-    /// <summary>An instance without attributes or items.</summary>
+    /// <summary>Creates an instance with no attributes or items.</summary>
     public static Value New(this Machine m, Class of) => of.Layout == Kind.Instance
         ? m.Heap.New(Kind.Instance, of.Value, Value.Unset)
         : m.Heap.New(of.Layout, of.Value, Value.Unset, Value.Unset);
 
-    /// <summary>The names and values of an object's own attributes, in turn.</summary>
+    /// <summary>Returns an object's instance attributes as alternating names and values.</summary>
     public static Span<Value> Attributes(this Machine m, Value of) =>
         m.HasAttributes(of) ? m.Heap.FieldsOf(m.Heap[of, Fields.Attributes]) : [];
 
@@ -98,7 +98,9 @@ internal static class Objects
         }
     }
 
-    /// <summary>The tuple, int, or string that a named tuple or an enum member is; otherwise the value.</summary>
+    /// <summary>
+    /// Returns the underlying tuple, int, or string of a named tuple or enum member. Other values are unchanged.
+    /// </summary>
     public static Value Unwrap(this Machine m, Value value) => m.Convert(value, "_as_primitive");
 
     /// <summary>The error for a value that has no special method for an operation.</summary>
@@ -114,7 +116,7 @@ internal static class Objects
         return m.TypeError(message);
     }
 
-    /// <summary>Whether Python has to run to get its items.</summary>
+    /// <summary>Determines whether iterating over a value requires running Python code.</summary>
     public static bool IsLazy(this Machine m, Value value) => m.Heap.KindOf(value) switch
     {
         Kind.Generator => true,
@@ -132,7 +134,7 @@ internal static class Objects
             : !m.HasLength(value) || m.Length(value) > 0,
     };
 
-    /// <summary>Whether a class is another, or one of a tuple of them.</summary>
+    /// <summary>Determines whether a class is a subclass of another class, or of any in a tuple.</summary>
     public static bool IsSubclass(this Machine m, Class child, Value parent)
     {
         using var nested = m.Nest();
@@ -147,7 +149,7 @@ internal static class Objects
                 && m.IsTrue(m.CallQuietly(hook, parent, child.Value)));
     }
 
-    /// <summary>A class that another can derive from.</summary>
+    /// <summary>Converts a value to a class, and verifies that it can be subclassed.</summary>
     public static Class BaseClass(this Machine m, Value value) => m.AsClass(value) is var parent
         && parent.Layout != Kind.Immediate
         ? parent
@@ -162,7 +164,7 @@ internal static class Objects
         _ => throw m.TypeError($"a class is needed, not a '{m.ClassOf(value).Name}' object"),
     };
 
-    /// <summary>The next number of one of the world's counters.</summary>
+    /// <summary>Increments a global counter and returns its new value.</summary>
     public static Value Count(this Machine m, int counter) => m[counter] = Value.Small(m[counter].Payload + 1);
 
     public static string TextOf(this Machine m, Value value) =>
@@ -179,7 +181,7 @@ internal static class Objects
         _ => throw m.TypeError($"'{m.ClassOf(value).Name}' object cannot be interpreted as an integer"),
     };
 
-    /// <summary>An int as an index or a count; one that no container can reach is cut down.</summary>
+    /// <summary>Converts an int to an index or count, clamping values too large for any container.</summary>
     public static long IndexOf(this Machine m, Value value) =>
         value.Tag == Tag.SmallInt ? value.Payload : (long)BigInteger.Clamp(m.WholeOf(value), -1L << 60, 1L << 60);
 

@@ -3,7 +3,7 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running.Builtins;
 
-/// <summary>What a binary operator means for each kind of operand.</summary>
+/// <summary>Evaluates binary operators for each kind of operand.</summary>
 internal static class Operators
 {
     // Both in the order of the enum.
@@ -27,7 +27,9 @@ internal static class Operators
         _ => m.Combine(op, left, right, inPlace),
     };
 
-    /// <summary>What a special method of the left operand says, or else one of the right; unset if none does.</summary>
+    /// <summary>
+    /// Calls the left operand's special method, or else the right's reflected one. Returns unset if neither applies.
+    /// </summary>
     public static Value Overloaded(this Machine m, Value left, string method, Value right, string reflected) =>
         m.Ask(left, method, right) is { IsSet: true } answer ? answer : m.Ask(right, reflected, left);
 

@@ -4,7 +4,7 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running.Builtins;
 
-/// <summary>What <c>str</c> and <c>repr</c> give.</summary>
+/// <summary>Implements <c>str</c> and <c>repr</c>.</summary>
 internal static class Printing
 {
     private static readonly string[] Views = ["keys", "values", "items"];
@@ -16,10 +16,10 @@ internal static class Printing
 
     public static string Repr(this Machine m, Value value) => m.Repr(value, []);
 
-    /// <summary>A short text for people, made without running any Python; it never fails.</summary>
+    /// <summary>Returns a short description of a value. It runs no Python and never fails.</summary>
     public static string Describe(this Machine m, Value value) => m.Describe(value, _ => null, depth: 0);
 
-    /// <summary>The same, where a caller has better words for some values.</summary>
+    /// <summary>Returns a short description of a value, with a callback that can override it.</summary>
     public static string Describe(this Machine m, Value value, Func<Value, string?> own) => m.Describe(value, own, 0);
 
     public static string FloatText(double number)
@@ -72,7 +72,9 @@ internal static class Printing
         return text.Length > 200 ? text[..199] + "…" : text;
     }
 
-    /// <summary>An object by its name or ID, as a thread or an enum's member has one, or by a few attributes.</summary>
+    /// <summary>
+    /// Describes an object by its name or ID, as for a thread or enum member, or else by a few attributes.
+    /// </summary>
     private static string DescribeInstance(this Machine m, Value value)
     {
         var attributes = m.Attributes(value).ToArray().Chunk(2)

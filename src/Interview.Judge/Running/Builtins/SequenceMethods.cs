@@ -32,7 +32,7 @@ internal static class SequenceMethods
             .Command("rotate(n=)", Rotate);
     }
 
-    /// <summary>Appends to a list, or to a deque, which drops what's too much at its other end.</summary>
+    /// <summary>Appends items to a list or deque. A full deque drops items from its other end.</summary>
     public static Value Extend(this Machine m, Value of, params ReadOnlySpan<Value> items)
     {
         m.Append(of, items);

@@ -3,10 +3,10 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running.Builtins;
 
-/// <summary>Making containers, and going through whatever has items without running Python.</summary>
+/// <summary>Creates containers, and iterates over those that don't require running Python.</summary>
 internal static class Sequences
 {
-    /// <summary>The items of a tuple or a container, in place; for a dict, keys and values in turn.</summary>
+    /// <summary>Returns a container's items without copying. A dict's keys and values alternate.</summary>
     public static ReadOnlySpan<Value> Items(this Machine m, Value of) =>
         m.Heap.FieldsOf(m.Heap.KindOf(of) == Kind.Tuple ? of : m.Heap[of, Fields.Items]);
 
@@ -24,7 +24,7 @@ internal static class Sequences
 
     public static Value NewList(this Machine m, params ReadOnlySpan<Value> items) => m.Like(m.Types.List, items);
 
-    /// <summary>A tuple, a list, or a deque of some items.</summary>
+    /// <summary>Creates a tuple, list, or deque with the given items.</summary>
     public static Value Like(this Machine m, Class of, ReadOnlySpan<Value> items)
     {
         if (of == m.Types.Tuple)
@@ -59,7 +59,7 @@ internal static class Sequences
         _ => throw m.NoOperator(of, "__len__", $"object of type '{m.ClassOf(of).Name}' has no len()"),
     };
 
-    /// <summary>The item that a loop would get at an index below the length.</summary>
+    /// <summary>Returns the item at a valid index in iteration order.</summary>
     public static Value ItemAt(this Machine m, Value of, long index) => m.Heap.KindOf(of) switch
     {
         Kind.Dict => m.Items(of)[2 * (int)index],
@@ -70,7 +70,7 @@ internal static class Sequences
         _ => m.Items(of)[(int)index],
     };
 
-    /// <summary>All items that a loop would get; an iterator is used up.</summary>
+    /// <summary>Returns all of an iterable's items, consuming it if it's an iterator.</summary>
     public static Value[] Elements(this Machine m, Value of)
     {
         var kind = m.Heap.KindOf(of);
@@ -130,7 +130,7 @@ internal static class Sequences
         return item.IsSet;
     }
 
-    /// <summary>One value for each target of an assignment; a starred one gets a list.</summary>
+    /// <summary>Unpacks an iterable into one value per assignment target. A starred target gets a list.</summary>
     public static Value[] Unpacked(this Machine m, Value source, int targets, int starred)
     {
         var items = m.Elements(source);

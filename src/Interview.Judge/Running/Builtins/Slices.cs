@@ -3,7 +3,7 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running.Builtins;
 
-/// <summary>What square brackets do with built-in containers.</summary>
+/// <summary>Implements indexing and slicing for built-in containers.</summary>
 internal static class Slices
 {
     /// <summary>How many numbers a range has.</summary>
@@ -65,7 +65,7 @@ internal static class Slices
         }
     }
 
-    /// <summary>An index, counted from the end if it's negative, that has to be in a sequence.</summary>
+    /// <summary>Resolves a possibly negative index, and checks that it's within a sequence's bounds.</summary>
     public static long Position(this Machine m, Value of, Value key)
     {
         var index = key.IsInt || m.Heap.KindOf(key) == Kind.Instance

@@ -2,7 +2,7 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running.Builtins;
 
-/// <summary>Dicts and sets. Those in exercises are tiny, so they're lists that are searched from the start.</summary>
+/// <summary>Dict and set operations. They use linear search, because exercises keep these collections tiny.</summary>
 internal static class Tables
 {
     public static Value NewDict(this Machine m, params Value[] keysAndValues)
@@ -55,7 +55,9 @@ internal static class Tables
         return removed;
     }
 
-    /// <summary>Adds to a set. What can be sorted is kept sorted, so the order of adding makes no new state.</summary>
+    /// <summary>
+    /// Adds items to a set. Sortable items are kept sorted, so insertion order doesn't create new states.
+    /// </summary>
     public static void Include(this Machine m, Value set, params IEnumerable<Value> items)
     {
         foreach (var item in items.Where(item => !m.Has(set, item)))
@@ -70,7 +72,7 @@ internal static class Tables
         }
     }
 
-    /// <summary>Adds the entries of a dict, or the pairs of an iterable; or none, if that's unset.</summary>
+    /// <summary>Adds a dict's entries or an iterable's pairs to a dict. Does nothing if the source is unset.</summary>
     public static void Update(this Machine m, Value dict, Value source)
     {
         var entries = !source.IsSet ? []

@@ -8,7 +8,7 @@ using Thread = Interview.Judge.Running.Values.Fields.Thread;
 
 namespace Interview.Judge.Running.Builtins;
 
-/// <summary>The functions through which the library and compiled code reach the machine.</summary>
+/// <summary>The intrinsic functions that give the library and compiled code access to the machine.</summary>
 internal static class Words
 {
     public static void Define(Machine machine)

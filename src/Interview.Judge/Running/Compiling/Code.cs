@@ -17,7 +17,7 @@ internal sealed class Code(Routine routine, Module module) : Definition(routine.
     /// <summary>For each parameter, its default if that's a literal.</summary>
     public Value[] Defaults { get; } = new Value[routine.Parameters.Count];
 
-    /// <summary>The parameters whose defaults are computed when the function is made.</summary>
+    /// <summary>The indexes of the parameters whose defaults are evaluated when the function is defined.</summary>
     public List<int> Computed { get; } = [];
 
     /// <summary>The keywords of its calls; the first entry is empty.</summary>
@@ -36,13 +36,13 @@ internal sealed class Code(Routine routine, Module module) : Definition(routine.
 
     public Jitter? Jitter { get; set; }
 
-    /// <summary>The names of its variables, parameters first. Those of the compiler begin with a dot.</summary>
+    /// <summary>The variable names, parameters first. Compiler-generated names start with a dot.</summary>
     public Value[] Variables { get; set; } = [];
 
     /// <summary>The variables that inner functions use.</summary>
     public int[] Cells { get; set; } = [];
 
-    /// <summary>The variables of outer functions: where the next outer one has each, and where this one does.</summary>
+    /// <summary>The captured variables, each with its slot in the enclosing function and in this one.</summary>
     public (int Outer, int Own)[] Captures { get; set; } = [];
 
     public int FrameLength { get; set; }
@@ -56,7 +56,7 @@ internal sealed class Code(Routine routine, Module module) : Definition(routine.
 
     private Code? Atomic { get; set; }
 
-    /// <summary>The same code as one step.</summary>
+    /// <summary>Returns a version of this code that runs as a single step.</summary>
     public Code AsAtomic(Pool pool)
     {
         if (IsAtomic || IsGenerator)

@@ -3,7 +3,7 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running.Compiling;
 
-/// <summary>Compiles one module, and notes what the judge has to know about it before it runs.</summary>
+/// <summary>Compiles one module and collects the static facts that the judge needs.</summary>
 internal sealed class Compilation(Module module, Pool pool)
 {
     private const int MostInstructions = 60_000;
@@ -19,7 +19,7 @@ internal sealed class Compilation(Module module, Pool pool)
     /// <summary>The names that look as if they're assigned more than once.</summary>
     public HashSet<Value> Reassigned { get; } = [];
 
-    /// <summary>The texts of all calls of <c>possible</c>, since one that is never reached counts, too.</summary>
+    /// <summary>The labels of all <c>possible</c> calls, because even an unreached call counts.</summary>
     public List<string> Possibilities { get; } = [];
 
     public Jitter Jitter { get; } = new();
@@ -27,7 +27,7 @@ internal sealed class Compilation(Module module, Pool pool)
     /// <summary>Whether the module asks for the exception that is being handled, so handlers must keep it.</summary>
     public bool ReadsHandledError { get; set; }
 
-    /// <summary>The code of the module.</summary>
+    /// <summary>Compiles the module's body.</summary>
     /// <exception cref="RefusedException">It isn't valid Python.</exception>
     public Code Compile(Routine routine)
     {
@@ -38,7 +38,8 @@ internal sealed class Compilation(Module module, Pool pool)
     }
 
     /// <summary>
-    /// Counts an instruction: each way out of a <c>finally</c> has a copy of it, so nesting multiplies.
+    /// Counts an instruction against the limit. A <c>finally</c> is copied for each exit path, so nesting multiplies
+    /// the size.
     /// </summary>
     public void Count(int line) => _ = ++_instructions <= MostInstructions
         ? 0

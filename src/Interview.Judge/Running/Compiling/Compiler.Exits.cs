@@ -3,7 +3,7 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running.Compiling;
 
-// Exceptions, and what runs on the way out of a block.
+// Exception handling, and cleanup on exit from a block.
 internal sealed partial class Compiler
 {
     private Block? _block;
@@ -28,7 +28,9 @@ internal sealed partial class Compiler
         (_block, _handler) = (block.Outer, block.Handler);
     }
 
-    /// <summary>Emits the cleanup of each block up to the first that is wanted, and then an exit; or fails.</summary>
+    /// <summary>
+    /// Emits each enclosing block's cleanup up to the target block, and then the exit. Fails if there's no target.
+    /// </summary>
     private void Leave(Func<Block?, bool> isTarget, Action<Block?> exit)
     {
         var (block, handler) = (_block, _handler);
@@ -129,9 +131,7 @@ internal sealed partial class Compiler
         });
     }
 
-    /// <summary>
-    /// Compiles a body with what follows it on every ordinary way out, and what follows an exception.
-    /// </summary>
+    /// <summary>Compiles a body with cleanup code for each normal exit, and recovery code for exceptions.</summary>
     private void Guard(List<Node> body, Action cleanup, Action<Name> recover)
     {
         var (failed, end, site) = (NewLabel(), NewLabel(), _site);

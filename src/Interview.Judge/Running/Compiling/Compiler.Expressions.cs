@@ -26,7 +26,7 @@ internal sealed partial class Compiler
         _site = before;
     }
 
-    /// <summary>The expressions that jump, bind, or open a scope.</summary>
+    /// <summary>Compiles an expression that branches, binds a name, or opens a scope.</summary>
     private void CompileWithFlow(Expression expression)
     {
         switch (expression)
@@ -84,7 +84,7 @@ internal sealed partial class Compiler
             compilation.Possibilities.Add(text);
         }
 
-        // The library reaches these operations through words that look like functions.
+        // The library invokes these instructions through intrinsics that look like function calls.
         var word = call.Function switch
         {
             Intrinsic(var id) => id,
@@ -128,7 +128,7 @@ internal sealed partial class Compiler
         Emit(Op.Constant, Value.None);
     }
 
-    /// <summary>Jumps if a test has an outcome; no value is tested twice.</summary>
+    /// <summary>Emits a jump that's taken if a test has the given outcome. No value is tested twice.</summary>
     private void Branch(Expression test, bool outcome, int label, Telling telling)
     {
         var before = telling == Telling.Negated ? _site : Visit(test);

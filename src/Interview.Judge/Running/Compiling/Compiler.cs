@@ -18,7 +18,7 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
     private Node _site = routine.At.Line > 0 || outer is null ? routine : outer._site;
     private int _handler = -1;
 
-    /// <summary>The class body that this routine is or stands in.</summary>
+    /// <summary>The nearest class body, which may be this routine itself.</summary>
     private Code? Class => routine.Kind == RoutineKind.Class ? _code : outer?.Class;
 
     public Code Compile()
@@ -127,7 +127,9 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
 
     private void Mark(int label) => _labels[label] = _instructions.Count;
 
-    /// <summary>Makes a node the site of what is emitted next, if it's in the source; returns the one before.</summary>
+    /// <summary>
+    /// Attributes the following instructions to a node, if it's in the source. Returns the previous node.
+    /// </summary>
     private Node Visit(Node node)
     {
         if (_code.Author != Author.Library)

@@ -2,10 +2,10 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running.Compiling;
 
-/// <summary>What follows from the paths through a routine's instructions.</summary>
+/// <summary>Control-flow analyses of a routine's instructions.</summary>
 internal static class Flow
 {
-    /// <summary>The most operands that are on the stack at once.</summary>
+    /// <summary>Computes the maximum depth of the operand stack.</summary>
     public static int MostOperands(Instruction[] instructions)
     {
         var seen = new bool[instructions.Length];
@@ -27,9 +27,7 @@ internal static class Flow
         return most;
     }
 
-    /// <summary>
-    /// For each instruction, the variables that can still be read. The others aren't part of a state.
-    /// </summary>
+    /// <summary>Computes the live variables at each instruction. Dead variables aren't part of a state.</summary>
     public static ulong[] Live(Instruction[] instructions, Pool pool)
     {
         var live = new ulong[instructions.Length];

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Judge.Running.Compiling;
 
-/// <summary>An operation of the machine, with the line it comes from and where its exceptions go, or -1.</summary>
+/// <summary>A bytecode instruction, with its source line and its exception handler, or -1 for none.</summary>
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct Instruction(Op Op, int Argument, int Extra, int Line, int Handler)
 {
@@ -10,7 +10,7 @@ internal readonly record struct Instruction(Op Op, int Argument, int Extra, int 
 
     public bool Continues => Op is not (Op.Jump or Op.Return or Op.Raise or Op.Fail);
 
-    /// <summary>By how many operands the stack grows.</summary>
+    /// <summary>The instruction's net effect on the depth of the operand stack.</summary>
     public int Growth => Op switch
     {
         Op.Constant or Op.Copy or Op.LoadLocal or Op.LoadCell or Op.LoadGlobal or Op.LoadIntrinsic => 1,
@@ -28,16 +28,16 @@ internal readonly record struct Instruction(Op Op, int Argument, int Extra, int 
     };
 }
 
-/// <summary>The operations. A store of an unset value deletes.</summary>
+/// <summary>The opcodes. Storing an unset value deletes the target.</summary>
 internal enum Op
 {
     Constant,
     Pop,
 
-    /// <summary>Pushes the operand that is so far from the top, counted from 1.</summary>
+    /// <summary>Pushes a copy of the operand at the given depth, where 1 is the top.</summary>
     Copy,
 
-    /// <summary>Moves the top operand down to that place.</summary>
+    /// <summary>Moves the top operand down to the given depth.</summary>
     Sink,
     LoadLocal,
     StoreLocal,
@@ -47,10 +47,12 @@ internal enum Op
     StoreGlobal,
     LoadIntrinsic,
 
-    /// <summary>Without an argument, the name is an operand.</summary>
+    /// <summary>Loads an attribute. Without an argument, the name is on the stack.</summary>
     LoadAttribute,
 
-    /// <summary>As above. The extra is 1 to bypass <c>__setattr__</c>.</summary>
+    /// <summary>
+    /// Stores an attribute. Without an argument, the name is on the stack. The extra is 1 to bypass <c>__setattr__</c>.
+    /// </summary>
     StoreAttribute,
     LoadItem,
     StoreItem,
@@ -88,19 +90,19 @@ internal enum Op
     Yield,
     Raise,
 
-    /// <summary>Whether an error is of a class.</summary>
+    /// <summary>Tests whether an exception is an instance of a class.</summary>
     Matches,
 
     /// <summary>An assert has failed; the operand is its message.</summary>
     Fail,
 }
 
-/// <summary>How a story tells the test before a jump.</summary>
+/// <summary>How a run's narration describes a conditional jump's test.</summary>
 internal enum Telling
 {
     Silently,
     AsItIs,
 
-    /// <summary>The code says <c>not</c> before what is tested.</summary>
+    /// <summary>The source negates the test with <c>not</c>.</summary>
     Negated,
 }

@@ -2,7 +2,7 @@ using Interview.Judge.Reading;
 
 namespace Interview.Judge.Running.Compiling;
 
-/// <summary>The variables of one routine. What a name means is known once the whole module has been read.</summary>
+/// <summary>The variables of one routine. Names are resolved only after the whole module has been read.</summary>
 internal sealed class Scope(RoutineKind kind, Scope? outer)
 {
     private readonly Dictionary<string, int> _own = new(StringComparer.Ordinal);
@@ -47,7 +47,7 @@ internal sealed class Scope(RoutineKind kind, Scope? outer)
     public bool LacksOwner(string name) =>
         kind == RoutineKind.Function && _isGlobal.TryGetValue(name, out var isGlobal) && !isGlobal && Find(name) < 0;
 
-    /// <summary>The variable that a name means, or -1 for a global.</summary>
+    /// <summary>Resolves a name to its variable slot, or -1 for a global.</summary>
     public int Find(string name) =>
         _own.TryGetValue(name, out var own) ? own : _isGlobal.GetValueOrDefault(name) ? -1 : Capture(name);
 
@@ -69,7 +69,7 @@ internal sealed class Scope(RoutineKind kind, Scope? outer)
         return Captures[^1].Own;
     }
 
-    /// <summary>The variable that a name means to inner functions, which don't see those of a class.</summary>
+    /// <summary>Resolves a name for inner functions, which can't see class-level variables.</summary>
     private int Share(string name)
     {
         if (kind == RoutineKind.Class || !_own.TryGetValue(name, out var own))

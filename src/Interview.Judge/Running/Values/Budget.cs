@@ -1,9 +1,11 @@
 namespace Interview.Judge.Running.Values;
 
-/// <summary>The work that one judgment may do, in units of about one instruction. It never looks at a clock.</summary>
+/// <summary>
+/// The work limit for one judgment, in units of about one instruction. It's independent of real time.
+/// </summary>
 internal sealed class Budget(long work, CancellationToken cancel)
 {
-    /// <summary>The most items in a container, and the most characters in a string.</summary>
+    /// <summary>The maximum number of items in a container or characters in a string.</summary>
     public const int MostItems = 100_000;
 
     private const int Portion = 100_000;
@@ -12,7 +14,7 @@ internal sealed class Budget(long work, CancellationToken cancel)
     private long _taken;
     private long _left;
 
-    /// <summary>How much of it is spent, from 0 to 1.</summary>
+    /// <summary>The fraction of the budget that's spent, from 0 to 1.</summary>
     public double Used => (double)_taken / work;
 
     public static int Limited(long items) =>
@@ -26,7 +28,7 @@ internal sealed class Budget(long work, CancellationToken cancel)
         }
     }
 
-    /// <summary>Leaves a new portion of work, by default for telling the run that a search has found.</summary>
+    /// <summary>Grants a new allowance of work, by default enough to narrate the run that a search found.</summary>
     public void Renew(long units = Telling)
     {
         _taken = work - units;
@@ -44,7 +46,7 @@ internal sealed class Budget(long work, CancellationToken cancel)
     }
 }
 
-/// <summary>The judge can't go on.</summary>
+/// <summary>The exception thrown when a program exceeds one of the judge's resource limits.</summary>
 /// <param name="message">What the running line does, such as "starts more than 50 threads".</param>
 internal sealed class OverBudgetException(string message) : Exception(message)
 {

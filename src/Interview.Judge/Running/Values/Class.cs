@@ -16,10 +16,12 @@ internal sealed class Class : Namespace
         IsError = Array.Exists(Order, each => each is { Name: "BaseException", Author: Author.Library });
     }
 
-    /// <summary>Itself and its ancestors, in the order in which attributes are looked for.</summary>
+    /// <summary>The method resolution order: the class and its ancestors.</summary>
     public Class[] Order { get; }
 
-    /// <summary>What its instances are; <see cref="Kind.Immediate"/> if only its constructor can make them.</summary>
+    /// <summary>
+    /// The heap layout of instances, or <see cref="Kind.Immediate"/> if only the constructor can create them.
+    /// </summary>
     public Kind Layout { get; private set; }
 
     public bool IsError { get; }
@@ -30,7 +32,7 @@ internal sealed class Class : Namespace
     /// <summary>The code of its <c>class</c> statement; null if it's built in.</summary>
     public Definition? Body { get; private set; }
 
-    /// <summary>The function that a call of the class stands for, as with <c>int</c>.</summary>
+    /// <summary>The function that's invoked when the class is called, as for <c>int</c>.</summary>
     public Value Constructor { get; set; }
 
     /// <summary>
@@ -41,7 +43,7 @@ internal sealed class Class : Namespace
     public static Class BuiltIn(string name, Kind layout, Class? parent) =>
         new(name, Author.Library, parent?.Order ?? []) { Layout = layout };
 
-    /// <summary>A class with bases, or null if these have no consistent order.</summary>
+    /// <summary>Creates a subclass, or returns null if its bases have no consistent method resolution order.</summary>
     /// <remarks>K. Barrett et al., "A Monotonic Superclass Linearization for Dylan", 1996 (C3).</remarks>
     public static Class? Derive(string name, Author author, Definition body, Class[] bases)
     {

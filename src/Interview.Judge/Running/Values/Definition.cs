@@ -7,11 +7,11 @@ internal abstract class Definition(string name, Author author)
 
     public Author Author => author;
 
-    /// <summary>Itself as a Python value.</summary>
+    /// <summary>The Python value that refers to this definition.</summary>
     public Value Value { get; set; }
 }
 
-/// <summary>Whose Python something is.</summary>
+/// <summary>The origin of Python code: the library, the check, or the learner.</summary>
 internal enum Author
 {
     Library,
@@ -28,7 +28,7 @@ internal abstract class Namespace(string name, Author author) : Definition(name,
     /// </summary>
     public Dictionary<int, Value> Constants { get; } = [];
 
-    /// <summary>Whether some state has members of it.</summary>
+    /// <summary>Whether any of the namespace's members are stored in the program state.</summary>
     public bool HasState { get; set; }
 }
 

@@ -1,6 +1,6 @@
 namespace Interview.Judge.Running.Values;
 
-/// <summary>The fields of the objects that a state is made of.</summary>
+/// <summary>The field indexes of the heap objects that make up a state.</summary>
 internal static class Fields
 {
     public const int Type = 0;
@@ -20,7 +20,7 @@ internal static class Fields
         public const int LastClass = 3;
         public const int LastId = 4;
 
-        /// <summary>The objects that a story shows; empty in a search.</summary>
+        /// <summary>The objects that a replay displays. Empty during a search.</summary>
         public const int Watched = 5;
         public const int Count = 6;
     }
@@ -56,7 +56,7 @@ internal static class Fields
         public const int Caller = 3;
         public const int Then = 4;
 
-        /// <summary>What the caller gets in any case, such as the new object after <c>__init__</c>.</summary>
+        /// <summary>A value that overrides the call's result, such as the new object after <c>__init__</c>.</summary>
         public const int Result = 5;
         public const int Count = 6;
     }

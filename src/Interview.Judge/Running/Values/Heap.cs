@@ -12,7 +12,10 @@ internal sealed class Heap(Budget budget) : IDisposable
 {
     public const int Capacity = 1 << 19;
 
-    /// <summary>A larger array would be a large object to .NET, which frees those too late for a search.</summary>
+    /// <summary>
+    /// The maximum cells in a snapshot. Larger arrays would go on the large object heap, which is collected too late
+    /// for a search.
+    /// </summary>
     public const int MostInSnapshot = 20_000;
 
     // A header has the kind in five bits, then these flags, then the length.
@@ -27,7 +30,7 @@ internal sealed class Heap(Budget budget) : IDisposable
     /// <summary>The address of the next object.</summary>
     public int Top { get; private set; }
 
-    /// <summary>The object that a snapshot was taken of, once it's loaded.</summary>
+    /// <summary>The root object of the loaded snapshot.</summary>
     public static Value Root => Value.Of(Tag.Object, 0);
 
     /// <summary>Whether a block that was marked as constant has changed since the heap was loaded.</summary>
@@ -52,7 +55,7 @@ internal sealed class Heap(Budget budget) : IDisposable
         return made;
     }
 
-    /// <summary>An object whose fields are all unset.</summary>
+    /// <summary>Allocates an object with all fields unset.</summary>
     public Value Allocate(Kind kind, int length)
     {
         var address = Reserve(length + 1);
@@ -61,7 +64,7 @@ internal sealed class Heap(Budget budget) : IDisposable
         return Value.Of(Tag.Object, address);
     }
 
-    /// <summary>Replaces some items of a block with others, which mustn't be its own.</summary>
+    /// <summary>Replaces a range of a block's items. The new items must not alias the block.</summary>
     public void Splice(ref Value block, int at, int count, params ReadOnlySpan<Value> items)
     {
         HasChangedConstant |= IsConstant(block);
@@ -102,10 +105,10 @@ internal sealed class Heap(Budget budget) : IDisposable
     public void Append(ref Value block, params ReadOnlySpan<Value> items) =>
         Splice(ref block, FieldsOf(block).Length, 0, items);
 
-    /// <summary>All that can be reached from an object. Afterward, the heap has to be loaded again.</summary>
+    /// <summary>Copies everything reachable from a root. The heap must be reloaded afterward.</summary>
     public Value[] Snapshot(Value root) => Compact(root).ToArray();
 
-    /// <summary>A snapshot in a buffer that the next one overwrites.</summary>
+    /// <summary>Takes a snapshot into a buffer that the next snapshot overwrites.</summary>
     public ReadOnlySpan<Value> Compact(Value root)
     {
         var (cells, copy) = (Cells, _copy);
@@ -124,7 +127,7 @@ internal sealed class Heap(Budget budget) : IDisposable
         return free <= MostInSnapshot ? copy.AsSpan(0, free) : throw OverBudgetException.Memory;
     }
 
-    /// <summary>A snapshot that leaves the heap as it is.</summary>
+    /// <summary>Takes a snapshot without invalidating the heap.</summary>
     public Value[] Copy(Value root)
     {
         var before = Cells[..Top];
@@ -141,7 +144,7 @@ internal sealed class Heap(Budget budget) : IDisposable
         HasChangedConstant = false;
     }
 
-    /// <summary>Adds the objects of a snapshot to those that are there.</summary>
+    /// <summary>Appends a snapshot's objects to the current heap.</summary>
     public Value Graft(Value[] snapshot)
     {
         var address = Reserve(snapshot.Length);

@@ -6,11 +6,11 @@ internal enum Kind
     /// <summary>Not in the heap.</summary>
     Immediate,
 
-    /// <summary>Class, and a block of attribute names and values in turn.</summary>
+    /// <summary>The class, and a block of alternating attribute names and values.</summary>
     Instance,
 
     /// <summary>
-    /// As an instance, and a block of items; so are the next three. A dict has keys and values in turn.
+    /// An instance's fields and a block of items, as for the next three kinds. A dict's keys and values alternate.
     /// </summary>
     List,
     Deque,
@@ -23,16 +23,14 @@ internal enum Kind
     /// <summary>Items that can grow. It belongs to one field of one object.</summary>
     Block,
 
-    /// <summary>Start, stop, and step; so has the next one.</summary>
+    /// <summary>Start, stop, and step. A slice has the same fields.</summary>
     Range,
     Slice,
 
     /// <summary>A dict, and 0 for its keys, 1 for its values, or 2 for both.</summary>
     View,
 
-    /// <summary>
-    /// What it goes through, the next index, the length that mustn't change, and whether it has a name.
-    /// </summary>
+    /// <summary>The iterable, the next index, the expected length, and whether the iterator has a name.</summary>
     Iterator,
 
     /// <summary>Its frame until it ends, and an error to raise in it.</summary>
@@ -47,7 +45,7 @@ internal enum Kind
     /// <summary>Getter and setter.</summary>
     Property,
 
-    /// <summary>A function; so has the next one.</summary>
+    /// <summary>The wrapped function. A class method has the same field.</summary>
     StaticMethod,
     ClassMethod,
 

@@ -2,7 +2,7 @@ using System.Numerics;
 
 namespace Interview.Judge.Running.Values;
 
-/// <summary>The values that never change and don't fit 32 bits, each once; all states of a search share them.</summary>
+/// <summary>Interns immutable values that don't fit in 32 bits. All states of a search share the pool.</summary>
 internal sealed class Pool(Budget budget)
 {
     private const int MostBytes = 24 << 20;
@@ -17,7 +17,7 @@ internal sealed class Pool(Budget budget)
 
     public object this[Value value] => _entries[value.Payload];
 
-    /// <summary>The definition that a value is, or null if it's something else.</summary>
+    /// <summary>Returns the definition that a value refers to, or null for any other value.</summary>
     public Definition? DefinitionOf(Value value) => value.Tag == Tag.Definition ? (Definition)this[value] : null;
 
     public Value Text(string text)
@@ -48,7 +48,7 @@ internal sealed class Pool(Budget budget)
         return _ints.TryGetValue(number, out var value) ? value : _ints[number] = Add(Tag.BigInt, number, bytes);
     }
 
-    /// <summary>Stops before an int gets too long to calculate with.</summary>
+    /// <summary>Throws if an int would exceed the maximum number of bits.</summary>
     public static int RequireBits(BigInteger bits) => bits <= MostBits ? (int)bits : throw OverBudgetException.Memory;
 
     public T Define<T>(T definition)

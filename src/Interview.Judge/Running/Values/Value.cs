@@ -37,7 +37,7 @@ internal readonly record struct Value(int Bits)
 
     public static Value Of(Tag tag, int payload) => new((payload << 3) | (int)tag);
 
-    /// <summary>An int that is known to be no further from 0 than <see cref="Largest"/>.</summary>
+    /// <summary>Creates an inline int. Its magnitude must not exceed <see cref="Largest"/>.</summary>
     public static Value Small(int number) => Of(Tag.SmallInt, number);
 
     public Value Or(Value otherwise) => IsSet ? this : otherwise;
@@ -57,6 +57,6 @@ internal enum Tag
     /// <summary>Code, a class, a module, or a built-in function.</summary>
     Definition,
 
-    /// <summary>No value, but the first cell of an object.</summary>
+    /// <summary>An object's header cell, which isn't a Python value.</summary>
     Header,
 }
