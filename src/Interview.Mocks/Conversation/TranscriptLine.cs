@@ -11,7 +11,7 @@ namespace Interview.Mocks.Conversation;
 /// <param name="Cue">Why the interviewer said it; null for the candidate's lines.</param>
 internal sealed record TranscriptLine(MockEvent Event, TimeSpan At, int Stage, string Words, Cue? Cue)
 {
-    /// <summary>The event number, which links to the line use.</summary>
+    /// <summary>The event number, used in links to the line.</summary>
     public int Number => Event.Number;
 
     public bool IsCandidates => Cue is null;

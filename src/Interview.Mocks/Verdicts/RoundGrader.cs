@@ -6,7 +6,7 @@ using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Verdicts;
 
-/// <summary>Combines the tests, what the listener or a model heard, and what the candidate confirmed.</summary>
+/// <summary>Grades a solo round from its tests, the detected evidence, and the candidate's confirmations.</summary>
 internal sealed class RoundGrader
 {
     /// <summary>The number of dives asked at mid-level. This many count even if they were skipped.</summary>

@@ -5,7 +5,7 @@ using Interview.Questions.Mocks;
 
 namespace Interview.Mocks.Verdicts;
 
-/// <summary>What a solo round has shown: what was tested, and what the candidate confirmed.</summary>
+/// <summary>A solo round's graded rubric points, red flags, deep dives, and tests.</summary>
 /// <param name="Points">The points of the rubric that the round could show, in order.</param>
 /// <param name="Flags">The red flags that the interviewer raised.</param>
 /// <param name="Dives">The deep dives that count.</param>
@@ -50,13 +50,15 @@ public sealed record RoundReview(
 
 /// <summary>A graded rubric point.</summary>
 /// <param name="Place">Its place in the mock.</param>
-/// <param name="Proof">What meets it; null where nothing does.</param>
+/// <param name="Proof">The evidence that meets the point, or null if there is none.</param>
 /// <param name="IsCorrected">Whether the candidate has confirmed or rejected it.</param>
-/// <param name="Lack">What the verdict says while it's open.</param>
-/// <param name="Topic">What to read then; null where the script names nothing.</param>
+/// <param name="Lack">The verdict's wording if the point isn't met.</param>
+/// <param name="Topic">The topic to study if the point isn't met, or null if the script names none.</param>
 public sealed record GradedPoint(MockPlace Place, GradeEvidence? Proof, bool IsCorrected, string Lack, string? Topic)
 {
-    /// <summary>Whether it counts toward the bar's points. Those of Clarify and the tested ones don't.</summary>
+    /// <summary>
+    /// Whether the point counts toward the hiring bar's score. Clarify points and tested points don't.
+    /// </summary>
     public bool IsWeighed { get; init; }
 
     /// <summary>Whether a test decides it, so that the candidate can't change it.</summary>
@@ -67,16 +69,16 @@ public sealed record GradedPoint(MockPlace Place, GradeEvidence? Proof, bool IsC
     /// <summary>What the listener or a model heard. It doesn't count until it's confirmed.</summary>
     internal GradeEvidence? Suggestion { get; init; }
 
-    /// <summary>A whole point without help, and half of one after the interviewer asked.</summary>
+    /// <summary>The score: 1 if met unprompted, 0.5 if met after the interviewer asked, or else 0.</summary>
     public double Score => Proof switch { null => 0, { IsHelped: true } => 0.5, _ => 1 };
 }
 
 /// <summary>A red flag.</summary>
-/// <param name="Id">What a correction calls it.</param>
-/// <param name="Proof">What raised it.</param>
+/// <param name="Id">The ID that corrections refer to.</param>
+/// <param name="Proof">The quote that raised the flag.</param>
 /// <param name="IsRemoved">Whether the candidate says that they didn't mean it.</param>
 /// <param name="Lack">What the verdict says about it.</param>
-/// <param name="Topic">What to read.</param>
+/// <param name="Topic">The topic to study.</param>
 public sealed record GradedFlag(string Id, GradeEvidence Proof, bool IsRemoved, string Lack, string Topic)
 {
     /// <summary>The mistake, as the script describes it.</summary>
@@ -88,12 +90,12 @@ public sealed record GradedFlag(string Id, GradeEvidence Proof, bool IsRemoved, 
 }
 
 /// <summary>A deep dive, and how deep the answer went.</summary>
-/// <param name="Number">Its place in its stage.</param>
-/// <param name="Prompt">The question, with what each level answers.</param>
+/// <param name="Number">The dive's index in its stage.</param>
+/// <param name="Prompt">The question, with a model answer for each level.</param>
 /// <param name="Said">The candidate's lines in it.</param>
 public sealed record GradedDive(int Number, MockPrompt Prompt, ImmutableArray<ReviewTranscriptLine> Said)
 {
-    /// <summary>The pick that says that none of the answers is close.</summary>
+    /// <summary>The pick value for "none of the answers is close".</summary>
     public const int None = -1;
 
     internal string Id => FormattableString.Invariant($"dive-{Number}");
@@ -101,34 +103,37 @@ public sealed record GradedDive(int Number, MockPrompt Prompt, ImmutableArray<Re
     /// <summary>Whether enough was said to compare it with an answer.</summary>
     public bool CanPick { get; init; }
 
-    /// <summary>An <see cref="InterviewLevel"/> or <see cref="None"/>; null before the pick.</summary>
+    /// <summary>
+    /// The <see cref="InterviewLevel"/> that the candidate picked, or <see cref="None"/>. Null until they pick.
+    /// </summary>
     public int? Pick { get; init; }
 
-    /// <summary>What a model would pick; null where none says.</summary>
+    /// <summary>The level that a model suggests, if any.</summary>
     public int? Suggested { get; init; }
 
-    /// <summary>Whether the words bear out more than a mid-level answer.</summary>
+    /// <summary>Whether the transcript supports more than a mid-level answer.</summary>
     public bool IsBacked { get; init; }
 
-    /// <summary>The level that counts.</summary>
+    /// <summary>
+    /// The effective level: the candidate's pick, capped at mid-level unless the transcript supports more.
+    /// </summary>
     public int Depth => Math.Min(Pick ?? None, (int)(IsBacked ? InterviewLevel.Staff : InterviewLevel.Mid));
 }
 
 /// <summary>What the answer to a curveball covered.</summary>
 /// <param name="Prompt">The curveball.</param>
-/// <param name="Cause">Why it happens; null where that wasn't said.</param>
-/// <param name="Fix">What repairs it.</param>
-/// <param name="Price">What that costs.</param>
+/// <param name="Cause">The evidence that the candidate explained the cause, or null.</param>
+/// <param name="Fix">The evidence for the fix, or null.</param>
+/// <param name="Price">The evidence for the fix's trade-off, or null.</param>
 public sealed record GradedCurveball(MockPrompt Prompt, GradeEvidence? Cause, GradeEvidence? Fix, GradeEvidence? Price)
 {
-    /// <summary>From 0 to 3.</summary>
+    /// <summary>The number of parts covered (cause, fix, and trade-off), from 0 to 3.</summary>
     public int Score => new[] { Cause, Fix, Price }.Count(part => part is not null);
 }
 
-/// <summary>Something that was said in a round.</summary>
-/// <param name="Number">Its number, which its address has.</param>
-/// <param name="At">When, by the round's clock.</param>
-/// <param name="Stage">In which stage.</param>
+/// <summary>One line of the transcript in a round's report.</summary>
+/// <param name="Number">The event number, used in links to the line.</param>
+/// <param name="At">The elapsed time on the round's clock.</param>
+/// <param name="Stage">The stage's index.</param>
 /// <param name="By">Who said it.</param>
-/// <param name="Words">The words.</param>
 public sealed record ReviewTranscriptLine(int Number, TimeSpan At, int Stage, MockRole By, string Words);

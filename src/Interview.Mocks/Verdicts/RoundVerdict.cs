@@ -6,11 +6,11 @@ using Interview.Mocks.Rounds;
 namespace Interview.Mocks.Verdicts;
 
 /// <summary>What a hiring manager would say about a solo round.</summary>
-/// <param name="Review">What it rests on.</param>
+/// <param name="Review">The review that the verdict is based on.</param>
 /// <param name="Bars">The chosen level, and perhaps the one above or below. Empty if the round was too short.</param>
-/// <param name="Reasons">What held the candidate back, as clauses, the weightiest first.</param>
+/// <param name="Reasons">What held the candidate back, as clauses, most important first.</param>
 /// <param name="Overruns">A sentence for each stage that took twice its time.</param>
-/// <param name="Next">What to do about it.</param>
+/// <param name="Next">The recommended next steps.</param>
 public sealed record RoundVerdict(
     RoundReview Review,
     ImmutableArray<HiringBar> Bars,

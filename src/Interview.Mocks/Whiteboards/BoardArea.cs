@@ -1,6 +1,6 @@
 namespace Interview.Mocks.Whiteboards;
 
-/// <summary>A part of a whiteboard, in its pixels.</summary>
+/// <summary>A rectangular region of a whiteboard, in pixels.</summary>
 internal sealed record BoardArea(double X, double Y, double Width, double Height)
 {
     public double Right => X + Width;

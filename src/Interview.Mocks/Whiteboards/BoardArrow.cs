@@ -5,15 +5,17 @@ namespace Interview.Mocks.Whiteboards;
 /// <summary>An arrow between two boxes of a whiteboard.</summary>
 /// <param name="From">The box that it leaves.</param>
 /// <param name="To">The box that it leads to.</param>
-/// <param name="Text">What stands on it; may be empty.</param>
-/// <param name="HasReturn">Whether another one leads back: the two run side by side.</param>
+/// <param name="Text">The arrow's label. May be empty.</param>
+/// <param name="HasReturn">
+/// Whether there's an arrow in the opposite direction, in which case they're drawn side by side.
+/// </param>
 internal sealed record BoardArrow(BoardLabel From, BoardLabel To, string Text, bool HasReturn)
 {
     private const double TipLength = 9;
     private const double TipAngle = 0.45;
     private const double ParallelOffset = 9;
 
-    /// <summary>The line from border to border, with its tip, and where its text stands.</summary>
+    /// <summary>Returns the SVG path of the line and arrowhead, and the label's position.</summary>
     public (string Path, double X, double Y) Draw()
     {
         var (from, to) = (From.Area, To.Area);

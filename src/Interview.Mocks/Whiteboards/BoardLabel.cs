@@ -2,17 +2,17 @@ using System.Collections.Immutable;
 
 namespace Interview.Mocks.Whiteboards;
 
-/// <summary>Words on a whiteboard, broken into lines: a drawing does not wrap them.</summary>
+/// <summary>Whiteboard text, split into lines because SVG doesn't wrap text.</summary>
 /// <param name="Name">The words in one line.</param>
 /// <param name="Area">The box around them.</param>
-/// <param name="Lines">The lines, each with the height of its base.</param>
+/// <param name="Lines">The lines, each with its baseline's y-coordinate.</param>
 internal sealed record BoardLabel(string Name, BoardArea Area, ImmutableArray<(string Text, double Y)> Lines)
 {
     private const int MaxLength = 200;
     private const double LineHeight = 18;
     private const double BaseHeight = 13;
 
-    /// <summary>The width of a usual letter: no server measures text.</summary>
+    /// <summary>An average character width, because the server can't measure text.</summary>
     private const double LetterWidth = 7.6;
 
     private const double StandaloneWidth = 330;
@@ -24,7 +24,7 @@ internal sealed record BoardLabel(string Name, BoardArea Area, ImmutableArray<(s
     /// <summary>The words with the line breaks that were typed.</summary>
     public string Text { get; init; } = Name;
 
-    /// <summary>Where the middle of each line is, from the left.</summary>
+    /// <summary>The x-coordinate on which the lines are centered.</summary>
     public double MiddleX => BoardShapes.GetLabelArea(Area, Shape).MiddleX;
 
     /// <summary>Creates a label centered in a box.</summary>

@@ -4,18 +4,20 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Whiteboards;
 
 /// <summary>A box on the whiteboard. Boxes with the same label are still distinct.</summary>
-/// <param name="label">What stands on it.</param>
-/// <param name="part">What it stands for.</param>
+/// <param name="label">The box's text.</param>
+/// <param name="part">The kind of component that the box represents.</param>
 internal sealed partial class BoardNode(string label, BoardNodeKind part)
 {
     private const int MaxNameLength = 40;
 
     public BoardNodeKind Part => part;
 
-    /// <summary>Whether it stands for several: "API x3", or "Workers".</summary>
+    /// <summary>Whether the box represents several instances, such as "API x3" or "Workers".</summary>
     public bool IsSeveral => Several.IsMatch(label) || Several.IsMatch(ShortLabel);
 
-    /// <summary>What a question calls it: its name, or "the cache" where that is only a common word.</summary>
+    /// <summary>
+    /// The name to use in questions: the label, or a phrase such as "the cache" if the label is generic.
+    /// </summary>
     public string Name => ShortLabel switch
     {
         "" => "the box without a name",

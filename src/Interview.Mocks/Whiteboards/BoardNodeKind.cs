@@ -15,6 +15,6 @@ internal enum BoardNodeKind
     Index,
     ThirdParty,
 
-    /// <summary>Neither the label nor the shape says, so no question assumes a kind.</summary>
+    /// <summary>Neither the label nor the shape identifies a kind, so questions don't assume one.</summary>
     Unknown,
 }

@@ -6,14 +6,14 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Whiteboards;
 
 /// <summary>
-/// How the interviewer asks about the drawing: the first rule that applies, and each once in a round.
+/// Chooses questions about the whiteboard. The first matching rule is used, each at most once per round.
 /// </summary>
 internal static class BoardRules
 {
     public static IReadOnlyList<BoardRule> All { get; } =
         [.. BasicBoardRules.All, .. SeniorBoardRules.All.Select(rule => rule with { IsSenior = true })];
 
-    /// <summary>The question that the drawing raises now; null where it raises none.</summary>
+    /// <summary>Returns the next question about the whiteboard, or null if no rule applies.</summary>
     public static NewMockEvent? Ask(Round round)
     {
         var (design, level) = (BoardGraph.Of(round.Board), round.Session.Level);

@@ -2,7 +2,7 @@ using Interview.Playback.Formatting;
 
 namespace Interview.Mocks.Whiteboards;
 
-/// <summary>How a box is drawn, as board/shapes.js draws it in the room.</summary>
+/// <summary>Builds the SVG paths of whiteboard boxes, matching board/shapes.js.</summary>
 internal static class BoardShapes
 {
     /// <summary>A cylinder.</summary>

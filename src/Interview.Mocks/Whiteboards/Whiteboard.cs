@@ -3,8 +3,7 @@ using System.Text.Json;
 
 namespace Interview.Mocks.Whiteboards;
 
-/// <summary>A candidate's whiteboard, as its page keeps it.</summary>
-/// <param name="Boxes">The boxes.</param>
+/// <summary>A candidate's whiteboard, parsed from the browser's JSON.</summary>
 /// <param name="Texts">The texts beside them.</param>
 /// <param name="Arrows">The arrows between the boxes.</param>
 internal sealed record Whiteboard(
@@ -15,19 +14,19 @@ internal sealed record Whiteboard(
 
     private static readonly Whiteboard Blank = new([], [], []);
 
-    /// <summary>The part of the board that has something on it; null where nothing does.</summary>
+    /// <summary>The bounding area of the board's content, or null if it's empty.</summary>
     public BoardArea? Area => Boxes.Concat(Texts).Select(label => label.Area).ToList() is { Count: > 0 } areas
         ? BoardArea.Enclose(areas, Margin)
         : null;
 
-    /// <summary>What stands on boxes, beside them, and on arrows.</summary>
+    /// <summary>The text of all boxes, standalone notes, and arrows.</summary>
     public ImmutableArray<string> Labels =>
     [
         .. Boxes.Concat(Texts).Select(label => label.Name).Concat(Arrows.Select(arrow => arrow.Text))
             .Where(text => text.Length > 0),
     ];
 
-    /// <summary>The drawing in words.</summary>
+    /// <summary>A text description of the drawing.</summary>
     public string Summary
     {
         get

@@ -25,7 +25,7 @@ internal sealed class ArrowPlacer(MockDiagram diagram, Rectangle[] boxes, GridTr
     private readonly ArrowRouter _router = new(columns.Lines, rows.Lines, boxes);
     private readonly List<Rectangle> _covered = [.. boxes.Select(box => Rectangle.Inflate(box, 4 - Clearance, 2))];
 
-    /// <summary>How long and crooked the arrows are so far.</summary>
+    /// <summary>The total routing cost so far, from the arrows' lengths and bends.</summary>
     public int Cost { get; private set; }
 
     /// <summary>The arrows in the diagram's order.</summary>

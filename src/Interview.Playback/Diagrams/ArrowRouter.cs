@@ -8,7 +8,7 @@ namespace Interview.Playback.Diagrams;
 /// <param name="boxes">The parts.</param>
 internal sealed class ArrowRouter(int[] xs, int[] ys, IReadOnlyList<Rectangle> boxes)
 {
-    // In pixels of detour that it's worth to avoid one.
+    // Each cost is the length of detour, in pixels, that's worth taking to avoid it.
     private const int BendCost = 45;
     private const int CrossingCost = 220;
     private const int OffCenterCost = 14;
@@ -20,7 +20,7 @@ internal sealed class ArrowRouter(int[] xs, int[] ys, IReadOnlyList<Rectangle> b
         .. from y in ys from x in xs select boxes.ToList().FindIndex(box => box.Contains(x, y)),
     ];
 
-    /// <summary>For each crossing of two tracks, a bit for each direction in which the next stretch is taken.</summary>
+    /// <summary>For each track intersection, one bit per direction whose adjacent segment is occupied.</summary>
     private readonly int[] _taken = new int[xs.Length * ys.Length];
     private readonly bool[] _isPassed = new bool[xs.Length * ys.Length];
 

@@ -5,7 +5,7 @@ using Interview.Questions.Mocks;
 
 namespace Interview.Playback.Diagrams;
 
-/// <summary>Where the parts, arrows, and labels of a diagram are, in pixels. Nothing moves as it grows.</summary>
+/// <summary>The pixel positions of a diagram's parts, arrows, and labels. They're the same at every step.</summary>
 /// <param name="Parts">The parts in the diagram's order.</param>
 /// <param name="Arrows">The arrows in the diagram's order.</param>
 public sealed record DiagramLayout(ImmutableArray<PlacedPart> Parts, ImmutableArray<PlacedArrow> Arrows)
@@ -17,7 +17,7 @@ public sealed record DiagramLayout(ImmutableArray<PlacedPart> Parts, ImmutableAr
     private static readonly ConditionalWeakTable<MockDiagram, DiagramLayout> WideCache = [];
     private static readonly ConditionalWeakTable<MockDiagram, DiagramLayout> NarrowCache = [];
 
-    /// <summary>The rectangle around all of it.</summary>
+    /// <summary>The bounding box of the whole diagram.</summary>
     public Rectangle Bounds => Rectangle.Inflate(
         Parts.Select(part => part.Box)
             .Concat(Arrows.SelectMany(arrow => DiagramBounds.GetSegmentBoxes(arrow.Line, 0).Append(arrow.Label)))
@@ -25,7 +25,7 @@ public sealed record DiagramLayout(ImmutableArray<PlacedPart> Parts, ImmutableAr
         2,
         2);
 
-    /// <summary>The layout of a diagram that has parts. It's kept as long as the diagram.</summary>
+    /// <summary>Returns the layout of a nonempty diagram, cached for the diagram's lifetime.</summary>
     public static DiagramLayout Of(MockDiagram diagram, DiagramViewport screen) =>
         (screen.IsWide ? WideCache : NarrowCache).GetValue(diagram, _ => ComputeBestLayout(diagram, screen));
 
@@ -97,14 +97,12 @@ public sealed record DiagramLayout(ImmutableArray<PlacedPart> Parts, ImmutableAr
     };
 }
 
-/// <summary>A part in its place.</summary>
-/// <param name="Part">The part.</param>
+/// <summary>A diagram part with its computed position.</summary>
 /// <param name="Box">Its outline.</param>
 /// <param name="Lines">Its name, in lines that fit.</param>
 public sealed record PlacedPart(DiagramPart Part, Rectangle Box, ImmutableArray<string> Lines);
 
-/// <summary>An arrow in its place.</summary>
-/// <param name="Arrow">The arrow.</param>
+/// <summary>A diagram arrow with its computed route.</summary>
 /// <param name="Line">Its start, its corners, and its end.</param>
 /// <param name="Label">Where its label is; empty where it has none.</param>
 public sealed record PlacedArrow(DiagramArrow Arrow, ImmutableArray<Point> Line, Rectangle Label);

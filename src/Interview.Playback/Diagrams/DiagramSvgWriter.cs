@@ -107,7 +107,7 @@ internal sealed class DiagramSvgWriter(MockDiagram diagram, DiagramView view)
 }
 
 /// <summary>How a diagram is shown.</summary>
-/// <param name="Step">The index of the step; after the last one, all is there and nothing stands out.</param>
+/// <param name="Step">The step's index. Past the last step, everything is shown and nothing is highlighted.</param>
 /// <param name="CanGrow">Whether it has what a script needs to show the other steps.</param>
 /// <param name="HasWords">Whether it has names and labels, or only shapes.</param>
 /// <param name="Marked">The indexes of the parts that stand out.</param>

@@ -3,8 +3,8 @@ namespace Interview.Playback.Diagrams;
 /// <summary>The space available for a diagram's layout, in pixels.</summary>
 /// <param name="Columns">How many parts fit side by side.</param>
 /// <param name="PartWidth">How wide a part is, unless its words need more.</param>
-/// <param name="ColumnGap">The least room between two columns.</param>
-/// <param name="RowGap">The least room between two rows.</param>
+/// <param name="ColumnGap">The minimum gap between columns.</param>
+/// <param name="RowGap">The minimum gap between rows.</param>
 public sealed record DiagramViewport(int Columns, int PartWidth, int ColumnGap, int RowGap)
 {
     /// <summary>Half a laptop's screen: requests go from left to right.</summary>

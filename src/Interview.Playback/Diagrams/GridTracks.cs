@@ -7,9 +7,9 @@ internal sealed record GridTracks(int[] Starts, int[] Lines)
 {
     private const int Margin = 16;
 
-    /// <summary>Lays parts of one size out with these gaps between them.</summary>
+    /// <summary>Computes the tracks for equally sized parts with the given gaps.</summary>
     /// <param name="size">The width or height of a part.</param>
-    /// <param name="gaps">The room between each two.</param>
+    /// <param name="gaps">The gap between each pair of adjacent parts.</param>
     /// <param name="perGap">How many arrows fit into a gap, side by side.</param>
     public static GridTracks Of(int size, IReadOnlyList<int> gaps, int perGap)
     {

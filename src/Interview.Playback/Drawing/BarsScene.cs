@@ -1,9 +1,9 @@
 namespace Interview.Playback.Drawing;
 
 /// <summary>Growing columns, compared with a limit.</summary>
-/// <param name="Title">What their height is.</param>
-/// <param name="Limit">What a column can take.</param>
-/// <param name="LimitText">The words on the limit's line.</param>
+/// <param name="Title">The quantity that the column heights represent.</param>
+/// <param name="Limit">Each column's capacity.</param>
+/// <param name="LimitText">The label of the limit line.</param>
 /// <param name="Columns">The columns, from left to right.</param>
 internal sealed record BarsScene(
     string Title, double Limit, string LimitText, IReadOnlyList<BarsScene.Column> Columns)
@@ -14,26 +14,29 @@ internal sealed record BarsScene(
     /// <summary>The first column that the limit applies to.</summary>
     public int LimitFrom { get; init; }
 
-    /// <summary>A column of parts, the lowest first.</summary>
+    /// <summary>A stacked column, with its segments from bottom to top.</summary>
     internal sealed record Column(params IReadOnlyList<BarSegment> Parts)
     {
-        /// <summary>The lines below it.</summary>
+        /// <summary>The lines of the caption below the column.</summary>
         public IReadOnlyList<string>? Name { get; init; }
 
-        /// <summary>What's above it, once it has grown.</summary>
+        /// <summary>The label shown above the column once it has grown.</summary>
         public string? Label { get; init; }
     }
 
     /// <summary>A segment of a column, which grows between two times.</summary>
     internal sealed record BarSegment(double Value)
     {
-        /// <summary>Defaults to 0. Defaults are left out of the JSON, which can have over a hundred segments.</summary>
+        /// <summary>
+        /// The time when growth starts. Defaults to 0. Defaults are omitted from the JSON, which can have over a
+        /// hundred segments.
+        /// </summary>
         public double? From { get; init; }
 
-        /// <summary>Defaults to 1.</summary>
+        /// <summary>The time when growth ends. Defaults to 1.</summary>
         public double? To { get; init; }
 
-        /// <summary>Defaults to 0.</summary>
+        /// <summary>The color index. Defaults to 0.</summary>
         public int? Hue { get; init; }
     }
 }

@@ -13,14 +13,17 @@ internal static class Equation
     public static string Highlight(this Settings settings, string name, string unit = "") =>
         string.Create(CultureInfo.InvariantCulture, $"[{name}|{Parse(settings.Text(name)):#,0.######}{unit}]");
 
-    /// <summary>Such as "= 60", or "≈ 33.3" if the value is rounded.</summary>
+    /// <summary>Formats a result as "= 60", or "≈ 33.3" if it's rounded.</summary>
     public static string FormatResult(double value) => PrependSign(Prose.FormatNumber(value), value);
 
-    /// <summary>Such as "= 25%", or "≈ 33.3%" if the share is rounded.</summary>
+    /// <summary>Formats a fraction as "= 25%", or "≈ 33.3%" if it's rounded.</summary>
     public static string FormatPercent(double share) =>
         $"{PrependSign(Prose.FormatPercent(share).TrimEnd('%'), 100 * share)}%";
 
-    /// <summary>Such as "= 160 >". The value gets enough digits to tell it from the limit, which follows.</summary>
+    /// <summary>
+    /// Formats the left side of a comparison, such as "= 160 &gt;", with enough digits to distinguish the value from
+    /// the limit.
+    /// </summary>
     public static string FormatComparison(double value, double limit) =>
         $"{PrependSign(SpokenFigure.Rounded(value, limit), value)} {(value > limit ? '>' : '≤')}";
 

@@ -16,19 +16,21 @@ internal sealed record LanesScene(params IReadOnlyList<string> Lanes) : StageSce
 
     public List<Zone> Zones { get; } = [];
 
-    /// <summary>Whether places are an order other than that of time; then no line says now.</summary>
+    /// <summary>
+    /// Whether positions represent an order other than time, in which case the current-time line is hidden.
+    /// </summary>
     public bool? IsSorted { get; set; }
 
     /// <summary>The labels below the lanes.</summary>
     public List<Tick> Ticks { get; } = [];
 
-    /// <summary>What a lane holds or does for a while.</summary>
+    /// <summary>A node's state or activity during a time interval.</summary>
     internal sealed record Bar(int Lane, double From, double To, string Text, int Hue = 0, SceneStyle? Look = null)
     {
-        /// <summary>When it's known to end, as a lease is; that's drawn ahead of time.</summary>
+        /// <summary>The scheduled end, such as a lease's expiry, which is drawn in advance.</summary>
         public double? Until { get; init; }
 
-        /// <summary>When it turns out to be lost, and is struck out.</summary>
+        /// <summary>The time when the value is found to be lost and is struck out.</summary>
         public double? Lost { get; init; }
     }
 
@@ -36,7 +38,7 @@ internal sealed record LanesScene(params IReadOnlyList<string> Lanes) : StageSce
     internal sealed record Arrow(
         int From, int To, double Leaves, double Arrives, string Text = "", SceneStyle? Look = null)
     {
-        /// <summary>When it appears as a whole; by default, it's seen to travel.</summary>
+        /// <summary>The time when the whole arrow appears. By default, it's animated from sender to receiver.</summary>
         public double? Known { get; init; }
     }
 
@@ -44,14 +46,14 @@ internal sealed record LanesScene(params IReadOnlyList<string> Lanes) : StageSce
     internal sealed record Mark(
         int Lane, double At, string Name, string Text = "", SceneStyle? Look = null, int Hue = 0)
     {
-        /// <summary>When it appears; by default, at its place.</summary>
+        /// <summary>The time when the mark appears. Defaults to its position on the time axis.</summary>
         public double? Known { get; init; }
     }
 
-    /// <summary>A stretch of time in which something is wrong, from one lane to another.</summary>
+    /// <summary>A highlighted time interval that marks a problem across a range of lanes.</summary>
     internal sealed record Zone(int First, int Last, double From, double To, string Text)
     {
-        /// <summary>When that becomes clear; by default, as it begins.</summary>
+        /// <summary>The time when the zone appears. Defaults to its start.</summary>
         public double? Known { get; init; }
     }
 
@@ -61,10 +63,10 @@ internal sealed record LanesScene(params IReadOnlyList<string> Lanes) : StageSce
 /// <summary>How a scene element differs from the default style.</summary>
 internal enum SceneStyle
 {
-    /// <summary>A bar that is stored data.</summary>
+    /// <summary>A bar that represents stored data.</summary>
     Filled,
 
-    /// <summary>A bar that a node only believes in.</summary>
+    /// <summary>A bar for a state that a node only believes it has.</summary>
     Believed,
 
     /// <summary>A bar of a node that is down, paused, or waiting.</summary>

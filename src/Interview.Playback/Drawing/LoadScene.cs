@@ -1,7 +1,7 @@
 namespace Interview.Playback.Drawing;
 
 /// <summary>Curves over time, in stacked panels.</summary>
-/// <param name="Unit">That of its clock, such as "s".</param>
+/// <param name="Unit">The unit of the time axis, such as "s".</param>
 /// <param name="Panels">The panels; the first is the largest.</param>
 internal sealed record LoadScene(string Unit, params IReadOnlyList<LoadScene.Panel> Panels) : StageScene
 {
@@ -10,10 +10,10 @@ internal sealed record LoadScene(string Unit, params IReadOnlyList<LoadScene.Pan
     /// <summary>The smallest distance between axis labels, for a unit that can't be divided.</summary>
     public int? MinTickStep { get; init; }
 
-    /// <summary>Stretches of time with a name.</summary>
+    /// <summary>The named time intervals.</summary>
     public IReadOnlyList<Phase> Phases { get; init; } = [];
 
-    /// <summary>What calls pass on their way, from left to right; it's drawn above the curves.</summary>
+    /// <summary>The subsystems that calls pass through, drawn left to right above the curves.</summary>
     public IReadOnlyList<Subsystem> Parts { get; init; } = [];
 
     /// <summary>Single checks or calls, below the curves.</summary>
@@ -23,15 +23,19 @@ internal sealed record LoadScene(string Unit, params IReadOnlyList<LoadScene.Pan
     internal sealed record Subsystem(string Name, params IReadOnlyList<PartState> States);
 
     /// <summary>A subsystem's state from a given time on.</summary>
-    /// <param name="From">That time; the first state holds before it, too.</param>
+    /// <param name="From">The start time. The first state also applies before it.</param>
     /// <param name="Text">What it shows; <c>{0}</c> is the value of the picture's first curve.</param>
     /// <param name="Look">Its color.</param>
-    /// <param name="Way">The arrow that leads to it: faint without calls, lost where they're stopped.</param>
+    /// <param name="Way">
+    /// The style of the incoming arrow: faint if there are no calls, or lost if they're blocked.
+    /// </param>
     internal sealed record PartState(double From, string Text, SceneStyle? Look = null, SceneStyle? Way = null);
 
     internal sealed record Trial(double At, string Text, bool HasPassed);
 
-    /// <summary>Where a demand or an amount is above a capacity or a limit of its panel, the gap is red.</summary>
+    /// <summary>
+    /// A chart panel. Where a demand or amount exceeds the panel's capacity or limit, the gap is red.
+    /// </summary>
     internal sealed record Panel(string Title, params IReadOnlyList<Curve> Curves);
 
     /// <summary>A value over time.</summary>
@@ -40,13 +44,13 @@ internal sealed record LoadScene(string Unit, params IReadOnlyList<LoadScene.Pan
     /// <param name="Points">Pairs of a time and the value from then on.</param>
     internal sealed record Curve(CurveKind Kind, string Name, IReadOnlyList<double[]> Points)
     {
-        /// <summary>Whether the value moves evenly from point to point.</summary>
+        /// <summary>Whether the value is interpolated linearly between points, instead of stepped.</summary>
         public bool? IsSloped { get; init; }
 
         /// <summary>The color of the control that sets this value, instead of the color of its kind.</summary>
         public int? Hue { get; init; }
 
-        /// <summary>When its number appears, where that answers the question.</summary>
+        /// <summary>The time when the value is revealed, if it would give away the answer.</summary>
         public double? Known { get; init; }
 
         /// <summary>The points of a sampled value, omitting those that change nothing.</summary>

@@ -4,10 +4,10 @@ namespace Interview.Playback.Drawing;
 /// A grid of cells that a search highlights. Positions are in cells, from the center of the rider's cell.
 /// </summary>
 /// <param name="Rider">Where the search begins.</param>
-/// <param name="Drivers">What it may find.</param>
-/// <param name="Rings">When it reads each ring of cells, from the rider's own.</param>
+/// <param name="Drivers">The drivers that the search can find.</param>
+/// <param name="Rings">The time when each ring of cells is searched, starting with the rider's cell.</param>
 /// <param name="Scale">The size of a cell, in words.</param>
-/// <param name="Result">What comes of it in the end.</param>
+/// <param name="Result">The result text shown at the end.</param>
 internal sealed record MapScene(
     MapScene.MapPin Rider,
     IReadOnlyList<MapScene.MapPin> Drivers,

@@ -8,7 +8,7 @@ internal static class Prose
     private const int SignificantDigits = 3;
     private const int MaxDigits = 12;
 
-    /// <summary>Such as "12,010" or "0.163".</summary>
+    /// <summary>Formats a number for prose, such as "12,010" or "0.163".</summary>
     public static string FormatNumber(double number) => FormatRounded(number, number);
 
     /// <summary>
@@ -25,11 +25,11 @@ internal static class Prose
         _ => FormatPercent(Math.Round(chance, 6)),
     };
 
-    /// <summary>Such as "1 replica" or "3 replicas".</summary>
+    /// <summary>Formats a count with its noun, such as "1 replica" or "3 replicas".</summary>
     public static string FormatCount(double count, string item, string? many = null) =>
         FormatNumber(count) is var number && number == "1" ? $"1 {item}" : $"{number} {many ?? item + "s"}";
 
-    /// <summary>Such as "S1", "S1 and S2", or "S1, S2, and S3".</summary>
+    /// <summary>Joins names as "S1", "S1 and S2", or "S1, S2, and S3".</summary>
     public static string FormatList(IEnumerable<string> names) => names.ToArray() switch
     {
         [] => "none",
@@ -53,7 +53,7 @@ internal static class Prose
         _ => FormatCount(seconds / 86_400, "day"),
     };
 
-    /// <summary>Such as "every second" or "every 5 seconds".</summary>
+    /// <summary>Formats an interval, such as "every second" or "every 5 seconds".</summary>
     public static string FormatInterval(double seconds) =>
         seconds == 1 ? "every second" : $"every {FormatTime(seconds)}";
 

@@ -7,7 +7,7 @@ namespace Interview.Playback.Drawing;
 /// <param name="Before">The server of each dot, in the order of the ring.</param>
 /// <param name="After">Its server after the change.</param>
 /// <param name="Order">The dots that move, in the order in which they do.</param>
-/// <param name="Changed">The server that comes or goes.</param>
+/// <param name="Changed">The server that joins or leaves.</param>
 internal sealed record RingScene(
     IReadOnlyList<int> Before, IReadOnlyList<int> After, IReadOnlyList<int> Order, int Changed) : StageScene
 {
@@ -15,15 +15,15 @@ internal sealed record RingScene(
 
     public required IReadOnlyList<Server> Servers { get; init; }
 
-    /// <summary>What a dot stands for.</summary>
+    /// <summary>The legend that says how many keys a dot represents.</summary>
     public required string Scale { get; init; }
 
-    /// <summary>How keys find their server, before and after the change.</summary>
+    /// <summary>The descriptions of how keys map to servers, before and after the change.</summary>
     public required IReadOnlyList<string> Rules { get; init; }
 
-    /// <summary>What has moved, and what had to.</summary>
+    /// <summary>The result text: how many keys moved, and how many had to.</summary>
     public required IReadOnlyList<string> Result { get; init; }
 
-    /// <summary>A server with its keys; it's wrong if it ends up with too many.</summary>
+    /// <summary>A server and its key counts before and after. It's flagged if it ends up with too many.</summary>
     internal sealed record Server(string Name, int Before, int After, bool IsWrong);
 }

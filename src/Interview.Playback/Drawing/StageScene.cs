@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 
 namespace Interview.Playback.Drawing;
 
-/// <summary>What the stage draws at any time between its start and end.</summary>
+/// <summary>The base type for the data that the stage animates between a start and an end time.</summary>
 internal abstract record StageScene
 {
     private static readonly JsonSerializerOptions JsonOptions = new(JsonSerializerDefaults.Web)
@@ -16,7 +16,7 @@ internal abstract record StageScene
     /// <summary>The name of the script in <c>wwwroot/simulations/stage</c> that draws it.</summary>
     public abstract string Kind { get; }
 
-    /// <summary>The time before anything has happened, on the picture's own clock.</summary>
+    /// <summary>The start time, on the scene's own clock.</summary>
     public double Begin { get; init; }
 
     public double End { get; init; }
@@ -24,8 +24,8 @@ internal abstract record StageScene
     /// <summary>Rounds a time to the precision of all numbers in the scene.</summary>
     public static double Round(double number) => Math.Round(number, 4);
 
-    /// <summary>The picture as its script reads it.</summary>
-    /// <param name="words">Puts each of its texts in other words.</param>
+    /// <summary>Serializes the scene for its drawing script.</summary>
+    /// <param name="words">An optional function that rewrites each string.</param>
     public JsonNode ToJson(Func<string, string>? words = null)
     {
         var json = JsonSerializer.SerializeToNode(this, GetType(), JsonOptions)!;

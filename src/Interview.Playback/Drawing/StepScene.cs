@@ -14,7 +14,7 @@ internal abstract record StepScene : StageScene
 
     public ImmutableArray<StageRow> Rows { get; }
 
-    /// <summary>The actions of each moment; as objects, so that each is written with all of its properties.</summary>
+    /// <summary>Each moment's actions, typed as objects so that derived properties are serialized.</summary>
     public ImmutableArray<ImmutableArray<object>> Steps { get; }
 
     /// <summary>Values that each get a color wherever they're shown.</summary>
@@ -31,10 +31,10 @@ internal sealed record ClusterScene : StepScene
 
     public override string Kind => "cluster";
 
-    /// <summary>The millisecond at which the timer of each node runs out.</summary>
+    /// <summary>The time in milliseconds when each node's timer expires.</summary>
     public IReadOnlyDictionary<string, double>? Timers { get; init; }
 
-    /// <summary>The millisecond of each moment.</summary>
+    /// <summary>Each moment's time, in milliseconds.</summary>
     public IReadOnlyList<double>? Clock { get; init; }
 
     /// <summary>The text of a node whose operation failed. The result shows that node in amber.</summary>
@@ -42,7 +42,9 @@ internal sealed record ClusterScene : StepScene
 
     public Tally? Tally { get; init; }
 
-    /// <summary>Only the result shows it, because it would give a story's guess away.</summary>
+    /// <summary>
+    /// A comparison chart. It's shown only with the result, because it would give away the prediction.
+    /// </summary>
     public ColumnChart? ColumnChart { get; init; }
 
     /// <inheritdoc cref="ColumnChart"/>
@@ -60,7 +62,7 @@ internal sealed record Tally(int Wrong, string Caption, int From)
     /// <summary>The index of the first attempt that goes wrong. The others follow it.</summary>
     public int FirstWrong { get; init; }
 
-    /// <summary>The dots for a share that goes wrong; they come with the moment that decides.</summary>
+    /// <summary>Creates a tally from a failure rate, shown from the situation's deciding moment.</summary>
     public static Tally Of(double wrong, string caption, Situation situation) =>
         new((int)Math.Round(100 * wrong), caption, situation.Deciding);
 }

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Interview.Playback.Formatting;
 
-/// <summary>Numbers as they are read, with the decimal sign of the visitor.</summary>
+/// <summary>Formats numbers for display in the visitor's culture.</summary>
 internal static class Numbers
 {
     /// <summary>Formats a number with up to two decimals.</summary>

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Interview.Playback.Formatting;
 
-/// <summary>Numbers as the attributes of a drawing take them.</summary>
+/// <summary>Formats numbers for SVG attributes.</summary>
 internal static class Svg
 {
     /// <summary>Formats a length in drawing units, to one decimal, in the invariant culture.</summary>

@@ -1,6 +1,6 @@
 namespace Interview.Playback.Formatting;
 
-/// <summary>The titles of topics and modules as other texts need them.</summary>
+/// <summary>Adapts topic and module titles for use in other text.</summary>
 internal static class Titles
 {
     private static readonly string[] Separators = [",", " and "];

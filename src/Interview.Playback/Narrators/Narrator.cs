@@ -22,7 +22,7 @@ internal abstract class Narrator
 
     protected ScenarioRun Run { get; private set; } = null!;
 
-    /// <summary>How the promise on the stage stands.</summary>
+    /// <summary>The verdict for the invariant that the stage displays.</summary>
     public InvariantVerdict Verdict { get; private set; } = null!;
 
     protected bool IsKept => Verdict.Holds;
@@ -64,9 +64,9 @@ internal abstract class Narrator
     /// <summary>The result that the widget opens on.</summary>
     public abstract ScenarioResult Summarize();
 
-    /// <summary>The story of the run.</summary>
+    /// <summary>Builds the run's story as a sequence of moments.</summary>
     /// <remarks>
-    /// Unless a moment says that it decides, the first one that shows something wrong does, or the last.
+    /// Unless a moment carries the verdict, the deciding moment is the first that shows a failure, or else the last.
     /// </remarks>
     public Situation Narrate(string name)
     {
@@ -78,7 +78,7 @@ internal abstract class Narrator
         return new Situation(name, Settings.Query, Rows, [.. moments]);
     }
 
-    /// <summary>The picture of the run.</summary>
+    /// <summary>Builds the scene that visualizes the run.</summary>
     /// <param name="situation">The story from the scenario's file, or else the narrator's own.</param>
     public abstract StageScene Draw(Situation situation);
 
@@ -108,7 +108,7 @@ internal abstract class Narrator
 
     protected Moment WithVerdict(Moment moment) => moment with { IsKept = IsKept };
 
-    /// <summary>A run only counts as holding if every invariant holds and no operation fails.</summary>
+    /// <summary>Returns the run's outcome. It holds only if every invariant holds and no operation fails.</summary>
     protected Outcome GetOutcome(bool hasFailedOperation = false) =>
         !IsKept ? Outcome.Breaks
         : hasFailedOperation || Run.Verdicts.Any(verdict => !verdict.Holds) ? Outcome.Unavailable

@@ -4,10 +4,9 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Narrators;
 
-/// <summary>An event of a run as a narrator asks for it.</summary>
-/// <param name="Number">Its place in the run, from 0.</param>
+/// <summary>A trace event, with convenience accessors for narrators.</summary>
+/// <param name="Number">The zero-based index in the trace.</param>
 /// <param name="Lane">The id of its lane.</param>
-/// <param name="Event">The event.</param>
 internal sealed partial record RunEvent(int Number, string Lane, TraceEvent Event)
 {
     public TraceEventKind Kind => Event.Kind;
@@ -16,13 +15,13 @@ internal sealed partial record RunEvent(int Number, string Lane, TraceEvent Even
 
     public double Seconds => (Event.AtMicroseconds ?? 0) / 1e6;
 
-    /// <summary>The sending of a message that arrives or is lost here.</summary>
+    /// <summary>The send event for the message that this event delivers or drops, if any.</summary>
     public RunEvent? Cause { get; private init; }
 
     /// <summary>The numbers in its sentence, in order; those in names such as S1 don't count.</summary>
     public double[] Numbers => [.. NumberRegex().Matches(Text).Select(figure => ParseNumber(figure.Value))];
 
-    /// <summary>The value that a variable gets here; null where it stays as it is.</summary>
+    /// <summary>The value that this event assigns to a variable, or null if it's unchanged.</summary>
     public string? this[string variable] => Event.Changes.FirstOrDefault(change => change.Variable == variable)?.Value;
 
     public static IReadOnlyList<RunEvent> CreateAll(Trace trace)

@@ -17,7 +17,7 @@ internal abstract class StepNarrator : Narrator
 
     private Situation GeneratedStory => field ??= Narrate("");
 
-    /// <summary>A story without actions of its own shows the narrator's.</summary>
+    /// <summary>Draws a story's stage actions, or the narrator's own if the story has none.</summary>
     public sealed override StageScene Draw(Situation situation) =>
         DrawSteps(situation.HasActions ? situation : GeneratedStory);
 
@@ -54,7 +54,7 @@ internal abstract class StepNarrator : Narrator
     /// <summary>Joins names into a stage row.</summary>
     protected static string JoinRow(IEnumerable<string> names) => string.Join(" | ", names);
 
-    /// <summary>Such as S1, S2, S3.</summary>
+    /// <summary>Creates numbered names, such as S1, S2, and S3.</summary>
     protected static string[] CreateNames(string name, int count) =>
         [.. Enumerable.Range(1, count).Select(number => $"{name}{number}")];
 

@@ -12,9 +12,9 @@ internal sealed class NodeAliases
     private readonly Dictionary<string, string> _names = new(StringComparer.Ordinal);
 
     /// <summary>Names the nodes.</summary>
-    /// <param name="names">The pasted names, as often as they act.</param>
-    /// <param name="most">How many nodes there is room for.</param>
-    /// <param name="others">What the node of those that act least is called.</param>
+    /// <param name="names">The pasted names, repeated once per action.</param>
+    /// <param name="most">The maximum number of nodes.</param>
+    /// <param name="others">The name of the node shared by the least active names.</param>
     /// <param name="taken">Names that other nodes have.</param>
     public NodeAliases(IEnumerable<string> names, int most, string others, params ImmutableArray<string> taken)
     {

@@ -1,7 +1,6 @@
 namespace Interview.Playback.Playground;
 
-/// <summary>A text to begin with.</summary>
-/// <param name="Name">Its name in the address.</param>
-/// <param name="Title">What it shows.</param>
-/// <param name="Text">The text.</param>
+/// <summary>A sample input for a playground page.</summary>
+/// <param name="Name">The example's name in URLs.</param>
+/// <param name="Title">The display title.</param>
 public sealed record TryExample(string Name, string Title, string Text);

@@ -1,6 +1,6 @@
 namespace Interview.Playback.Playground;
 
-/// <summary>How much a visitor may have checked at once.</summary>
+/// <summary>The input size and time limits for playground checks.</summary>
 internal static class TryLimits
 {
     public const int MaxMegabytes = 2;

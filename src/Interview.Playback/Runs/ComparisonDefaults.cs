@@ -6,9 +6,8 @@ namespace Interview.Playback.Runs;
 /// <summary>Picks a different parameter value to start a comparison with.</summary>
 internal static class ComparisonDefaults
 {
-    /// <summary>The next value, going back from the largest one.</summary>
-    /// <param name="parameter">The parameter.</param>
-    /// <param name="settings">Its present value stands here.</param>
+    /// <summary>Returns a parameter's next value, or a lower one if it's already at its maximum.</summary>
+    /// <param name="settings">The settings that contain the current value.</param>
     public static string GetAlternative(Parameter parameter, Settings settings) => parameter switch
     {
         WholeNumber whole => Format(settings.Whole(whole.Name) is var now && now < settings.Largest(whole)

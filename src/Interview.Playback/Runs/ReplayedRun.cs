@@ -4,15 +4,14 @@ namespace Interview.Playback.Runs;
 
 /// <summary>A run that replays another run's steps for as long as they're possible.</summary>
 /// <remarks>
-/// The same step is the one of the same name: under other settings there may be more to choose from, and then the same
-/// number is another step.
+/// Steps are matched by name, because different settings can offer more choices and shift their indexes.
 /// </remarks>
 internal sealed class ReplayedRun
 {
-    /// <summary>Follows a run.</summary>
-    /// <param name="leader">The run to follow; it is back at its end afterwards.</param>
-    /// <param name="follower">The run that follows, at its start.</param>
-    /// <param name="names">The names of the stage.</param>
+    /// <summary>Replays one run's steps in another.</summary>
+    /// <param name="leader">The run to copy. It's left at its last step.</param>
+    /// <param name="follower">The run to replay the steps in, at its start.</param>
+    /// <param name="names">The display names for the stage.</param>
     public ReplayedRun(IPlayback leader, IPlayback follower, RunRenamer names)
     {
         Playback = follower;
@@ -33,9 +32,9 @@ internal sealed class ReplayedRun
         leader.GoTo(leader.Length);
     }
 
-    /// <summary>The run that followed, at its end.</summary>
+    /// <summary>The replayed run, at its last step.</summary>
     public IPlayback Playback { get; }
 
-    /// <summary>The first step that it could not take, as a sentence; null if it took them all.</summary>
+    /// <summary>A sentence about the first step that couldn't be replayed, or null if all could.</summary>
     public string? PartedAt { get; }
 }

@@ -15,13 +15,13 @@ internal sealed record ResolvedRun(ScenarioPageUrl Address)
 {
     private const int RandomSteps = 60;
 
-    /// <summary>Whether the stage plays on from the step that it opens at.</summary>
+    /// <summary>Whether playback starts automatically from the initial step.</summary>
     public bool Plays { get; private init; }
 
-    /// <summary>The sentences of the start, where the reader didn't steer the run.</summary>
+    /// <summary>The opening narration for a run that the user didn't steer.</summary>
     public (string Happens, string Why)? Opening { get; private init; }
 
-    /// <summary>What became of the reader's run under other settings; null where they're the same.</summary>
+    /// <summary>A message about replaying the user's run under new settings, or null if they're unchanged.</summary>
     public string? Followed { get; private init; }
 
     /// <summary>The search that was made, or null.</summary>
@@ -94,7 +94,7 @@ internal sealed record ResolvedRun(ScenarioPageUrl Address)
         }
         catch (ArgumentOutOfRangeException)
         {
-            // The address was edited by hand, and names a run that never was.
+            // The URL was edited by hand and refers to an impossible run.
             return new(address with { Left = address.Left[1..] });
         }
     }

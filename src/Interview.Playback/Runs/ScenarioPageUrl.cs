@@ -10,16 +10,16 @@ namespace Interview.Playback.Runs;
 /// <param name="State">What it shows.</param>
 internal sealed record ScenarioPageUrl(ScenarioState State)
 {
-    /// <summary>Replays the previous run with the URL's settings.</summary>
+    /// <summary>The query key that replays the previous run with the URL's settings.</summary>
     public const string ReplayKey = "follow";
 
-    /// <summary>Lets chance choose, by this seed.</summary>
+    /// <summary>The query key for the seed of a random run.</summary>
     public const string RandomKey = "random";
 
-    /// <summary>Lets the run go on without faults.</summary>
+    /// <summary>The query key that continues the run without faults.</summary>
     public const string FinishKey = "finish";
 
-    /// <summary>Begins each key of a search.</summary>
+    /// <summary>The prefix of the search query keys.</summary>
     public const string FindKey = "find";
 
     private const string PreviousRunKey = "was";
@@ -28,10 +28,10 @@ internal sealed record ScenarioPageUrl(ScenarioState State)
     private const int MaxPreviousRuns = 3;
     private const int MaxDelayedMessages = 20;
 
-    /// <summary>The reader's own runs that were left for another, the latest first.</summary>
+    /// <summary>The user's previous runs, most recent first.</summary>
     public ImmutableArray<RunId> Left { get; init; } = [];
 
-    /// <summary>The events that sent the messages that the reader has delayed.</summary>
+    /// <summary>The send event numbers of the messages that the user delayed.</summary>
     public ImmutableArray<int> Late { get; init; } = [];
 
     /// <summary>Whether the diagram shows vector clocks.</summary>
@@ -39,7 +39,7 @@ internal sealed record ScenarioPageUrl(ScenarioState State)
 
     public string Url => UrlQuery.Append(State.Address, Carried);
 
-    /// <summary>What every link of the page passes on.</summary>
+    /// <summary>The query parameters that every link on the page preserves.</summary>
     public IEnumerable<KeyValuePair<string, string?>> Carried =>
     [
         .. Left.Select(run => KeyValuePair.Create(PreviousRunKey, (string?)RunLink.Write(run))),

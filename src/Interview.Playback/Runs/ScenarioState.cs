@@ -6,9 +6,7 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Playback.Runs;
 
-/// <summary>
-/// What a scenario page shows, all of it in its address: settings, seed, what was predicted, the run and its moment.
-/// </summary>
+/// <summary>A scenario page's state, all encoded in its URL: settings, seed, prediction, run, and step.</summary>
 public sealed record ScenarioState
 {
     internal const string SeedKey = "seed";
@@ -32,7 +30,7 @@ public sealed record ScenarioState
 
     public IScenario Scenario { get; }
 
-    /// <summary>What its settings and their values are called.</summary>
+    /// <summary>The display labels of the settings and their values.</summary>
     public SettingWords Words { get; }
 
     public Settings Settings { get; internal init; }
@@ -54,33 +52,31 @@ public sealed record ScenarioState
     /// <summary>Whether the URL names a run, not just settings.</summary>
     public bool HasRun { get; internal init; }
 
-    /// <summary>The choices of a run that is steered; null for the run that the scenario shows by itself.</summary>
+    /// <summary>The choices of a steered run, or null for the scenario's default run.</summary>
     public ImmutableArray<ushort>? Choices { get; internal init; }
 
-    /// <summary>The step to stand at, from 0; null for the end.</summary>
+    /// <summary>The zero-based step to show, or null for the end.</summary>
     public int? At { get; internal init; }
 
-    /// <summary>
-    /// The choices that lead to the moment shown; null for the run that the scenario shows by itself.
-    /// </summary>
+    /// <summary>The choices up to the current step, or null for the scenario's default run.</summary>
     public ImmutableArray<ushort>? ChoicesToMoment => Choices is { } all ? all[..(At ?? all.Length)] : null;
 
     /// <summary>The setting that an older link compares, or null.</summary>
     public SettingChange? Beside { get; internal init; }
 
-    /// <summary>One sentence for each value of the address that could not be used as it was.</summary>
+    /// <summary>A message for each URL parameter that was invalid or adjusted.</summary>
     public ImmutableArray<string> Notices { get; internal init; }
 
     /// <summary>Whether runs of this scenario can be steered.</summary>
     public bool IsPlayable => Scenario is IPlayableScenario;
 
-    /// <summary>The run under these settings; computed anew each time, as a circuit is to stay small.</summary>
+    /// <summary>The run for these settings. It's recomputed on each access to keep circuits small.</summary>
     public ScenarioRun Run => Scenario.Run(Settings, Seed);
 
-    /// <summary>What reproduces the run shown.</summary>
+    /// <summary>The ID that reproduces the displayed run.</summary>
     public RunId Id => new(Scenario.Id, Scenario.Version, Settings.Query, Seed, Choices ?? []);
 
-    /// <summary>The address that shows the same to anybody.</summary>
+    /// <summary>The shareable URL of this state.</summary>
     public string Address
     {
         get
@@ -113,11 +109,11 @@ public sealed record ScenarioState
     /// <summary>Whether the run matches the prediction, or null if none was made.</summary>
     public bool? IsPredictionCorrect(ScenarioRun run) => Said is null ? null : GetAnswer(run).Value.IsSaidBy(Said);
 
-    /// <summary>The settings of the run beside this one, or null.</summary>
+    /// <summary>The settings of the comparison run, or null.</summary>
     public Settings? SettingsBeside =>
         Beside is { } change ? Settings.With(change.Parameter.Name, change.To).Settings : null;
 
-    /// <summary>The run shown, at the moment shown.</summary>
+    /// <summary>Creates a playback of the run, positioned at the current step.</summary>
     public IPlayback CreatePlayback()
     {
         var playback = Choices is { } choices
@@ -128,8 +124,10 @@ public sealed record ScenarioState
     }
 
     /// <summary>Adds a comparison in which one parameter has a different value.</summary>
-    /// <param name="parameter">The name of the parameter; none of it takes the other run away.</param>
-    /// <param name="value">Its value there. One that does not go with the other settings is refused and said.</param>
+    /// <param name="parameter">The parameter's name, or null to remove the comparison.</param>
+    /// <param name="value">
+    /// The value to compare. If it conflicts with the other settings, it's rejected with a notice.
+    /// </param>
     public ScenarioState WithComparison(string? parameter, string value)
     {
         var changed = Scenario.Parameters.FirstOrDefault(known => known.Name == parameter);
@@ -149,7 +147,7 @@ public sealed record ScenarioState
 
     /// <summary>Shows a steered run at one of its steps.</summary>
     /// <param name="choices">The index chosen at each step.</param>
-    /// <param name="at">The step to stand at; null for the end.</param>
+    /// <param name="at">The zero-based step to show, or null for the end.</param>
     public ScenarioState WithChoices(ImmutableArray<ushort> choices, int? at = null) =>
         this with { IsAsked = false, Said = null, Choices = choices, At = at, HasRun = true, Notices = [] };
 

@@ -8,7 +8,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Runs;
 
-/// <summary>All that a scenario's page shows at one address; each part is computed when it's first needed.</summary>
+/// <summary>The view model of a scenario page for one URL. Its parts are computed lazily.</summary>
 public sealed class ScenarioView
 {
     private readonly SituationRunCache _runs;
@@ -23,7 +23,7 @@ public sealed class ScenarioView
 
     internal ILookup<string, string> Query { get; }
 
-    /// <summary>Where the address leads.</summary>
+    /// <summary>The run that the URL resolves to.</summary>
     internal ResolvedRun Arrival { get; }
 
     internal RunRenamer Names { get; }
@@ -34,13 +34,13 @@ public sealed class ScenarioView
 
     internal IScenario Scenario => State.Scenario;
 
-    /// <summary>What the scenario computes under the settings.</summary>
+    /// <summary>The scenario's run for the current settings.</summary>
     internal ScenarioRun Run => field ??= _runs.GetRun(State, Story);
 
-    /// <summary>The same with the names of the stage.</summary>
+    /// <summary>The scenario's run, rewritten with the stage's display names.</summary>
     internal ScenarioRun Named => field ??= Names.RewriteRun(Run);
 
-    /// <summary>The run that was steered or found; null where the stage has the scenario's own.</summary>
+    /// <summary>The run that was steered or found by a search, or null if the default run is shown.</summary>
     internal SteeredRun? Own =>
         field ??= State.Choices is null ? null : new SteeredRun(State, SteeredStory, Arrival.Search?.Property.Name);
 
@@ -56,7 +56,7 @@ public sealed class ScenarioView
     internal bool IsPlayback => Arrival.Search is not null || State is { Choices: not null } or { At: not null };
 
     /// <summary>The moment that the stage opens at.</summary>
-    /// <remarks>A step of the scenario's own run is one event, as it has always been in addresses.</remarks>
+    /// <remarks>In the default run, each step is one event, for compatibility with existing URLs.</remarks>
     internal int Start => this switch
     {
         { Arrival.Search: { Answer.Choices: null } } => Staged.Situation.Moments.Length,
@@ -78,10 +78,9 @@ public sealed class ScenarioView
     private int LastStep => Staged.Situation.Moments.Length - 1;
 
     /// <summary>Parses a URL without running any search that it requests.</summary>
-    /// <param name="scenario">The scenario.</param>
     /// <param name="story">Its story, or null.</param>
-    /// <param name="query">What follows the path; without anything, the story's first situation is shown.</param>
-    /// <param name="runs">The runs that are computed already.</param>
+    /// <param name="query">The query string. If it's empty, the story's first situation is shown.</param>
+    /// <param name="runs">The cache of computed runs.</param>
     internal static ScenarioView Parse(IScenario scenario, ScenarioStory? story, string? query, SituationRunCache runs)
     {
         var given = UrlQuery.Parse(query is null or "" or "?" ? story?.Situations[0].Settings : query);

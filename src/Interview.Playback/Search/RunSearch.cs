@@ -6,8 +6,8 @@ using Interview.Simulation.Kernel.Search;
 
 namespace Interview.Playback.Search;
 
-/// <summary>A search that an address asks for, and what came of it.</summary>
-/// <param name="Property">The promise that the answer is about.</param>
+/// <summary>A state-space search requested by a URL, and its result.</summary>
+/// <param name="Property">The property that the result is about.</param>
 /// <param name="Answer">The answer in full.</param>
 /// <param name="From">The step at which it began.</param>
 /// <param name="States">How many states it saw.</param>
@@ -18,16 +18,16 @@ internal sealed record RunSearch(ModelProperty Property, SearchAnswer Answer, in
     public const string StepsKey = "find-steps";
     public const string CountKey = "find-count";
 
-    /// <summary>Begins at the step shown of a steered run.</summary>
+    /// <summary>The value that starts the search at a steered run's current step.</summary>
     public const string Here = "here";
 
-    /// <summary>Asks for the promise on the stage, whichever that is.</summary>
+    /// <summary>The value that searches for a violation of the invariant shown on the stage.</summary>
     public const string Shortest = "shortest";
 
-    /// <summary>Whether no run breaks the promise.</summary>
+    /// <summary>Whether the search proved that no run violates the invariant.</summary>
     public bool IsProof { get; private init; }
 
-    /// <summary>The answer for the last card of the stage.</summary>
+    /// <summary>A short result for the stage's closing card.</summary>
     public string Brief => IsProof && From == 0
         ? "No run breaks it with these settings. "
             + $"The search proved that by checking all {SearchText.FormatStates(States)}."

@@ -3,10 +3,10 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Playback.Search;
 
-/// <summary>What came out of a search or a count, ready to show.</summary>
+/// <summary>The display form of a search or count result.</summary>
 /// <param name="Kind">How to show it: right, wrong, warning or remark.</param>
 /// <param name="Verdict">The verdict in a word or two.</param>
-/// <param name="Text">What it stands on, as a sentence or two.</param>
+/// <param name="Text">The justification, in one or two sentences.</param>
 public sealed record SearchAnswer(string Kind, string Verdict, string Text)
 {
     /// <summary>The run found, as choices to replay; null where there is none.</summary>

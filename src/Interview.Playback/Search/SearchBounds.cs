@@ -2,7 +2,7 @@ using Interview.Simulation.Kernel.Search;
 
 namespace Interview.Playback.Search;
 
-/// <summary>How far a search may go; what lies outside the caps becomes the nearest cap.</summary>
+/// <summary>The limits for a search. Out-of-range values are clamped.</summary>
 public sealed record SearchBounds
 {
     public const int MaxStates = 500_000;
@@ -11,13 +11,13 @@ public sealed record SearchBounds
     /// <summary>How long a search may take.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>The most distinct states, from 1 to <see cref="MaxStates"/>.</summary>
+    /// <summary>The maximum number of distinct states, from 1 to <see cref="MaxStates"/>.</summary>
     public int States { get; init => field = Math.Clamp(value, 1, MaxStates); } = 250_000;
 
-    /// <summary>The most steps of a run, from 1 to <see cref="MaxSteps"/>; null for runs of any length.</summary>
+    /// <summary>The maximum steps in a run, from 1 to <see cref="MaxSteps"/>, or null for no limit.</summary>
     public int? Steps { get; init => field = value is { } steps ? Math.Clamp(steps, 1, MaxSteps) : null; }
 
-    /// <summary>The same for the explorer, which counts the states on a run.</summary>
+    /// <summary>These limits as options for the explorer, whose depth counts states instead of steps.</summary>
     /// <remarks>One thread: that leaves the other processors to other visitors.</remarks>
     public ExploreOptions Options => new() { MaxStates = States, MaxDepth = Steps + 1, Threads = 1 };
 }

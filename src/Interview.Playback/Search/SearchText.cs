@@ -8,7 +8,7 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Playback.Search;
 
-/// <summary>Says what a search found; one that did not see everything never says that a promise holds.</summary>
+/// <summary>Describes search results. An incomplete search never claims that an invariant holds.</summary>
 internal static class SearchText
 {
     /// <summary>A property's display text: the scenario's own sentence, if it has one.</summary>
@@ -20,10 +20,10 @@ internal static class SearchText
     }
 
     /// <summary>The result of a search for a property.</summary>
-    /// <param name="kind">How the property is meant.</param>
+    /// <param name="kind">The kind of property.</param>
     /// <param name="found">What was found.</param>
     /// <param name="from">The step from which it was searched; 0 for the start.</param>
-    /// <param name="bounds">How far it was to go.</param>
+    /// <param name="bounds">The search's limits.</param>
     public static SearchAnswer BuildAnswer(PropertyKind kind, Finding found, int from, SearchBounds bounds)
     {
         var states = $"{FormatStates(found.States)} searched.";
@@ -73,7 +73,7 @@ internal static class SearchText
     /// <summary>Formats a percentage, never rounding to 0 or 100.</summary>
     public static string FormatPercent(BigInteger part, BigInteger whole)
     {
-        // In parts of 0.0001 %.
+        // In units of 0.0001%.
         var (rounded, all) = ((long)Fraction.Of(part * 100, whole).Rounded(4), 1_000_000);
         return (rounded, part.IsZero || part == whole) switch
         {

@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Playback.SpaceTime;
 
-/// <summary>The mark of each sort of event: the shape tells the sort, the colour only repeats it.</summary>
+/// <summary>The diagram symbol for a kind of event. The shape identifies the kind, and color is redundant.</summary>
 /// <param name="Name">The class of the mark.</param>
 /// <param name="Word">What the mark means.</param>
 /// <param name="Shape">Path commands, relative to the point of the event.</param>
@@ -27,7 +27,9 @@ public sealed record EventMark(string Name, string Word, string Shape)
             [TraceEventKind.Violation] = new("violation", "breaks an invariant", "m0-9l9 9l-9 9l-9-9zm0 4v5m0 2v1.5"),
         }.ToFrozenDictionary();
 
-    /// <summary>The mark of a sort; null for a loss, which has its cross at the end of the arrow.</summary>
+    /// <summary>
+    /// Returns the mark for an event kind, or null for a dropped message, whose cross is on its arrow.
+    /// </summary>
     public static EventMark? Of(TraceEventKind kind) => All.GetValueOrDefault(kind);
 
     private static string BuildCircle(double radius) => FormattableString.Invariant(

@@ -6,7 +6,7 @@ namespace Interview.Playback.SpaceTime;
 /// <summary>A lane's header: the process name, with its role below.</summary>
 /// <param name="X">The middle of the lane.</param>
 /// <param name="Name">The process.</param>
-/// <param name="Role">What it is, in lines that fit between two lanes.</param>
+/// <param name="Role">The process's role, wrapped to fit between lanes.</param>
 public sealed record LaneHeader(double X, string Name, ImmutableArray<string> Role)
 {
     private const double LetterWidth = 6.2;

@@ -32,16 +32,16 @@ public sealed class MessagePaths
         }
     }
 
-    /// <summary>The lines of messages that arrived.</summary>
+    /// <summary>The SVG path of the delivered messages' lines.</summary>
     public string Received => _received.ToString();
 
-    /// <summary>Their heads, to be filled.</summary>
+    /// <summary>The SVG path of the delivered messages' filled arrowheads.</summary>
     public string Heads => _heads.ToString();
 
-    /// <summary>The lines of messages that were lost.</summary>
+    /// <summary>The SVG path of the lost messages' lines.</summary>
     public string Lost => _lost.ToString();
 
-    /// <summary>The crosses where they were lost.</summary>
+    /// <summary>The SVG path of the crosses that mark where messages were lost.</summary>
     public string Crosses => _crosses.ToString();
 
     /// <summary>The point at a distance from one point on the way to another.</summary>

@@ -3,13 +3,12 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Playback.SpaceTime;
 
-/// <summary>What each process holds at a moment, as a table.</summary>
+/// <summary>A table of each process's variable values at one point in a run.</summary>
 /// <param name="Variables">The variables, in the order in which they first got a value.</param>
-/// <param name="Lanes">The processes that have any.</param>
+/// <param name="Lanes">The processes that have variables.</param>
 public sealed record NodeStates(ImmutableArray<string> Variables, ImmutableArray<NodeState> Lanes)
 {
     /// <summary>Reads the state from a trace.</summary>
-    /// <param name="trace">The trace.</param>
     /// <param name="first">The index of the first event of the last step.</param>
     /// <param name="now">The index of the last event; -1 before the first.</param>
     public static NodeStates Of(Trace trace, int first, int now)
@@ -35,7 +34,7 @@ public sealed record NodeStates(ImmutableArray<string> Variables, ImmutableArray
     }
 }
 
-/// <summary>What one process holds.</summary>
+/// <summary>One process's variable values.</summary>
 /// <param name="Lane">The process.</param>
 /// <param name="Values">The value of each variable, null where it has none, and whether it is new.</param>
 public sealed record NodeState(string Lane, ImmutableArray<(string? Value, bool IsNew)> Values);

@@ -5,14 +5,14 @@ using static System.FormattableString;
 
 namespace Interview.Playback.SpaceTime;
 
-/// <summary>What stands beside the events: their times, their stamps, their sentences.</summary>
-/// <remarks>It is finished markup: one string takes a circuit much less than an element for each word.</remarks>
+/// <summary>The text column next to a diagram's events: their times, vector clocks, and descriptions.</summary>
+/// <remarks>It's rendered as one markup string, which uses much less circuit memory than many elements.</remarks>
 internal sealed class SentenceColumn
 {
     /// <summary>A generous width of a letter, so that no sentence is cut whatever the font.</summary>
     private const double LetterWidth = 7;
 
-    /// <summary>The same where a promise is broken, which stands in bold.</summary>
+    /// <summary>The character width for invariant violations, which are bold.</summary>
     private const double BoldLetterWidth = 8.5;
     private const double Gap = 16;
 
@@ -38,7 +38,7 @@ internal sealed class SentenceColumn
     public double Width { get; }
 
     /// <summary>Renders the column with its left edge at 0.</summary>
-    /// <param name="layout">Where the events stand.</param>
+    /// <param name="layout">The positions of the events.</param>
     public string Render(SpaceTimeLayout layout) => _look.HasSentences
         ? string.Concat(_trace.Events.Select((happened, i) => RenderRow(happened, layout.Events[i].Y)))
         : "";

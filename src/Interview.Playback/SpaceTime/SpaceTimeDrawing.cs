@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Playback.SpaceTime;
 
-/// <summary>Everything of a space-time diagram that stays while one moves through the run.</summary>
+/// <summary>The parts of a space-time diagram that don't change during playback.</summary>
 public sealed class SpaceTimeDrawing
 {
     private const double RoleLineHeight = 14;
@@ -20,22 +20,22 @@ public sealed class SpaceTimeDrawing
         Heads = LaneHeader.CreateAll(trace, Layout, scale.LaneDistance);
     }
 
-    /// <summary>How it is drawn.</summary>
+    /// <summary>The diagram's display options.</summary>
     public SpaceTimeStyle Look { get; }
 
-    /// <summary>Where everything stands.</summary>
+    /// <summary>The positions of the lanes, events, and arrows.</summary>
     public SpaceTimeLayout Layout { get; }
 
-    /// <summary>The heads of the lanes.</summary>
+    /// <summary>The lane headers.</summary>
     public ImmutableArray<LaneHeader> Heads { get; }
 
-    /// <summary>How high the heads are.</summary>
+    /// <summary>The height of the lane headers.</summary>
     public double HeadsHeight => 28 + (RoleLineHeight * Heads.Max(head => head.Role.Length));
 
-    /// <summary>How far the lanes reach to the right; the sentences begin there.</summary>
+    /// <summary>The total width of the lanes, where the text column begins.</summary>
     public double LanesWidth { get; }
 
-    /// <summary>The arrows.</summary>
+    /// <summary>Builds the SVG paths of the message arrows.</summary>
     public MessagePaths BuildMessagePaths() => new(Layout.Arrows);
 
     /// <summary>The event marks, with one path per kind.</summary>
@@ -50,7 +50,7 @@ public sealed class SpaceTimeDrawing
     /// <summary>The markup shown next to the events.</summary>
     public string RenderSentenceSvg() => _column.Render(Layout);
 
-    /// <summary>The lines of the lanes.</summary>
+    /// <summary>Builds the SVG path of the lane lines.</summary>
     public string BuildLanePath() =>
         string.Concat(Layout.Lanes.Select(line => new SvgPath().AddLine(line.Start, line.End)));
 

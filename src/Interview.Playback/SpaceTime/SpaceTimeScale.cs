@@ -2,7 +2,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Playback.SpaceTime;
 
-/// <summary>The distances of a diagram that suit a trace, in CSS pixels.</summary>
+/// <summary>Chooses a diagram's spacing for a trace, in CSS pixels.</summary>
 internal static class SpaceTimeScale
 {
     /// <summary>The minimum distance between events, since each row is a touch or click target.</summary>
@@ -15,7 +15,9 @@ internal static class SpaceTimeScale
     private const double LetterWidth = 7.4;
     private const double MicrosecondsInSecond = 1_000_000;
 
-    /// <summary>Fewer lanes are spaced wider. Elapsed time adds at most 50% to the height of the rows.</summary>
+    /// <summary>
+    /// Creates the layout options. Fewer lanes are spaced wider, and elapsed time adds at most 50% to the rows' height.
+    /// </summary>
     public static SpaceTimeOptions CreateOptions(Trace trace, double labelWidth)
     {
         var times = trace.Events.Select(happened => happened.AtMicroseconds).OfType<long>().ToArray();

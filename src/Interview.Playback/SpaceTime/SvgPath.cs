@@ -5,13 +5,13 @@ using Interview.Simulation.Traces;
 namespace Interview.Playback.SpaceTime;
 
 /// <summary>
-/// Writes the data of an SVG path. Many shapes of one look are one path: that keeps page and circuit small.
+/// Builds SVG path data. Shapes with the same style share one path, to keep pages and circuits small.
 /// </summary>
 internal sealed class SvgPath
 {
     private readonly StringBuilder _data = new();
 
-    /// <summary>A line between two points.</summary>
+    /// <summary>Adds a line between two points.</summary>
     public SvgPath AddLine(Point from, Point to) => MoveTo(from).Add('L', to.X, to.Y);
 
     /// <summary>Adds a filled arrowhead, given its tip and two base corners.</summary>
@@ -22,7 +22,7 @@ internal sealed class SvgPath
         return this;
     }
 
-    /// <summary>A shape given by relative commands, drawn from a point.</summary>
+    /// <summary>Adds a shape from relative path commands, starting at a point.</summary>
     public SvgPath AddShape(Point at, string relative)
     {
         MoveTo(at);
@@ -30,7 +30,7 @@ internal sealed class SvgPath
         return this;
     }
 
-    /// <summary>A rectangle with two opposite corners.</summary>
+    /// <summary>Adds a rectangle, given two opposite corners.</summary>
     public SvgPath AddRectangle(Point from, Point to)
     {
         MoveTo(from).Add('H', to.X).Add('V', to.Y).Add('H', from.X);

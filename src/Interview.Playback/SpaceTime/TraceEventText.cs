@@ -22,6 +22,6 @@ internal static class TraceEventText
             ? $"{ViolationPrefix} {happened.Text}"
             : happened.Text;
 
-    /// <summary>Its vector clock as <c>[1,0,2]</c>.</summary>
+    /// <summary>Formats an event's vector clock, such as <c>[1,0,2]</c>.</summary>
     public static string FormatStamp(TraceEvent happened) => $"[{string.Join(',', happened.Stamp)}]";
 }

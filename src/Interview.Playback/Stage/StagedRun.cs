@@ -10,9 +10,9 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Playback.Stage;
 
 /// <summary>A run as the stage plays it: its moments, and its picture.</summary>
-/// <param name="Promise">What should hold.</param>
+/// <param name="Promise">The invariant's text.</param>
 /// <param name="Situation">The nodes and the moments.</param>
-/// <param name="Guess">What can be guessed before the run; null where nothing is asked.</param>
+/// <param name="Guess">The prediction question to ask before the run, if any.</param>
 public sealed record StagedRun(string Promise, Situation Situation, StoryGuess? Guess)
 {
     private const string CustomSettingsName = "Your settings";
@@ -23,7 +23,7 @@ public sealed record StagedRun(string Promise, Situation Situation, StoryGuess? 
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, // the page escapes it again, as any text
     };
 
-    /// <summary>All that the stage needs to play by itself, as JSON.</summary>
+    /// <summary>The JSON that the stage script needs to play the run without the server.</summary>
     public string Scene => JsonSerializer.Serialize(
         new
         {
@@ -37,7 +37,7 @@ public sealed record StagedRun(string Promise, Situation Situation, StoryGuess? 
         },
         JsonOptions);
 
-    /// <summary>The picture when the question is asked, which gives no answer away, as JSON.</summary>
+    /// <summary>The JSON for a still image at the moment of the prediction, which doesn't reveal the answer.</summary>
     internal string Still => JsonSerializer.Serialize(
         new
         {
@@ -46,16 +46,14 @@ public sealed record StagedRun(string Promise, Situation Situation, StoryGuess? 
         },
         JsonOptions);
 
-    /// <summary>By default, a cluster that does what the moments say.</summary>
+    /// <summary>The scene to draw. Defaults to a cluster that performs the moments' actions.</summary>
     internal StageScene Picture { get => field ?? new ClusterScene(Situation); init; }
 
     private Func<string, string>? TextRewriter { get; init; }
 
-    /// <summary>Puts a run on the stage: told by its story, or else by the scenario's narrator.</summary>
-    /// <param name="scenario">The scenario.</param>
+    /// <summary>Prepares a run for the stage, narrated by its story or else by the scenario's narrator.</summary>
     /// <param name="story">Its story, or null.</param>
-    /// <param name="settings">The settings.</param>
-    /// <param name="run">What the scenario computes under them.</param>
+    /// <param name="run">The scenario's run for the settings.</param>
     /// <param name="selection">What the user selected in the picture.</param>
     public static StagedRun Of(
         IScenario scenario, ScenarioStory? story, Settings settings, ScenarioRun run, string selection = "")

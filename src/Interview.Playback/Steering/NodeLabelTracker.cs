@@ -12,12 +12,13 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
 
     private readonly List<StateChange>[] _held = [.. trace.Lanes.Select(_ => new List<StateChange>())];
 
-    /// <summary>Whether its servers keep Raft's logs.</summary>
+    /// <summary>Whether the trace's servers have Raft logs.</summary>
     private bool HasLogs { get; } =
         trace.Events.Any(traceEvent => traceEvent.Changes.Any(change => change.Variable == "commit"));
 
     /// <summary>
-    /// A program's trace includes a shared variable only once it's written. A read reveals it sooner.
+    /// Extracts variable values from a read, because a program's trace otherwise includes a shared variable only once
+    /// it's written.
     /// </summary>
     public static IEnumerable<StateChange> ParseReads(TraceEvent happened) =>
         ReadRegex().Matches(happened.Kind == TraceEventKind.Receive ? happened.Text : "")
@@ -99,7 +100,7 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
         return $"[{string.Join(", ", entries)}] term {server.Term}";
     }
 
-    /// <summary>What the picture shows anyway, or what says nothing.</summary>
+    /// <summary>Matches values that the picture already shows or that add no information.</summary>
     [GeneratedRegex(
         @"^state (?:up|down|runs|crashed|paused|follows|leads)$|^link "
         + "|^(?:votes|promised|failures|requests) 0$| (?:none|no|nothing|open|–|)$",

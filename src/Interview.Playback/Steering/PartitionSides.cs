@@ -7,7 +7,8 @@ namespace Interview.Playback.Steering;
 internal static class PartitionSides
 {
     /// <summary>
-    /// Uses roles such as "node on side A", then text such as "S1 is cut off from S2", and falls back to two halves.
+    /// Infers a partition's sides from roles such as "node on side A", or text such as "S1 is cut off from S2". Falls
+    /// back to two halves.
     /// </summary>
     public static ImmutableArray<ImmutableArray<string>> Infer(Trace trace, TraceEvent cut)
     {

@@ -6,8 +6,8 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Playback.Steering;
 
 /// <summary>The display text for a property of the run.</summary>
-/// <param name="Text">What is promised, or looked for.</param>
-/// <param name="Standing">How it stands at the moment shown.</param>
+/// <param name="Text">The invariant or goal.</param>
+/// <param name="Standing">The property's status at the current step.</param>
 /// <param name="Step">The step that decided it; null while it is open.</param>
 /// <param name="Kind"><c>right</c>, <c>wrong</c>, or null while it is open.</param>
 public sealed record PropertySummary(string Text, string Standing, int? Step, string? Kind)

@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Steering;
 
-/// <summary>The servers of a Raft group as they are after the events of a trace.</summary>
+/// <summary>Reconstructs the state of Raft servers from a trace.</summary>
 internal sealed class RaftServers
 {
     private const string Server = "server";
@@ -61,7 +61,7 @@ internal sealed class RaftServers
             };
         }
 
-        // A server that votes for itself in a new term stands, also where the trace does not name its role.
+        // A server that votes for itself in a new term is a candidate, even if the trace omits its role.
         if (happened is { Kind: TraceEventKind.Timer } && next.Vote == next.Name && next.Term != server.Term)
         {
             next = next with { Role = "candidate" };
@@ -95,30 +95,28 @@ internal sealed class RaftServers
 }
 
 /// <summary>A server at one moment.</summary>
-/// <param name="Name">Its name.</param>
 internal sealed record RaftServerView(string Name)
 {
     /// <summary>The term of each entry of its log.</summary>
     public ImmutableArray<int> Log { get; init; } = [];
 
-    /// <summary>Entries that it had and has no more.</summary>
+    /// <summary>The entries that were removed from the server's log.</summary>
     public ImmutableArray<LostEntry> Lost { get; init; } = [];
 
     public string Role { get; init; } = "follower";
 
     public string Term { get; init; } = "–";
 
-    /// <summary>For whom it has voted in its term.</summary>
+    /// <summary>The candidate that the server voted for in its current term.</summary>
     public string Vote { get; init; } = "–";
 
-    /// <summary>Up to which index it knows its log to be committed.</summary>
+    /// <summary>The server's commit index.</summary>
     public int Commit { get; init; }
 
     public bool IsDown { get; init; }
 }
 
 /// <summary>An entry that a server has lost.</summary>
-/// <param name="Index">Its place, from 0.</param>
-/// <param name="Term">Its term.</param>
+/// <param name="Index">The zero-based log index.</param>
 /// <param name="WasCommitted">Whether a server had called it committed.</param>
 internal sealed record LostEntry(int Index, int Term, bool WasCommitted);

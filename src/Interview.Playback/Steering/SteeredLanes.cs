@@ -20,7 +20,6 @@ internal sealed class SteeredLanes
     private readonly List<string> _laneIds;
 
     /// <summary>Draws everything but the values.</summary>
-    /// <param name="run">The run.</param>
     /// <param name="lanes">The lanes from top to bottom. The run's other lanes follow them.</param>
     /// <param name="getLabel">The label of a message, given the event that sent it.</param>
     public SteeredLanes(SteeredRun run, IEnumerable<(string Id, string Name)> lanes, Func<RunEvent, string> getLabel)
@@ -62,7 +61,6 @@ internal sealed class SteeredLanes
     }
 
     /// <summary>Adds a filled bar for each value of a variable, labeled with that value.</summary>
-    /// <param name="variable">The variable.</param>
     /// <param name="style">Adjusts a bar, given the event that starts it, or returns null to omit it.</param>
     public void AddValues(string variable, Func<Bar, RunEvent, Bar?> style)
     {

@@ -11,7 +11,9 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Steering;
 
-/// <summary>A run that was steered or found: all of it for the stage, and what can happen at the step shown.</summary>
+/// <summary>
+/// A run that was steered or found by a search, with its full trace and the choices at the current step.
+/// </summary>
 internal sealed class SteeredRun
 {
     private readonly IPlayback _playback;
@@ -21,7 +23,7 @@ internal sealed class SteeredRun
     /// <summary>Replays the choices of a state.</summary>
     /// <param name="state">A state with choices.</param>
     /// <param name="story">The story of its scenario, or null.</param>
-    /// <param name="sought">The promise that a search was for, or null.</param>
+    /// <param name="sought">The name of the property that a search targeted, or null.</param>
     public SteeredRun(ScenarioState state, ScenarioStory? story, string? sought = null)
     {
         _state = state;
@@ -44,19 +46,19 @@ internal sealed class SteeredRun
 
     public RunRenamer Names { get; }
 
-    /// <summary>The whole run as the simulator has it.</summary>
+    /// <summary>The full trace, with the simulator's original names.</summary>
     public Trace Raw { get; }
 
-    /// <summary>The whole run with the names of the stage.</summary>
+    /// <summary>The full trace, with the stage's display names.</summary>
     public Trace Trace { get; }
 
-    /// <summary>How many events there are at the start, and after each step.</summary>
+    /// <summary>The cumulative event count at the start and after each step.</summary>
     public ImmutableArray<int> Ends { get; }
 
-    /// <summary>Whether nothing can follow its last step.</summary>
+    /// <summary>Whether the run has no possible next step.</summary>
     public bool IsOver { get; }
 
-    /// <summary>The promise on the stage, as it stands at the end: one that's broken, or else the story's.</summary>
+    /// <summary>The final status of the displayed invariant: a violated one if any, or else the story's.</summary>
     public PropertyStatus Promise { get; }
 
     public int Length => _playback.Length;
@@ -69,12 +71,12 @@ internal sealed class SteeredRun
     /// <summary>The run at the step shown.</summary>
     public IPlayback Now => _playback;
 
-    /// <summary>What each process holds at the step shown.</summary>
+    /// <summary>Each process's variable values at the current step.</summary>
     public NodeStates States => NodeStates.Of(Trace, Step == 0 ? 0 : Ends[Step - 1], Ends[Step] - 1);
 
     /// <summary>The run for the stage.</summary>
     /// <param name="example">The scenario's own run under the same settings.</param>
-    /// <param name="opening">The sentences of the start, where it's not the reader's own run.</param>
+    /// <param name="opening">The opening narration for a run that the user didn't steer.</param>
     public StagedRun ToStagedRun(ScenarioRun example, (string Happens, string Why)? opening = null)
     {
         var name = Promise.Property.Name;

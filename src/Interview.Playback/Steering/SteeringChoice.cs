@@ -1,18 +1,18 @@
 namespace Interview.Playback.Steering;
 
 /// <summary>An action that the user can trigger, or one that's disabled.</summary>
-/// <param name="Kind">What sort of thing it is.</param>
-/// <param name="Name">What it is, as the list of choices says it.</param>
+/// <param name="Kind">The kind of action.</param>
+/// <param name="Name">The label in the list of choices.</param>
 /// <param name="Node">The node that it happens at; null where it has none.</param>
 internal sealed record SteeringChoice(SteeringChoiceKind Kind, string Name, string? Node)
 {
-    /// <summary>The page on which it has happened; null where it can't.</summary>
+    /// <summary>The URL that applies the choice, or null if it's disabled.</summary>
     public string? Address { get; init; }
 
-    /// <summary>Why it can't happen; null where it can.</summary>
+    /// <summary>The reason that the choice is disabled, or null if it's enabled.</summary>
     public string? Refusal { get; init; }
 
-    /// <summary>The number of the event that sent the message that it's about; null for none.</summary>
+    /// <summary>The send event number of the message that the choice affects, if any.</summary>
     public int? Message { get; init; }
 }
 
@@ -34,6 +34,6 @@ internal enum SteeringChoiceKind
 /// <param name="From">Its sender.</param>
 /// <param name="To">Its receiver.</param>
 /// <param name="Label">What it says, in a few words.</param>
-/// <param name="Sentence">How it was sent.</param>
+/// <param name="Sentence">The description of the send event.</param>
 /// <param name="IsLate">Whether the reader has delayed it.</param>
 internal sealed record InFlightMessage(int Message, string From, string To, string Label, string Sentence, bool IsLate);

@@ -8,7 +8,7 @@ using Interview.Simulation.Traces;
 namespace Interview.Playback.Steering;
 
 /// <summary>The enabled and disabled choices at a steered run's current step, and the messages in flight.</summary>
-/// <remarks>A model has no delays: a late message is one that others overtake. So it just goes last.</remarks>
+/// <remarks>Models have no notion of delay, so a delayed message is delivered after the others.</remarks>
 internal sealed partial class SteeringChoices
 {
     private const int MaxStepsAhead = 60;
@@ -38,7 +38,7 @@ internal sealed partial class SteeringChoices
     public ImmutableArray<InFlightMessage> Flights { get; }
 
     /// <summary>Continues a run without faults until it ends or violates an invariant.</summary>
-    /// <param name="run">The run; it stands at its new end afterward.</param>
+    /// <param name="run">The run, which is left at its new last step.</param>
     /// <param name="late">The messages that go last.</param>
     public static void ContinueWithoutFaults(IPlayback run, ImmutableArray<int> late)
     {

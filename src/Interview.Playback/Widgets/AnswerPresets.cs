@@ -15,7 +15,9 @@ namespace Interview.Playback.Widgets;
 /// <param name="Notice">Why the learner's answer isn't one of the presets.</param>
 internal sealed record AnswerPresets(string Link, ImmutableArray<WidgetPreset> Presets, string? Notice = null)
 {
-    /// <summary>Returns null if the question has no working scenario link.</summary>
+    /// <summary>
+    /// Creates the widget setup for an answer, or returns null if the question has no working scenario link.
+    /// </summary>
     /// <param name="question">The question, or the variant that was asked.</param>
     /// <param name="response">The canonical response, or null if there was none.</param>
     /// <param name="bank">Provides the labels of the settings.</param>

@@ -43,8 +43,6 @@ internal sealed record WidgetFrame
     public required IReadOnlyList<string?> ChallengeHints { get; init; }
 
     /// <summary>Computes the frame for some settings.</summary>
-    /// <param name="widget">The widget.</param>
-    /// <param name="settings">The settings.</param>
     /// <param name="getRun">Runs the scenario. It's called repeatedly, so it should cache.</param>
     /// <param name="selection">What the user selected in the picture.</param>
     /// <param name="rename">Puts an embed's own node names into a text.</param>

@@ -19,7 +19,7 @@ internal abstract class ClientProgramNarrator : ClusterSceneNarrator
 
     protected abstract Moment Opening { get; }
 
-    /// <summary>What the outcome comes down to; it follows the reason of the last moment.</summary>
+    /// <summary>The takeaway, which is appended to the last moment's explanation.</summary>
     protected abstract string Conclusion { get; }
 
     protected override IEnumerable<Moment> BuildMoments()
@@ -38,8 +38,7 @@ internal abstract class ClientProgramNarrator : ClusterSceneNarrator
         return moments;
     }
 
-    /// <summary>What a client does in an event.</summary>
-    /// <param name="runEvent">The event.</param>
+    /// <summary>Creates the moments that describe a client's action in an event.</summary>
     /// <param name="who">The client's lane, which is its name in sentences.</param>
     /// <param name="node">Its name on the stage.</param>
     protected abstract IEnumerable<Moment> NarrateEvent(RunEvent runEvent, string who, string node);

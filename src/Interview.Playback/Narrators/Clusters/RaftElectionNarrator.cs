@@ -38,7 +38,7 @@ internal sealed class RaftElectionNarrator : ClusterSceneNarrator
 
     protected override StepScene DrawSteps(Situation situation) => CreateScene(situation) with
     {
-        // The run doesn't say when a timer would have run out that a request has reset.
+        // The run doesn't record when a timer that a request reset would have expired.
         Timers = Servers.ToDictionary(
             server => server,
             server =>

@@ -27,7 +27,7 @@ internal abstract class ReplicasNarrator : ClusterSceneNarrator
     protected static string[] BuildReadActions(string reader, RunEvent[] answers) =>
         [$"{reader} -> {JoinNames(GetSenders(answers))}: read"];
 
-    /// <summary>The replies are delivered, and the reader takes the latest value.</summary>
+    /// <summary>Builds the actions in which the replies arrive and the reader takes the latest value.</summary>
     protected static string[] BuildReplyActions(string reader, RunEvent[] answers, bool isWrong) =>
     [
         $"outline read quorum: {JoinNames(GetSenders(answers))}",

@@ -5,7 +5,7 @@ using static Interview.Playback.Drawing.LanesScene;
 
 namespace Interview.Playback.Narrators.Lanes;
 
-/// <summary>What the monitor hears from each node, and the real cause of each silence.</summary>
+/// <summary>Narrates the heartbeats that the monitor receives from each node, and the cause of each gap.</summary>
 internal sealed class HeartbeatsNarrator : LanesNarrator
 {
     private const double Year = 365 * 86_400;
@@ -50,7 +50,7 @@ internal sealed class HeartbeatsNarrator : LanesNarrator
             new KeyFigure("Time to a false alarm", isPauseSuspected ? "One pause" : AlarmInterval));
     }
 
-    /// <summary>The crash takes room, so that the first heartbeats and the silence after them stay apart.</summary>
+    /// <summary>Gives the crash extra width, to separate the first heartbeats from the silence after them.</summary>
     protected override double GetWidth(RunEvent runEvent) =>
         runEvent.Kind == TraceEventKind.Crash ? 2 : base.GetWidth(runEvent) * (runEvent.Seconds > 0 ? 1 : 0.2);
 

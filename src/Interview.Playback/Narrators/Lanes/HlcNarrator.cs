@@ -6,7 +6,7 @@ using static Interview.Playback.Drawing.LanesScene;
 
 namespace Interview.Playback.Narrators.Lanes;
 
-/// <summary>Events appear in the order they happen, and are positioned in timestamp order.</summary>
+/// <summary>Narrates hybrid logical clocks. Events appear in real-time order, positioned by timestamp.</summary>
 internal sealed class HlcNarrator : LanesNarrator
 {
     protected override (string Id, string Name)[] Lanes =>

@@ -17,10 +17,10 @@ internal abstract class LanesNarrator : Narrator
     /// <summary>The lanes of the run from top to bottom, each with its name on the stage.</summary>
     protected abstract (string Id, string Name)[] Lanes { get; }
 
-    /// <summary>How much of the width is time, from 0 to 1; the rest is the room of the events.</summary>
+    /// <summary>The fraction of the axis that's proportional to time. The rest is divided among the events.</summary>
     protected virtual double TimeShare => 0.75;
 
-    /// <summary>The second at the left edge.</summary>
+    /// <summary>The time at the left edge, in seconds.</summary>
     protected virtual double Start => Events[0].Seconds;
 
     protected static double Begin => -Margin;

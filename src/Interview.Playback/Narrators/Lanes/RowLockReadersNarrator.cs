@@ -21,7 +21,7 @@ internal sealed class RowLockReadersNarrator : LanesNarrator
 
     private RunEvent? Wait => Events.FirstOrDefault(runEvent => runEvent.Mentions("T2 has to wait"));
 
-    /// <summary>T2 gets its answer.</summary>
+    /// <summary>The event in which T2 receives its response.</summary>
     private RunEvent Answer => GetEvents(TraceEventKind.Receive, "T2")[^1];
 
     private bool IsRefused => double.IsNaN(GetFact("value"));

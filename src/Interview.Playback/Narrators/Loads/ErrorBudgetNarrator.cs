@@ -4,7 +4,7 @@ using static Interview.Playback.Drawing.LoadScene;
 
 namespace Interview.Playback.Narrators.Loads;
 
-/// <summary>An incident is drawn by the minute. Without one, the dependencies are drawn by the day.</summary>
+/// <summary>Narrates an error budget: an incident by the minute, or else the dependencies by the day.</summary>
 internal sealed class ErrorBudgetNarrator : Narrator
 {
     private bool HasIncident => GetInt("incident") > 0;

@@ -8,7 +8,7 @@ internal sealed class FailoverLossNarrator : LogsNarrator
 {
     protected override string Stage => "Client / Leader | R1 (replica) | R2 (replica)";
 
-    /// <summary>The numbers of the writes that the run shows; a cell has all since the one before.</summary>
+    /// <summary>The numbers of the writes in the trace. Each cell covers all writes since the previous cell.</summary>
     private double[] Writes =>
     [
         .. GetEvents(TraceEventKind.Receive, "L").Where(runEvent => runEvent["last write"] is not null)

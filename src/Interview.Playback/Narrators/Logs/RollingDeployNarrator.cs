@@ -4,7 +4,10 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Narrators.Logs;
 
-/// <summary>A cell is a group of customers, and the two rows show in which column their numbers are.</summary>
+/// <summary>
+/// Narrates a rolling deploy. Each cell is a group of customers, and the two rows show which database column holds
+/// their phone numbers.
+/// </summary>
 internal sealed class RollingDeployNarrator : LogsNarrator
 {
     private const int MaxPods = 6;

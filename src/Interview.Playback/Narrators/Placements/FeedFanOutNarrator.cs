@@ -5,7 +5,9 @@ using static Interview.Playback.Drawing.BarsScene;
 
 namespace Interview.Playback.Narrators.Placements;
 
-/// <summary>Each account size takes one unit of time, and the total takes the last.</summary>
+/// <summary>
+/// Narrates feed fan-out. Each account size takes one unit of scene time, and the total takes the last.
+/// </summary>
 internal sealed class FeedFanOutNarrator : Narrator
 {
     private FeedFanOutModel Model => field ??= new FeedFanOutModel(Settings);

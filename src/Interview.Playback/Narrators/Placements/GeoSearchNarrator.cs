@@ -5,7 +5,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Narrators.Placements;
 
-/// <summary>The clock counts the events of the search.</summary>
+/// <summary>Narrates a geospatial search. The scene's clock counts search events.</summary>
 internal sealed class GeoSearchNarrator : Narrator
 {
     /// <summary>The rider is a tenth of a cell from its eastern border.</summary>

@@ -5,7 +5,9 @@ using static Interview.Playback.Drawing.BarsScene;
 
 namespace Interview.Playback.Narrators.Placements;
 
-/// <summary>Requests for the other keys arrive until time 1, and those for the hot key until the end.</summary>
+/// <summary>
+/// Narrates a hot key. Requests for other keys arrive until time 1, and those for the hot key until the end.
+/// </summary>
 internal sealed class HotKeyNarrator : Narrator
 {
     private const int MaxColumns = 125;
@@ -25,7 +27,7 @@ internal sealed class HotKeyNarrator : Narrator
 
     public override StageScene Draw(Situation situation)
     {
-        // Of more shards than fit, the busiest of each group stands for it.
+        // If there are too many shards to draw, the busiest in each group represents it.
         var (loads, each) = (Model.Loads, (Model.Shards + MaxColumns - 1) / MaxColumns);
         var shards = Enumerable.Range(0, Model.Shards).Chunk(each)
             .Select(group => group.MaxBy(shard => loads.OfOthers(shard) + loads.OfHotKey(shard)));

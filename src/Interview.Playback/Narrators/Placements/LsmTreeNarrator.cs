@@ -3,7 +3,7 @@ using Interview.Questions.Stories;
 
 namespace Interview.Playback.Narrators.Placements;
 
-/// <summary>A write reaches memory at time 1, and one more level in each unit after that.</summary>
+/// <summary>Narrates an LSM tree. A write reaches memory at time 1, and one more level per time unit.</summary>
 internal sealed class LsmTreeNarrator : Narrator
 {
     private RunEvent[] Merges => [.. Events.Where(runEvent => runEvent["written"] is not null)];

@@ -13,7 +13,9 @@ internal sealed class RingNarrator : Narrator
     private static readonly int[] KeysInRingOrder =
         [.. Enumerable.Range(0, RingPlacement.Keys).OrderBy(key => Md5Position.Of($"key-{key}"))];
 
-    /// <summary>One key for each hundred that go the same way, so that the piles are true to the counts.</summary>
+    /// <summary>
+    /// One sample key per hundred with the same old and new server, so that the piles match the counts.
+    /// </summary>
     private int[] Dots => field ??=
     [
         .. KeysInRingOrder.Index()
@@ -56,7 +58,7 @@ internal sealed class RingNarrator : Narrator
         var (had, has) = (CountKeys(Placement.Before), CountKeys(Placement.After));
         var moving = Enumerable.Range(0, Dots.Length).Where(dot => before[dot] != after[dot]).ToList();
 
-        // The first dots go the ways of the keys that the run names.
+        // The first dots follow the moves of the keys that the trace mentions.
         int[] first = [];
         foreach (var stored in Events.Where(runEvent => runEvent.Mentions(" stores ")))
         {

@@ -5,10 +5,12 @@ namespace Interview.Playback.Narrators.Quorums;
 
 /// <summary>Which replicas are down. They're interchangeable, so only their count affects the result.</summary>
 /// <param name="Total">The number of replicas.</param>
-/// <param name="Numbers">Those that are down, counted from 1.</param>
+/// <param name="Numbers">The one-based numbers of the replicas that are down.</param>
 internal sealed record DownReplicas(int Total, ImmutableSortedSet<int> Numbers)
 {
-    /// <summary>Such as <c>1.3</c>. It's empty for the default, in which the last replicas are down.</summary>
+    /// <summary>
+    /// The selection in URL form, such as <c>1.3</c>. Empty for the default, in which the last replicas are down.
+    /// </summary>
     public string Selection => Numbers.All(number => number > Total - Numbers.Count) ? "" : string.Join('.', Numbers);
 
     /// <summary>Takes the selected replicas first, and then the last ones, until it has enough.</summary>

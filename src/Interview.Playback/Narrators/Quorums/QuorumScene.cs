@@ -12,7 +12,6 @@ internal sealed record QuorumScene(
     public override string Kind => "quorum";
 
     /// <summary>The writer or the reader.</summary>
-    /// <param name="Name">Its name.</param>
     /// <param name="Quorum">How many replies it needs.</param>
     /// <param name="Result">How its operation ends, or null if it doesn't.</param>
     internal sealed record Client(string Name, int Quorum, OperationResult? Result);
@@ -20,7 +19,6 @@ internal sealed record QuorumScene(
     internal sealed record OperationResult(double At, string Text, Outcome? Look = null);
 
     /// <summary>A replica or a stand-in.</summary>
-    /// <param name="Name">Its name.</param>
     /// <param name="WrittenAt">When it stores the write.</param>
     /// <param name="ReadAt">When the read reaches it.</param>
     /// <param name="Outages">When it goes down and comes back, alternately.</param>

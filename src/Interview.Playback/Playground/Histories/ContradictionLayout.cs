@@ -3,9 +3,9 @@ using Interview.Simulation.Histories;
 
 namespace Interview.Playback.Playground.Histories;
 
-/// <summary>Where the operations of a contradiction stand: a row for each, one axis of time, a phone's width.</summary>
+/// <summary>The phone-width layout of contradictory operations, with one row each on a shared time axis.</summary>
 /// <param name="Rows">The operations in the order of their calls.</param>
-/// <remarks>Only the order of calls and returns counts, so they stand at equal distances.</remarks>
+/// <remarks>Only the order of calls and returns matters, so they're evenly spaced.</remarks>
 internal sealed record ContradictionLayout(ImmutableArray<ContradictionRow> Rows)
 {
     public const int Width = 350;
@@ -49,7 +49,7 @@ internal sealed record ContradictionLayout(ImmutableArray<ContradictionRow> Rows
 }
 
 /// <summary>An operation in the picture.</summary>
-/// <param name="Words">Who, what, and when.</param>
+/// <param name="Words">The label with the client, operation, and times.</param>
 /// <param name="IsCore">Whether it contradicts the others; if not, it explains a value that they saw.</param>
 /// <param name="From">Where its bar begins.</param>
 /// <param name="To">Where it ends.</param>

@@ -10,7 +10,7 @@ internal static class HistoryAnalyzer
     /// <summary>The verdicts for a history's text.</summary>
     /// <param name="text">A history in any form that the library reads.</param>
     /// <param name="initial">The value of every register before its first write; null for the usual one.</param>
-    /// <param name="cancel">Leaves what is not yet decided unknown.</param>
+    /// <param name="cancel">Stops the analysis. Undecided verdicts are reported as unknown.</param>
     /// <exception cref="FormatException">The text is malformed or too long.</exception>
     public static HistoryReport Analyze(string text, string? initial, CancellationToken cancel)
     {

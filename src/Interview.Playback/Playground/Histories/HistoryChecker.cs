@@ -4,7 +4,9 @@ using Interview.Simulation.Histories.Models;
 
 namespace Interview.Playback.Playground.Histories;
 
-/// <summary>The searches on one history. What the time doesn't suffice for stays unknown, or unexplained.</summary>
+/// <summary>
+/// Runs the consistency checks on one history. If time runs out, results stay unknown or unexplained.
+/// </summary>
 internal sealed class HistoryChecker<TState>(
     ISequentialModel<TState, Request, string> model, HistoryFile file, CancellationToken cancel)
     where TState : IEquatable<TState>
@@ -112,8 +114,8 @@ internal sealed class HistoryChecker<TState>(
     /// writes.
     /// </summary>
     /// <remarks>
-    /// A legal history stays legal without a read, and without a write whose value nothing finds. So if these
-    /// contradict each other, they do in the whole. A refused cas finds any value but one, and is left out.
+    /// A legal history stays legal after removing a read, or a write whose value is never observed. A contradiction in
+    /// this subset is therefore one in the whole history. A failed CAS can observe any value but one, so it's omitted.
     /// </remarks>
     private int[] ListNearby(int stuck, int[] same)
     {

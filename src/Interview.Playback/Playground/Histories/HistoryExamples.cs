@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Playback.Playground.Histories;
 
-/// <summary>Histories to begin with, each of another sort.</summary>
+/// <summary>Sample histories, each of a different kind.</summary>
 internal static class HistoryExamples
 {
     public static readonly ImmutableArray<TryExample> All =

@@ -27,16 +27,16 @@ public sealed class HistoryExcerpt
         Marks = HistoryMarks.Of(report, Indexes);
     }
 
-    /// <summary>Which part it is.</summary>
+    /// <summary>The range of operations that's shown.</summary>
     public Excerpt Excerpt { get; }
 
-    /// <summary>Its operations, in the order of the text.</summary>
+    /// <summary>The displayed operations, in input order.</summary>
     public ImmutableArray<Operation<Request, string>> Operations { get; }
 
-    /// <summary>Whether it also has operations of the contradiction from outside its stretch.</summary>
+    /// <summary>Whether contradictory operations from outside the range are also shown.</summary>
     public bool HasMore => Operations.Length > Excerpt.Count;
 
-    /// <summary>Where each of them stands in the whole history.</summary>
+    /// <summary>Each displayed operation's index in the full history.</summary>
     internal ImmutableArray<int> Indexes { get; }
 
     internal HistoryMarks Marks { get; }

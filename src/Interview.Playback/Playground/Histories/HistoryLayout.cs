@@ -10,8 +10,8 @@ namespace Interview.Playback.Playground.Histories;
 /// <param name="Rows">The clients, in the order in which they first appear.</param>
 /// <param name="Bars">The operations, in the order of the history.</param>
 /// <remarks>
-/// Only the order of calls and returns counts, so time is stretched until every bar has room for its words: no two
-/// moments change places, and at equal times a call comes before a return.
+/// Only the order of calls and returns matters, so time is stretched until every label fits its bar. Order is
+/// preserved, and at equal times a call precedes a return.
 /// </remarks>
 internal sealed record HistoryLayout(
     double Width, int Height, ImmutableArray<HistoryClientRow> Rows, ImmutableArray<OperationBar> Bars)
@@ -121,12 +121,12 @@ internal sealed record HistoryClientRow(string Client, int Top);
 
 /// <summary>The bar of an operation.</summary>
 /// <param name="Operation">Its index in the history.</param>
-/// <param name="X">The call.</param>
-/// <param name="Width">As far as the return.</param>
+/// <param name="X">The position of the call.</param>
+/// <param name="Width">The distance from the call to the return.</param>
 /// <param name="Y">The upper edge.</param>
-/// <param name="Words">What stands in it.</param>
+/// <param name="Words">The bar's label.</param>
 internal sealed record OperationBar(int Operation, double X, double Width, int Y, string Words)
 {
-    /// <summary>Where its words begin, after the mark.</summary>
+    /// <summary>The label's offset within the bar, after the mark.</summary>
     public const int TextStart = 30;
 }

@@ -6,7 +6,7 @@ using Interview.Simulation.Histories;
 namespace Interview.Playback.Playground.Histories;
 
 /// <summary>
-/// What the picture says of an operation: its place in a legal order, or its part in a contradiction.
+/// The annotations on a history's operations: a position in a legal order, or a role in a contradiction.
 /// </summary>
 internal sealed class HistoryMarks
 {
@@ -20,7 +20,9 @@ internal sealed class HistoryMarks
     /// <summary>The marks of a report, by the index in the whole history.</summary>
     public static HistoryMarks Of(HistoryReport report) => Of(report, [.. Enumerable.Range(0, report.History.Length)]);
 
-    /// <summary>The marks of some operations, by their index among these; an order counts only these.</summary>
+    /// <summary>
+    /// Creates marks for a subset of operations. Indexes and order numbers are relative to that subset.
+    /// </summary>
     public static HistoryMarks Of(HistoryReport report, ImmutableArray<int> shown)
     {
         var places = shown.Index().ToDictionary(entry => entry.Item, entry => entry.Index);
@@ -43,5 +45,5 @@ internal sealed class HistoryMarks
 
 /// <summary>A mark in the picture.</summary>
 /// <param name="Kind">What it means: <c>order</c>, <c>core</c> or <c>context</c>.</param>
-/// <param name="Sign">What is written.</param>
+/// <param name="Sign">The displayed symbol or number.</param>
 internal sealed record HistoryMark(string Kind, string Sign);

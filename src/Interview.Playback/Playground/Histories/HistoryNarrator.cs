@@ -72,7 +72,7 @@ internal sealed class HistoryNarrator
 
         foreach (var (index, item) in _part.Operations.Index())
         {
-            // One without an answer makes way for the next one of its lane.
+            // An operation without a response ends where the next one in its lane begins.
             var call = _steps.IndexOf((index, false));
             var end = item.Return is not null
                 ? _steps.IndexOf((index, true)) + 1

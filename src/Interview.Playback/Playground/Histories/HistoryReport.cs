@@ -4,12 +4,12 @@ using Interview.Simulation.Histories.Sessions;
 
 namespace Interview.Playback.Playground.Histories;
 
-/// <summary>What the checkers say about a history.</summary>
+/// <summary>The results of the consistency checks on a history.</summary>
 /// <param name="File">The history as it was read.</param>
 /// <param name="Linearizable">Whether it is linearizable as a whole.</param>
-/// <param name="Objects">The same for each object, in the order in which they first appear.</param>
+/// <param name="Objects">The linearizability verdict for each object, in order of first appearance.</param>
 /// <param name="Sequential">Whether it is sequentially consistent.</param>
-/// <param name="Sessions">Whether the session guarantees can have been kept.</param>
+/// <param name="Sessions">Whether the history is consistent with the session guarantees.</param>
 public sealed record HistoryReport(
     HistoryFile File,
     ConsistencyResult Linearizable,

@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Playground.Logs;
 
-/// <summary>Logs to begin with.</summary>
+/// <summary>Sample logs for the playground.</summary>
 internal static class LogExamples
 {
     public static readonly ImmutableArray<TryExample> All =

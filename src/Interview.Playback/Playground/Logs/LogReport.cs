@@ -45,7 +45,7 @@ public sealed record LogReport(ImmutableArray<ShiVizLog> Runs, int Run, Trace Wh
         }
     }
 
-    /// <summary>Which lines were passed over; null where none were.</summary>
+    /// <summary>A message about the input lines that were skipped, or null if there were none.</summary>
     public string? Skipped => Runs[Run].SkippedLines switch
     {
         [] => null,

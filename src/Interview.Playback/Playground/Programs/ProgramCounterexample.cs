@@ -5,8 +5,8 @@ namespace Interview.Playback.Playground.Programs;
 
 /// <summary>An execution of a program that violates its invariant.</summary>
 /// <param name="Schedule">The threads in the order of their turns, such as <c>ABAB</c>.</param>
-/// <param name="DecidedAfter">After so many turns no way of going on is right.</param>
-/// <param name="Trace">What happens in it.</param>
+/// <param name="DecidedAfter">The number of turns after which every continuation violates the invariant.</param>
+/// <param name="Trace">The execution's events.</param>
 public sealed record ProgramCounterexample(string Schedule, int DecidedAfter, Trace Trace)
 {
     /// <summary>Runs the turns of a schedule.</summary>

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Playback.Playground.Programs;
 
-/// <summary>Programs to begin with.</summary>
+/// <summary>Sample programs for the playground.</summary>
 internal static class ProgramExamples
 {
     public static readonly ImmutableArray<TryExample> All =

@@ -6,11 +6,11 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Playground.Programs;
 
-/// <summary>How a program's schedules turn out.</summary>
+/// <summary>The results of checking all of a program's schedules.</summary>
 /// <param name="Promise">What should be true at the end, as a sentence without its period.</param>
-/// <param name="Counts">How many ways there are, or null where the count ended first.</param>
+/// <param name="Counts">The schedule counts, or null if counting didn't finish.</param>
 /// <param name="States">How many states were visited.</param>
-/// <param name="Wrong">The way that is decided wrong soonest, or null where all are right or nothing is known.</param>
+/// <param name="Wrong">The schedule whose violation becomes inevitable earliest, or null if none was found.</param>
 public sealed record ProgramReport(string Promise, RunTotals? Counts, int States, ProgramCounterexample? Wrong)
 {
     /// <summary>A thread that retries can run for a long time.</summary>
@@ -24,9 +24,9 @@ public sealed record ProgramReport(string Promise, RunTotals? Counts, int States
 
     /// <summary>Reads a program and counts its schedules.</summary>
     /// <param name="text">The program.</param>
-    /// <param name="counting">What counts as one way of running it.</param>
+    /// <param name="counting">Whether to count schedules or executions.</param>
     /// <param name="cancel">Ends the count early, with the numbers unknown.</param>
-    /// <exception cref="FormatException">The text is no program; the message says where.</exception>
+    /// <exception cref="FormatException">The text isn't a valid program; the message says where.</exception>
     internal static ProgramReport Of(string text, Counting counting, CancellationToken cancel)
     {
         var system = new ProgramSystem(ProgramText.Parse(text), counting);

@@ -77,7 +77,10 @@ internal sealed class ScheduleNarrator
         }
     }
 
-    /// <summary>What arrives belongs to its sending, and the store's answer to the request before it.</summary>
+    /// <summary>
+    /// Determines whether an event starts a turn. A delivery belongs to its send, and the store's reply to the
+    /// preceding request.
+    /// </summary>
     private bool BeginsTurn(int index) => index == 0 || _trace.Events[index] switch
     {
         { Kind: TraceEventKind.Receive or TraceEventKind.Drop } => false,

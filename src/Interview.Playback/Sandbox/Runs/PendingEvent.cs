@@ -14,7 +14,7 @@ internal sealed class PendingEvent(int id, int to, int since)
 
     public int From { get; init; }
 
-    /// <summary>Null for a timer.</summary>
+    /// <summary>The message payload, or null for a timer.</summary>
     public object? Message { get; init; }
 
     /// <summary>The slot, transaction, or epoch that a message belongs to.</summary>

@@ -3,22 +3,22 @@ namespace Interview.Playback.Sandbox.Runs;
 /// <summary>The segment of a run that the page plays. All times are milliseconds since the run started.</summary>
 internal sealed record RunSegment(int From, int Until)
 {
-    /// <summary>Members come first: they can crash. Clients follow.</summary>
+    /// <summary>The process names: first the members, which can crash, and then the clients.</summary>
     public IReadOnlyList<string> Names { get; set; } = [];
 
     public int Members { get; set; }
 
     public IList<int[]> Links { get; } = [];
 
-    /// <summary>Each process at the start of the stretch, and after each of its changes.</summary>
+    /// <summary>A snapshot of each process at the start of the segment and after each change.</summary>
     public IList<NodeSnapshot> Frames { get; } = [];
 
     public IList<MessageSnapshot> Flights { get; } = [];
 
-    /// <summary>What happened, beginning with the last news before the stretch.</summary>
+    /// <summary>The captions, starting with the last one before the segment.</summary>
     public IList<SandboxCaption> News { get; } = [];
 
-    /// <summary>Who led when, since the run's start.</summary>
+    /// <summary>The leader changes since the run started.</summary>
     public IList<LeaderChange> Reigns { get; } = [];
 
     public SandboxViolation? Broken { get; set; }

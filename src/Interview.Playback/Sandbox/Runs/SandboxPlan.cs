@@ -4,7 +4,7 @@ using Interview.Playback.Sandbox.Systems;
 
 namespace Interview.Playback.Sandbox.Runs;
 
-/// <summary>Everything that decides a run. It's also the run's address.</summary>
+/// <summary>The inputs that fully determine a sandbox run, as encoded in its URL.</summary>
 internal sealed record SandboxPlan(
     SystemKind System, int Servers, string Rule, int Seed, ImmutableArray<SandboxAction> Acts)
 {

@@ -1,6 +1,6 @@
 namespace Interview.Playback.Sandbox.Runs;
 
-// What people do to a run. An act that finds nothing to do, such as dropping a message that has arrived, is skipped.
+// User actions on a run. An action with no effect, such as dropping a delivered message, is skipped.
 internal sealed partial class SandboxRun
 {
     private int _done;

@@ -1,6 +1,6 @@
 namespace Interview.Playback.Sandbox.Runs;
 
-// What the page gets to see. Before the stretch begins, only the latest news and who led when are kept.
+// Recording for the page. Before the segment starts, only the latest caption and the leader changes are kept.
 internal sealed partial class SandboxRun
 {
     private readonly List<LeaderChange> _reigns = [];

@@ -2,8 +2,10 @@ using Interview.Playback.Sandbox.Systems;
 
 namespace Interview.Playback.Sandbox.Runs;
 
-/// <summary>The network and the clock around a system. It runs once, and ends at a broken promise.</summary>
-/// <remarks>The library's TimedRun can't single out a message or fire a timer early, and people here do both.</remarks>
+/// <summary>Simulates the network and clock for one run of a system, and stops at an invariant violation.</summary>
+/// <remarks>
+/// The library's TimedRun can't target one message or fire a timer early, and the sandbox needs both.
+/// </remarks>
 internal sealed partial class SandboxRun
 {
     private const int DelayMs = 1000;
@@ -28,7 +30,7 @@ internal sealed partial class SandboxRun
         (_down, _cut) = (new bool[count], new bool[count, count]);
         for (var node = 0; node < count; node++)
         {
-            // Dice of its own keep a process's luck the same when a fault elsewhere is left out.
+            // Each process has its own generator, so removing a fault elsewhere doesn't change its random numbers.
             (_timers[node], _dice[node]) = ([], new SandboxRandom(((ulong)plan.Seed << 8) + (ulong)node));
         }
     }

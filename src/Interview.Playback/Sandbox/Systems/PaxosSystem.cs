@@ -42,7 +42,7 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
         }
     }
 
-    /// <summary>A proposer begins its next round. P1 has the odd ones.</summary>
+    /// <summary>Starts a proposer's next round. P1 uses the odd round numbers.</summary>
     public override void FireTimer(int self, int timer)
     {
         var (slot, last) = (_slots[self].Count - 1, _slots[self][^1]);
@@ -134,7 +134,7 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
 
     private static int GetHue(char value) => value switch { SynodNode.X => 1, SynodNode.Y => 2, _ => 0 };
 
-    /// <summary>A proposer that knows the result tells the other one, and rests before the next slot.</summary>
+    /// <summary>Has a proposer that learned the result notify the other, and pause before the next slot.</summary>
     private void Learn(PendingEvent flight, SynodMessage message)
     {
         var (self, slot, slots) = (flight.To, flight.Tag, _slots[flight.To]);

@@ -10,7 +10,7 @@ namespace Interview.Playback.Sandbox.Systems;
 /// <summary>The ABD register, with a writer that counts up and a reader. Both ask the servers in turn.</summary>
 internal sealed class QuorumSystem(SandboxPlan plan, SandboxRun run) : SandboxSystem<Message>(plan, run)
 {
-    /// <summary>The register holds a letter. Numbers begin after the one that stands for "never written".</summary>
+    /// <summary>The register stores a character, so numbers are offset past the value for "never written".</summary>
     private const int Zero = RegisterValue.Empty;
     private const int TimeoutMs = 1300;
 

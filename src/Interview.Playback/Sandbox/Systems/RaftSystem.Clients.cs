@@ -3,7 +3,7 @@ using Interview.Simulation.Clusters.Protocols.Raft;
 
 namespace Interview.Playback.Sandbox.Systems;
 
-// The library's clients never rest and have a fixed list of work. These pause between requests, and never finish.
+// The library's clients run a fixed workload without pausing. These pause between requests and never finish.
 internal sealed partial class RaftSystem
 {
     private const int ThinkTimer = 0;

@@ -4,7 +4,9 @@ using Interview.Simulation.Clusters;
 
 namespace Interview.Playback.Sandbox.Systems;
 
-/// <summary>A protocol of the simulator in one run, with its clients, wrong rules, promises, and words.</summary>
+/// <summary>
+/// Adapts a simulator protocol for one sandbox run, adding clients, faulty variants, invariants, and narration.
+/// </summary>
 internal abstract class SandboxSystem(SandboxPlan plan, SandboxRun run)
 {
     /// <summary>How many of a log's latest entries are shown.</summary>
@@ -15,7 +17,7 @@ internal abstract class SandboxSystem(SandboxPlan plan, SandboxRun run)
     /// <summary>What the system has achieved so far, such as "12 writes saved".</summary>
     public abstract string Score { get; }
 
-    /// <summary>How many processes, the first ones, can crash and be cut off.</summary>
+    /// <summary>The number of processes that can crash or be partitioned. They have the lowest indexes.</summary>
     public int Members => plan.Servers + plan.System.MoreMembers;
 
     protected SandboxPlan Plan => plan;
@@ -33,7 +35,7 @@ internal abstract class SandboxSystem(SandboxPlan plan, SandboxRun run)
 
     public abstract void Start(int self);
 
-    /// <summary>Takes on the state of a system with the same settings, sharing nothing that's mutable.</summary>
+    /// <summary>Copies the state of a system with the same settings, without sharing mutable objects.</summary>
     public abstract void CopyFrom(SandboxSystem source);
 
     public abstract void Deliver(PendingEvent flight);
@@ -63,7 +65,7 @@ internal abstract class SandboxSystem(SandboxPlan plan, SandboxRun run)
     protected static string[] CreateNames(string prefix, int count, params string[] more) =>
         [.. Enumerable.Range(1, count).Select(number => prefix + Format(number)), .. more];
 
-    /// <summary>A look with the last cells of a log.</summary>
+    /// <summary>Returns a node's appearance with the last cells of its log added.</summary>
     protected static NodeAppearance WithLog(NodeAppearance look, int length, Func<int, StorageCell> cell) => look with
     {
         Skipped = Math.Max(0, length - MaxVisibleCells),

@@ -4,7 +4,7 @@ using Interview.Simulation.Clusters.Protocols.Swim;
 
 namespace Interview.Playback.Sandbox.Systems;
 
-/// <summary>SWIM. No failure detector can keep its promise through a long partition, whatever the rules.</summary>
+/// <summary>The SWIM membership protocol. No failure detector stays accurate through a long partition.</summary>
 internal sealed class SwimSystem(SandboxPlan plan, SandboxRun run) : SandboxSystem<SwimMessage>(plan, run)
 {
     private readonly SwimMember[] _members = new SwimMember[plan.Servers];

@@ -4,13 +4,13 @@ using Interview.Playback.Sandbox.Runs;
 namespace Interview.Playback.Sandbox.Systems;
 
 /// <summary>A system that the sandbox offers.</summary>
-/// <param name="Id">Its name in addresses.</param>
+/// <param name="Id">The system's name in URLs.</param>
 /// <param name="Title">Its name on the page.</param>
-/// <param name="Promises">What's checked after every step.</param>
+/// <param name="Promises">The invariants that are checked after every step.</param>
 /// <param name="Cells">What the cells beside the cluster mean.</param>
 /// <param name="MoreMembers">How many processes besides the servers can crash, such as proposers.</param>
-/// <param name="Create">Sets it up for one run.</param>
-/// <param name="Rules">The right rules, then the wrong ones.</param>
+/// <param name="Create">Creates the system for one run.</param>
+/// <param name="Rules">The protocol variants: the correct one, followed by the faulty ones.</param>
 internal sealed record SystemKind(
     string Id,
     string Title,
