@@ -1,16 +1,17 @@
 namespace Interview.Simulation.Histories;
 
-/// <summary>The operations of each client keep their order; those of different clients need not.</summary>
+/// <summary>The ordering rule for sequential consistency: only each client's program order is preserved.</summary>
 /// <remarks>
-/// Most histories have an order in which changes keep to real time, or nearly so. There are few such orders, and a
-/// wrong choice among them is found soon, so they are tried first. A few operations are put in the first order by call
-/// instead, which is the easiest to follow.
+/// Most histories have a valid order in which updates roughly follow real time. Such orders are few and fail fast, so
+/// they are tried first. Short histories use the first valid order by invocation time instead, which is easiest to
+/// read.
 /// </remarks>
 internal sealed class ClientOrder : IOrderRule
 {
     private const int FewOperations = 16;
 
-    /// <summary>How many calls early a change may come when real time allows no order; then over four times as many.
+    /// <summary>
+    /// The initial lag, in calls, when no real-time order exists. Each retry more than quadruples it.
     /// </summary>
     private const int FirstLag = 16;
 
@@ -30,7 +31,7 @@ internal sealed class ClientOrder : IOrderRule
 
         for (var lag = 0; lag < all; lag = (4 * lag) + FirstLag)
         {
-            // Half of what is left, so that a lag that is hard to judge does not hide an order beyond it.
+            // Use half the remaining budget, so that one expensive lag can't starve the larger ones.
             var search = new SequentialSearch<TState, TOperation, TResult>(
                 model, operations, budget.Part(budget.Left / 2), lag);
             var found = search.Run();

@@ -2,8 +2,8 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Histories;
 
-/// <summary>The pairs of (operations done, state) that a search has been at: no need to go there twice.</summary>
-/// <param name="words">How many words tell which operations are done.</param>
+/// <summary>The set of visited (completed operations, state) pairs, used to prune a search.</summary>
+/// <param name="words">The number of 64-bit words that encode the completed operations.</param>
 /// <remarks>G. Lowe, "Testing for Linearizability", Concurrency and Computation 29(4), 2017, section 3.</remarks>
 internal sealed class Configurations<TState>(int words)
     where TState : IEquatable<TState>
@@ -14,7 +14,7 @@ internal sealed class Configurations<TState>(int words)
     private ulong[] _done = new ulong[8 * words];
     private int _count;
 
-    /// <summary>Remembers the operations done together with a state; false where they were known.</summary>
+    /// <summary>Adds a configuration, or returns false if it was already visited.</summary>
     public bool Add(ReadOnlySpan<ulong> done, in TState state, ulong fingerprint)
     {
         var key = fingerprint;

@@ -2,21 +2,23 @@ using Interview.Simulation.Histories.Transactions;
 
 namespace Interview.Simulation.Histories;
 
-/// <summary>Holds histories against consistency models.</summary>
+/// <summary>Checks operation histories against consistency models, such as linearizability.</summary>
 public static class Consistency
 {
-    /// <summary>How many states a check looks at where nothing else is said.</summary>
+    /// <summary>The default maximum number of states that a check explores.</summary>
     public const long UsualMostStates = 1_000_000;
 
-    /// <summary>Whether every operation seems to take effect at one moment between its call and its return.</summary>
-    /// <param name="model">What the object does when one client at a time uses it.</param>
+    /// <summary>Checks whether every operation appears to take effect atomically between its call and return.</summary>
+    /// <param name="model">The sequential specification of one object.</param>
     /// <param name="history">The operations, in any order. At equal times a call counts as before a return.</param>
-    /// <param name="mostStates">The budget; the search for the core of an illegal history has it once more.</param>
+    /// <param name="mostStates">
+    /// The maximum states to explore. Minimizing a violation gets a separate budget of the same size.
+    /// </param>
     /// <param name="cancel">Ends the check with an <see cref="OperationCanceledException"/>.</param>
-    /// <typeparam name="TState">A state of the object.</typeparam>
-    /// <typeparam name="TOperation">What is asked.</typeparam>
-    /// <typeparam name="TResult">What is answered.</typeparam>
-    /// <exception cref="ArgumentOutOfRangeException">The budget is under 1.</exception>
+    /// <typeparam name="TState">The state type of one object.</typeparam>
+    /// <typeparam name="TOperation">The request type.</typeparam>
+    /// <typeparam name="TResult">The result type.</typeparam>
+    /// <exception cref="ArgumentOutOfRangeException">The state limit is less than 1.</exception>
     /// <remarks>M. Herlihy, J. Wing, "Linearizability", ACM TOPLAS 12(3), 1990.</remarks>
     public static ConsistencyResult Linearizable<TState, TOperation, TResult>(
         ISequentialModel<TState, TOperation, TResult> model,
@@ -27,17 +29,19 @@ public static class Consistency
         where TResult : IEquatable<TResult> =>
         Linearizable(model, history, _ => string.Empty, mostStates, cancel);
 
-    /// <summary>The same for a history over many objects, checked object by object.</summary>
-    /// <param name="model">What each of the objects does.</param>
+    /// <summary>Checks a multi-object history for linearizability, one object at a time.</summary>
+    /// <param name="model">The sequential specification of one object.</param>
     /// <param name="history">The operations, in any order.</param>
-    /// <param name="objectOf">The name of the object that an operation is about.</param>
-    /// <param name="mostStates">The budget for all objects together.</param>
+    /// <param name="objectOf">Returns the name of the object that an operation targets.</param>
+    /// <param name="mostStates">The maximum states to explore, across all objects.</param>
     /// <param name="cancel">Ends the check with an <see cref="OperationCanceledException"/>.</param>
-    /// <typeparam name="TState">A state of one object.</typeparam>
-    /// <typeparam name="TOperation">What is asked.</typeparam>
-    /// <typeparam name="TResult">What is answered.</typeparam>
-    /// <exception cref="ArgumentOutOfRangeException">The budget is under 1.</exception>
-    /// <remarks>A history is linearizable exactly if that of each object is (Herlihy and Wing, theorem 1).</remarks>
+    /// <typeparam name="TState">The state type of one object.</typeparam>
+    /// <typeparam name="TOperation">The request type.</typeparam>
+    /// <typeparam name="TResult">The result type.</typeparam>
+    /// <exception cref="ArgumentOutOfRangeException">The state limit is less than 1.</exception>
+    /// <remarks>
+    /// A history is linearizable if and only if each object's subhistory is (Herlihy and Wing, theorem 1).
+    /// </remarks>
     public static ConsistencyResult Linearizable<TState, TOperation, TResult>(
         ISequentialModel<TState, TOperation, TResult> model,
         IReadOnlyList<Operation<TOperation, TResult>> history,
@@ -52,20 +56,26 @@ public static class Consistency
         return check.Run(objectOf, new StateBudget(mostStates, cancel), new StateBudget(mostStates, cancel));
     }
 
-    /// <summary>Whether one order of all operations keeps each client's own order and explains every answer.</summary>
-    /// <param name="model">What all objects together do, such as <see cref="Models.ObjectsModel{TState}"/>.</param>
-    /// <param name="history">
-    /// The operations. One comes before another of its client if it returned before the other was called.
+    /// <summary>
+    /// Checks sequential consistency: whether some total order preserves each client's order and explains every result.
+    /// </summary>
+    /// <param name="model">
+    /// The sequential specification of all objects, such as <see cref="Models.ObjectsModel{TState}"/>.
     /// </param>
-    /// <param name="mostStates">The budget; the search for the core of an illegal history has it once more.</param>
+    /// <param name="history">
+    /// The operations. A client's operations are ordered if one returned before the other was called.
+    /// </param>
+    /// <param name="mostStates">
+    /// The maximum states to explore. Minimizing a violation gets a separate budget of the same size.
+    /// </param>
     /// <param name="cancel">Ends the check with an <see cref="OperationCanceledException"/>.</param>
-    /// <typeparam name="TState">A state of all objects.</typeparam>
-    /// <typeparam name="TOperation">What is asked.</typeparam>
-    /// <typeparam name="TResult">What is answered.</typeparam>
-    /// <exception cref="ArgumentOutOfRangeException">The budget is under 1.</exception>
+    /// <typeparam name="TState">The combined state type of all objects.</typeparam>
+    /// <typeparam name="TOperation">The request type.</typeparam>
+    /// <typeparam name="TResult">The result type.</typeparam>
+    /// <exception cref="ArgumentOutOfRangeException">The state limit is less than 1.</exception>
     /// <remarks>
-    /// L. Lamport, 1979. Unlike linearizability it cannot be checked object by object: objects that are sequentially
-    /// consistent alone need not be so together.
+    /// L. Lamport, 1979. Unlike linearizability, sequential consistency isn't composable, so objects can't be checked
+    /// separately.
     /// </remarks>
     public static ConsistencyResult Sequential<TState, TOperation, TResult>(
         ISequentialModel<TState, TOperation, TResult> model,
@@ -80,13 +90,15 @@ public static class Consistency
         return check.Run(_ => string.Empty, new StateBudget(mostStates, cancel), new StateBudget(mostStates, cancel));
     }
 
-    /// <summary>Finds anomalies of transactions that append to lists and read them.</summary>
+    /// <summary>Finds isolation anomalies in transactions that append to and read lists.</summary>
     /// <param name="transactions">The transactions, in any order; they may have overlapped.</param>
-    /// <returns>What is wrong, each with its transactions and a sentence, and which levels accept it.</returns>
+    /// <returns>
+    /// The anomalies, with their transactions and explanations, and the isolation levels that allow them.
+    /// </returns>
     /// <exception cref="ArgumentException">A value is appended to a list twice.</exception>
     /// <remarks>
-    /// K. Kingsbury, P. Alvaro, "Elle: Inferring Isolation Anomalies from Experimental Observations", VLDB 2020. No
-    /// time and no sessions count: the order comes from the reads alone.
+    /// K. Kingsbury, P. Alvaro, "Elle: Inferring Isolation Anomalies from Experimental Observations", VLDB 2020. Order
+    /// is inferred from reads alone, ignoring real time and sessions.
     /// </remarks>
     public static AnomalyReport ListAppend(IReadOnlyList<Transaction> transactions)
     {

@@ -2,19 +2,18 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Histories;
 
-/// <summary>The verdict on a history. Operations are named by their index in the history.</summary>
-/// <param name="Outcome">Legal, illegal, or unknown where the budget ended first.</param>
+/// <summary>The result of a consistency check. Operations are identified by their index in the history.</summary>
+/// <param name="Outcome">Legal, illegal, or unknown if the state limit was reached.</param>
 /// <param name="Order">
-/// Where legal: an order that explains every answer; operations with unknown outcome stand in it only where they took
-/// effect. Otherwise empty.
+/// If legal, an order that explains every result; otherwise empty. It includes an indeterminate operation only if that
+/// operation took effect.
 /// </param>
 /// <param name="LongestPrefix">
-/// Where illegal: the longest beginning of an order that the search found. With several objects it is one of the
-/// object at fault. Otherwise empty.
+/// If illegal, the longest valid partial order found for the failing object; otherwise empty.
 /// </param>
-/// <param name="BlockingOperation">Where illegal: an operation that fits nowhere after that beginning.</param>
-/// <param name="Core">Where illegal: why, in as few operations as can be; otherwise null.</param>
-/// <param name="States">How many pairs of a set of operations and a state the search looked at.</param>
+/// <param name="BlockingOperation">If illegal, an operation that can't follow the longest valid prefix.</param>
+/// <param name="Core">A minimal set of conflicting operations if the history is illegal; otherwise null.</param>
+/// <param name="States">The number of configurations (completed operations plus state) explored.</param>
 public sealed record ConsistencyResult(
     Outcome Outcome,
     ImmutableArray<int> Order,
@@ -25,24 +24,26 @@ public sealed record ConsistencyResult(
 {
     private readonly Lazy<IllegalCore>? _core = Core is null ? null : new(Core);
 
-    /// <summary>Where illegal: why, in as few operations as can be; otherwise null.</summary>
+    /// <summary>A minimal set of conflicting operations if the history is illegal; otherwise null.</summary>
     /// <exception cref="OperationCanceledException">The check was cancelled.</exception>
-    /// <remarks>Looked for when it is first read, since that takes longer than the verdict.</remarks>
+    /// <remarks>Computed on first access, because minimizing takes longer than the check.</remarks>
     public IllegalCore? Core
     {
         get => _core?.Value;
         init => _core = value is null ? null : new(value);
     }
 
-    /// <summary>Whether an order explains the history.</summary>
+    /// <summary>Whether the history satisfies the consistency model.</summary>
     public bool IsLegal => Outcome == Outcome.Legal;
 
-    /// <summary>Whether no order does; if the history isn't legal either, the budget ended first.</summary>
+    /// <summary>
+    /// Whether the history definitely violates the consistency model. False if the check was inconclusive.
+    /// </summary>
     public bool IsIllegal => Outcome == Outcome.Illegal;
 
     internal static ConsistencyResult Unknown(long states) => new(Outcome.Unknown, [], [], null, null, states);
 
-    /// <summary>The same verdict with a core that is looked for when somebody wants to know it.</summary>
+    /// <summary>Returns a copy whose core is computed lazily.</summary>
     internal ConsistencyResult With(Func<IllegalCore> findCore) =>
         new(this, new Lazy<IllegalCore>(findCore, LazyThreadSafetyMode.PublicationOnly));
 
@@ -53,35 +54,33 @@ public sealed record ConsistencyResult(
     }
 }
 
-/// <summary>What is known about a history.</summary>
+/// <summary>The outcome of a consistency check.</summary>
 public enum Outcome
 {
-    /// <summary>There is an order that explains it.</summary>
+    /// <summary>A valid order of the operations explains the history.</summary>
     Legal,
 
-    /// <summary>There is none.</summary>
+    /// <summary>No valid order explains the history.</summary>
     Illegal,
 
-    /// <summary>The search ended before it was over.</summary>
+    /// <summary>The check reached its state limit without a result.</summary>
     Unknown,
 }
 
-/// <summary>Operations that cannot all have happened as noted, none of which can be left out.</summary>
+/// <summary>A minimal set of operations whose recorded times and results contradict each other.</summary>
 /// <param name="Operations">
-/// The operations, in the order of their calls. Their times and answers contradict each other; leave out any one of
-/// them and the rest can be explained. An operation left out counts as one that nobody noted: it may have happened at
-/// any time, or never; of an object with more than 16 operations and few states, also more than once. (Otherwise a
-/// read would contradict everything as soon as the write that it saw is left out.) In a register, a list, or a text
-/// with 128 operations or more, those left out usually keep their times: a stale read then comes with the last write of
-/// its value, and not with every one.
+/// The operations in invocation order. Removing any one makes the rest consistent. A removed operation is treated as
+/// unrecorded: it may have happened at any time or never, or even repeatedly if the object has more than 16 operations
+/// and few states. (Otherwise, removing a write would make any read of it a contradiction.) For a register, list, or
+/// string with at least 128 operations, removed operations usually keep their times, so a stale read is reported with
+/// only the last write of its value.
 /// </param>
 /// <param name="Context">
-/// Operations of the history that explain answers of the core, whenever they happened: the write of a value that it
-/// reads. With them the core can be read alone.
+/// Other operations needed to understand the core, regardless of timing, such as the write of a value that it reads.
 /// </param>
-/// <param name="IsMinimal">Whether it is certain that none can be left out; false where the budget ended first.</param>
+/// <param name="IsMinimal">Whether the core is proven minimal; false if the state limit was reached first.</param>
 /// <remarks>
-/// Found by removing ever smaller parts (A. Zeller, R. Hildebrandt, "Simplifying and Isolating Failure-Inducing
-/// Input", IEEE TSE 28(2), 2002), then checked operation by operation.
+/// Found by delta debugging (A. Zeller, R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE TSE
+/// 28(2), 2002), then verified one operation at a time.
 /// </remarks>
 public sealed record IllegalCore(ImmutableArray<int> Operations, ImmutableArray<int> Context, bool IsMinimal);

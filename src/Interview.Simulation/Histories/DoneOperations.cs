@@ -1,10 +1,10 @@
 namespace Interview.Simulation.Histories;
 
-/// <summary>Which operations of a linearization are done, in as few bits as real time allows.</summary>
+/// <summary>A compact set of the operations linearized so far.</summary>
 /// <remarks>
-/// An operation is done only after all that returned before its call. So beyond the first returns, all of which are
-/// done, only those operations can be that were under way at the next return. Each has a bit, which it hands on to a
-/// later one: there are as many as operations overlap, and not as many as there are operations.
+/// An operation is linearized only after all that returned before its call. The set is therefore a prefix of the
+/// returns, plus some operations pending at the next return. Bits are reused, so their number depends on concurrency
+/// rather than history length.
 /// </remarks>
 internal sealed class DoneOperations
 {
@@ -13,7 +13,7 @@ internal sealed class DoneOperations
     private readonly int[] _bitOf;
     private readonly int[] _byReturn;
 
-    /// <summary>The place of each operation among the returns; beyond all of them for an open one.</summary>
+    /// <summary>Each operation's index in return order, or past the end if it never returned.</summary>
     private readonly int[] _returnOf;
     private readonly ulong[] _words;
 
@@ -45,7 +45,7 @@ internal sealed class DoneOperations
         _words = new ulong[1 + ((bits + BitsInWord - 1) / BitsInWord)];
     }
 
-    /// <summary>Equal for equal sets: the number of first returns that are done, then the bits.</summary>
+    /// <summary>The canonical encoding: the length of the linearized prefix of returns, then the bits.</summary>
     public ReadOnlySpan<ulong> Words => _words;
 
     public void Add(int operation)

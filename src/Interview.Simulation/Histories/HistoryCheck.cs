@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Histories;
 
-/// <summary>Checks the objects of a history in turns and puts the verdicts together.</summary>
+/// <summary>Checks a history's objects in rounds and combines the results.</summary>
 internal sealed class HistoryCheck<TState, TOperation, TResult>(
     ISequentialModel<TState, TOperation, TResult> model,
     IReadOnlyList<Operation<TOperation, TResult>> history,
@@ -12,17 +12,18 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
     where TState : IEquatable<TState>
     where TResult : IEquatable<TResult>
 {
-    /// <summary>What each of several objects may take at first, beyond two states an operation; then ten times that.
+    /// <summary>
+    /// Each object's first-round state budget, on top of two per operation. It grows tenfold each round.
     /// </summary>
     private const long FirstTurn = 1_000;
 
-    /// <summary>So many operations are worth several threads.</summary>
+    /// <summary>The minimum history size for checking objects in parallel.</summary>
     private const int ManyOperations = 1_000;
 
-    /// <summary>With so many operations on an object, shrinking all of them is the last resort.</summary>
+    /// <summary>The per-object history size at which full shrinking becomes the last resort.</summary>
     private const int LongHistory = 128;
 
-    /// <summary>Checks in turns, so that an object that is hard to judge does not hide another one's fault.</summary>
+    /// <summary>Checks objects in rounds, so that an expensive object can't hide another's violation.</summary>
     public ConsistencyResult Run(Func<TOperation, string> objectOf, StateBudget budget, StateBudget budgetOfCore)
     {
         var parts = Parts(objectOf).ToArray();
@@ -55,7 +56,7 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
         return new ConsistencyResult(Outcome.Legal, Merge([.. orders.Values]), [], null, null, budget.Used);
     }
 
-    /// <summary>Looks for an order of each object, one after the other or, of many operations, side by side.</summary>
+    /// <summary>Searches for each object's order, in parallel for large histories.</summary>
     private IEnumerable<SearchResult> Search(int[][] parts, StateBudget budget, long most)
     {
         if (parts.Length == 1 || history.Count < ManyOperations)
@@ -69,7 +70,9 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
         return searches.Select(one => one.Charge(budget));
     }
 
-    /// <summary>The operations of each object by call, the objects in the order in which they first appear.</summary>
+    /// <summary>
+    /// Groups operations by object, in order of first appearance, and sorts each group by invocation.
+    /// </summary>
     private IEnumerable<int[]> Parts(Func<TOperation, string> objectOf) => history.Index()
         .Where(one => one.Item.End != OperationEnd.Failed)
         .GroupBy(one => objectOf(one.Item.Input), StringComparer.Ordinal)
@@ -104,10 +107,10 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
         };
     }
 
-    /// <summary>One order out of one for each object.</summary>
+    /// <summary>Merges the per-object orders into one total order.</summary>
     /// <remarks>
-    /// Each operation takes effect at the latest call up to it in its own order, which is no later than its return.
-    /// Of two operations that do not overlap, the earlier one takes effect earlier.
+    /// Each operation is linearized at the latest invocation time so far in its object's order, which is no later than
+    /// its return. This preserves the order of non-overlapping operations.
     /// </remarks>
     private ImmutableArray<int> Merge(List<int[]> orders)
     {

@@ -7,15 +7,15 @@ using Interview.Simulation.Histories.Models;
 
 namespace Interview.Simulation.Histories;
 
-/// <summary>A history in any form that is known, with what its form says about the objects.</summary>
+/// <summary>A history parsed from any supported format, with its object type and initial value.</summary>
 /// <param name="Operations">The operations.</param>
-/// <param name="Kind">What sort of object the clients use.</param>
+/// <param name="Kind">The data type of the objects in a history.</param>
 /// <param name="Initial">The value of a register before its first write.</param>
 /// <remarks>
-/// Known are the JSON lines of <see cref="HistoryJson"/>, the short form of <see cref="HistoryText"/>, and the
-/// histories of Jepsen, Knossos, Maelstrom and Porcupine's tests: maps in EDN such as
-/// <c>{:process 0, :type :invoke, :f :read, :value nil}</c>, the same in JSON, or a log with lines such as
-/// <c>INFO jepsen.util - 0 :invoke :read nil</c>.
+/// The supported formats are the JSON lines of <see cref="HistoryJson"/>, the short form of <see cref="HistoryText"/>,
+/// and the histories of Jepsen, Knossos, Maelstrom, and Porcupine's tests: EDN maps such as <c>{:process 0, :type
+/// :invoke, :f :read, :value nil}</c>, their JSON equivalent, or log lines such as <c>INFO jepsen.util - 0 :invoke
+/// :read nil</c>.
 /// </remarks>
 public sealed partial record HistoryFile(
     ImmutableArray<Operation<Request, string>> Operations, ObjectKind Kind, string Initial)
@@ -25,14 +25,14 @@ public sealed partial record HistoryFile(
 
     private TimeNotation Notation { get; init; }
 
-    /// <summary>What its form calls a client that has only a number.</summary>
+    /// <summary>The format's term for a numbered client.</summary>
     internal string ClientWord { get; private init; } = "client";
 
-    /// <summary>Reads a history and finds out its form.</summary>
+    /// <summary>Parses a history, detecting its format.</summary>
     /// <param name="text">The whole text.</param>
     /// <param name="initial">
-    /// The value of a register before its first write; null for the usual one, <c>nil</c> in the forms of Jepsen and
-    /// <c>0</c> in the others. Where a <c>get</c> returns <c>null</c> or <c>nil</c> that nothing sets, it's that.
+    /// A register's initial value, or null for the default: <c>nil</c> in Jepsen formats and <c>0</c> in others. If a
+    /// <c>get</c> returns a <c>null</c> or <c>nil</c> that was never written, that becomes the default.
     /// </param>
     /// <exception cref="FormatException">The text is malformed or cannot be checked; the message says why.</exception>
     public static HistoryFile Read(string text, string? initial = null)
@@ -62,10 +62,10 @@ public sealed partial record HistoryFile(
         }
     }
 
-    /// <summary>Whether the history is linearizable; see <see cref="Consistency"/>.</summary>
-    /// <param name="mostStates">The budget for all objects together.</param>
+    /// <summary>Checks whether the history is linearizable. See <see cref="Consistency"/>.</summary>
+    /// <param name="mostStates">The maximum states to explore, across all objects.</param>
     /// <param name="cancel">Ends the check with an <see cref="OperationCanceledException"/>.</param>
-    /// <exception cref="ArgumentOutOfRangeException">The budget is under 1.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The state limit is less than 1.</exception>
     public ConsistencyResult Linearizable(
         long mostStates = Consistency.UsualMostStates, CancellationToken cancel = default)
     {
@@ -79,15 +79,17 @@ public sealed partial record HistoryFile(
         };
     }
 
-    /// <summary>Says in one sentence why operations of this history contradict each other.</summary>
-    /// <param name="core">The operations, as a check of this history found them.</param>
+    /// <summary>Explains in one sentence why the given operations contradict each other.</summary>
+    /// <param name="core">The conflicting operations from a check of this history.</param>
     public string Explain(IllegalCore core) => new Contradiction(this, core).Sentence();
 
-    /// <summary>Writes a time as this history does: a whole number, or ISO 8601, in UTC if it had zones.</summary>
-    /// <param name="time">The call or the return of one of its operations.</param>
+    /// <summary>
+    /// Formats a time in this history's notation: an integer, or ISO 8601 (in UTC if the input had offsets).
+    /// </summary>
+    /// <param name="time">An operation's call or return time.</param>
     public string TimeOf(long time) => HistoryTimes.Write(time, Notation);
 
-    /// <summary>Writes an operation in the short form, with times as this history has them.</summary>
+    /// <summary>Formats an operation as one line of text, in this history's time notation.</summary>
     /// <param name="operation">One of its operations.</param>
     public string LineOf(Operation<Request, string> operation) => HistoryText.Line(operation, Notation);
 
@@ -97,14 +99,14 @@ public sealed partial record HistoryFile(
     [GeneratedRegex(@"\bget\b", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, -1)]
     private static partial Regex Get();
 
-    /// <summary>A history that reads a 0 that it never wrote begins with 0, whatever else it reads.</summary>
+    /// <summary>Infers the initial value from reads of unwritten values, preferring 0.</summary>
     private static string InitialOf(ImmutableArray<Operation<Request, string>> operations) =>
         Absent.Insert(0, "0").FirstOrDefault(
             value => operations.Any(one => one.Input.Verb == Verb.Read && one.Result == value)
                 && !operations.Any(one => one.Input.Value == value),
             "0");
 
-    /// <summary>The first line, from 1, with which operations do not go together any more.</summary>
+    /// <summary>Returns the one-based number of the first line that makes the history invalid.</summary>
     private static int LineRefused(string[] lines)
     {
         var (low, high) = (1, lines.Length);

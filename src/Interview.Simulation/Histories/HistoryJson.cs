@@ -6,7 +6,7 @@ using System.Text.Json;
 
 namespace Interview.Simulation.Histories;
 
-/// <summary>A history of requests as JSON lines: the form in which programs exchange it.</summary>
+/// <summary>Reads and writes histories in JSON Lines format.</summary>
 /// <remarks>
 /// One operation a line; empty lines count for nothing. What the keys mean is said at <see cref="HistoryText"/>.
 /// <code>
@@ -23,7 +23,7 @@ public static class HistoryJson
 {
     private static readonly JsonWriterOptions Plain = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    /// <summary>Reads a history.</summary>
+    /// <summary>Parses a history from JSON Lines.</summary>
     /// <param name="text">The lines.</param>
     /// <exception cref="FormatException">
     /// A line is malformed; the message gives line and column, both from 1, and what was expected.
@@ -37,7 +37,7 @@ public static class HistoryJson
             .Select(line => HistoryJsonLine.Read(line.Item, line.Index + 1, times)),
     ];
 
-    /// <summary>Writes a history, one operation a line.</summary>
+    /// <summary>Formats a history as JSON Lines, one operation per line.</summary>
     /// <param name="history">The operations.</param>
     public static string Write(IEnumerable<Operation<Request, string>> history) =>
         string.Concat(history.Select(one => $"{Line(one)}\n"));

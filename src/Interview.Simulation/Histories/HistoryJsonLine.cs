@@ -12,8 +12,7 @@ internal sealed class HistoryJsonLine
     }
 
     /// <summary>Reads a line.</summary>
-    /// <param name="line">The text.</param>
-    /// <param name="number">Its number, from 1.</param>
+    /// <param name="number">The one-based line number.</param>
     /// <param name="times">Reads the times of the whole history.</param>
     public static Operation<Request, string> Read(string line, int number, HistoryTimes times) =>
         new HistoryJsonLine(new JsonFields(line, number), times).Read();
@@ -77,7 +76,7 @@ internal sealed class HistoryJsonLine
             ? Request.Done
             : HistoryText.AnswerTo(request, _fields.Text("result"));
 
-    /// <summary>The value, unless a key stands there that must not.</summary>
+    /// <summary>Returns the value, or throws if a forbidden key is present.</summary>
     private T Refused<T>(string key, string expected, T value) =>
         _fields.Find(key) is null ? value : throw _fields.Fault(key, expected);
 }

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Histories;
 
-/// <summary>The text form of a history of requests.</summary>
+/// <summary>Reads and writes histories in a compact text format.</summary>
 /// <remarks>
 /// One operation a line, or several with semicolons between them: client, time of the call, two dots, time of the
 /// return, request, answer. Without a time of return the outcome is unknown; <c>failed</c> in place of the answer says
@@ -36,10 +36,9 @@ public static class HistoryText
 
     internal const string KnownVerbs = "read, write, get, set, cas, add, append, enqueue or dequeue";
 
-    /// <summary>Reads a history.</summary>
+    /// <summary>Parses a history from the compact text format.</summary>
     /// <param name="text">The text form.</param>
-    /// <exception cref="FormatException">The text is malformed; the message says at which character
-    /// or, of several lines, at which line and column.</exception>
+    /// <exception cref="FormatException">The text is malformed. The message gives the position.</exception>
     public static ImmutableArray<Operation<Request, string>> Read(string text) => Read(text, new HistoryTimes());
 
     internal static ImmutableArray<Operation<Request, string>> Read(string text, HistoryTimes times)
@@ -62,13 +61,12 @@ public static class HistoryText
         return operations.ToImmutable();
     }
 
-    /// <summary>Writes a history, one operation a line.</summary>
+    /// <summary>Formats a history as text, one operation per line.</summary>
     /// <param name="history">The operations.</param>
     public static string Write(IEnumerable<Operation<Request, string>> history) =>
         string.Concat(history.Select(one => $"{Line(one)}\n"));
 
-    /// <summary>Writes one operation.</summary>
-    /// <param name="operation">The operation.</param>
+    /// <summary>Formats an operation as one line of text.</summary>
     public static string Line(Operation<Request, string> operation) => Line(operation, TimeNotation.Whole);
 
     internal static string Line(Operation<Request, string> operation, TimeNotation notation)
@@ -84,11 +82,11 @@ public static class HistoryText
         return $"{operation.Client} {HistoryTimes.Write(operation.Call, notation)}..{returned} {operation.Input}{end}";
     }
 
-    /// <summary>Whether a request only changes something, so that its answer says nothing.</summary>
+    /// <summary>Whether a request is an update whose result is only an acknowledgment.</summary>
     internal static bool IsPlain(Request request) =>
         request.Verb is not (Verb.Read or Verb.Dequeue or Verb.CompareAndSet);
 
-    /// <summary>An answer as the models give it: Redis says OK.</summary>
+    /// <summary>Normalizes an acknowledgment, such as Redis's OK, to the form that the models use.</summary>
     internal static string AnswerTo(Request request, string answer) =>
         IsPlain(request) && answer.Equals(Request.Done, StringComparison.OrdinalIgnoreCase) ? Request.Done : answer;
 
@@ -168,7 +166,7 @@ public static class HistoryText
             return null;
         }
 
-        // Word processors turn the two signs into one.
+        // Word processors replace the two characters with an arrow.
         if (!cursor.TryTake("->") && !cursor.TryTake('→'))
         {
             throw cursor.Fault("-> and an answer, or failed");

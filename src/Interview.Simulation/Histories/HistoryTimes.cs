@@ -22,7 +22,7 @@ internal sealed partial class HistoryTimes
         Zoned,
     }
 
-    /// <summary>How the times were written, as far as they were read.</summary>
+    /// <summary>The notation of the times parsed so far.</summary>
     public TimeNotation Notation => _form switch
     {
         Form.Zoned => TimeNotation.Utc,
@@ -30,7 +30,7 @@ internal sealed partial class HistoryTimes
         _ => TimeNotation.Whole,
     };
 
-    /// <summary>The length of the ISO time with which a text begins; 0 where it begins with none.</summary>
+    /// <summary>Returns the length of the ISO time at the start of the text, or 0.</summary>
     public static int IsoLength(ReadOnlySpan<char> text)
     {
         var matches = IsoTime().EnumerateMatches(text);

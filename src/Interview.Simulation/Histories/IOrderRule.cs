@@ -1,9 +1,9 @@
 namespace Interview.Simulation.Histories;
 
-/// <summary>Which orders a consistency model allows; looks among them for one that explains every answer.</summary>
+/// <summary>A consistency model's ordering constraints, with a search for a valid order.</summary>
 internal interface IOrderRule
 {
-    /// <summary>Looks for an order until the budget ends.</summary>
+    /// <summary>Searches for a valid order within the state budget.</summary>
     SearchResult Find<TState, TOperation, TResult>(
         ISequentialModel<TState, TOperation, TResult> model,
         Operation<TOperation, TResult>[] operations,
@@ -12,7 +12,7 @@ internal interface IOrderRule
         where TResult : IEquatable<TResult>;
 }
 
-/// <summary>An operation that returned before another was called comes before it.</summary>
+/// <summary>The ordering rule for linearizability: non-overlapping operations keep their real-time order.</summary>
 internal sealed class RealTimeOrder : IOrderRule
 {
     public SearchResult Find<TState, TOperation, TResult>(

@@ -1,9 +1,11 @@
 namespace Interview.Simulation.Histories;
 
-/// <summary>What an object does when one client at a time uses it; histories are held against that.</summary>
-/// <typeparam name="TState">A state of the object; immutable.</typeparam>
-/// <typeparam name="TOperation">What a client can ask.</typeparam>
-/// <typeparam name="TResult">What it is answered.</typeparam>
+/// <summary>
+/// An object's sequential specification: its behavior with one client at a time, against which histories are checked.
+/// </summary>
+/// <typeparam name="TState">The object's immutable state type.</typeparam>
+/// <typeparam name="TOperation">The request type.</typeparam>
+/// <typeparam name="TResult">The result type.</typeparam>
 /// <remarks>
 /// Pure and deterministic: in a given state an operation has one answer. Every operation can be applied in every
 /// state. M. Herlihy, J. Wing, "Linearizability", ACM TOPLAS 12(3), 1990, section 2.
@@ -15,29 +17,28 @@ public interface ISequentialModel<TState, TOperation, TResult>
     /// <summary>The state before the first operation.</summary>
     TState Initial { get; }
 
-    /// <summary>Applies an operation.</summary>
-    /// <param name="state">The state before; not changed.</param>
-    /// <param name="operation">What is asked.</param>
-    /// <param name="next">The state after; equal to the one before where the operation changes nothing.</param>
-    /// <returns>The answer.</returns>
+    /// <summary>Applies an operation to a state and returns its result.</summary>
+    /// <param name="state">The current state, which must not be modified.</param>
+    /// <param name="operation">The client's request.</param>
+    /// <param name="next">The next state, which equals the current state if nothing changes.</param>
+    /// <returns>The operation's result.</returns>
     TResult Apply(in TState state, in TOperation operation, out TState next);
 
-    /// <summary>A 64-bit digest of a state: equal for equal states, in every process.</summary>
-    /// <param name="state">The state.</param>
+    /// <summary>Returns a 64-bit hash of a state that is stable across processes.</summary>
     ulong Fingerprint(in TState state);
 
-    /// <summary>Whether an operation could be needed so that another one is answered as it was.</summary>
+    /// <summary>Determines whether one operation might be needed to explain another's result.</summary>
     /// <param name="operation">An operation whose times and answer are not known.</param>
-    /// <param name="seen">The other one.</param>
+    /// <param name="seen">The operation whose result needs explaining.</param>
     /// <returns>
-    /// False only where every legal order with <paramref name="operation"/> stays legal without it, as far as
-    /// <paramref name="seen"/> goes. Saying true is always sound; saying false makes minimal cores quicker to find.
+    /// False only if removing <paramref name="operation"/> from a legal order can't affect <paramref name="seen"/>.
+    /// True is always safe; false speeds up finding minimal cores.
     /// </returns>
     bool Explains(in TOperation operation, Operation<TOperation, TResult> seen) => true;
 
-    /// <summary>Whether an operation cannot have changed the object, whatever its state was.</summary>
+    /// <summary>Determines whether an operation with the given result is read-only in every state.</summary>
     /// <param name="operation">An operation, such as a read.</param>
-    /// <param name="result">What it was answered.</param>
-    /// <returns>Saying false is always sound; saying true makes checks quicker.</returns>
+    /// <param name="result">The operation's result.</param>
+    /// <returns>True if it is read-only, which speeds up checks. False is always safe.</returns>
     bool ChangesNothing(in TOperation operation, TResult result) => false;
 }

@@ -17,8 +17,8 @@ internal sealed class JsonFields
 
     /// <summary>Reads the object.</summary>
     /// <param name="line">The text of the line.</param>
-    /// <param name="number">Its number, from 1.</param>
-    /// <exception cref="FormatException">It is no object of known keys and plain values.</exception>
+    /// <param name="number">The one-based line number.</param>
+    /// <exception cref="FormatException">The line isn't an object with known keys and simple values.</exception>
     public JsonFields(string line, int number)
     {
         (_line, _number) = (Encoding.UTF8.GetBytes(line), number);
@@ -35,21 +35,21 @@ internal sealed class JsonFields
         }
         catch (InvalidOperationException)
         {
-            // An escape that is half a character can be read as JSON, but not as a text.
+            // An escaped lone surrogate is valid JSON, but not a valid string.
             throw Fault((int)json.TokenStartIndex, "a valid Unicode string");
         }
     }
 
-    /// <summary>The value of a key as a text, or null where it is missing.</summary>
+    /// <summary>Returns a key's value as a string, or null if it is missing.</summary>
     public string? Find(string key) => _fields.TryGetValue(key, out var field) ? field.Text : null;
 
-    /// <summary>The value of a key that has to be there.</summary>
+    /// <summary>Returns the value of a required key.</summary>
     public string Text(string key) => Find(key) ?? throw Missing(key);
 
-    /// <summary>Says that a key has to be there.</summary>
+    /// <summary>Creates an exception for a missing key.</summary>
     public FormatException Missing(string key) => Fault(_end, $"the key \"{key}\"");
 
-    /// <summary>Says what the value of a key should be.</summary>
+    /// <summary>Creates an exception for an invalid value.</summary>
     public FormatException Fault(string key, string expected) =>
         Fault(_fields[key].At, $"{expected}, found \"{_fields[key].Text}\"");
 
@@ -114,7 +114,7 @@ internal sealed class JsonFields
         _ => throw Fault((int)json.TokenStartIndex, "a string, a number, true, false or null"),
     };
 
-    /// <summary>What a line lacks that ends too early.</summary>
+    /// <summary>Describes what a truncated line is missing.</summary>
     private static string Lacking(string line)
     {
         var open = new Stack<char>();
@@ -148,7 +148,7 @@ internal sealed class JsonFields
         };
     }
 
-    /// <summary>What the parser says, without its own numbers of lines and bytes.</summary>
+    /// <summary>Returns the JSON parser's message without its line and byte position.</summary>
     private static string Reason(JsonException broken)
     {
         var reason = broken.Message.Split(" LineNumber:")[0].TrimEnd('.');

@@ -2,8 +2,8 @@ namespace Interview.Simulation.Histories;
 
 /// <summary>Looks for an order of the operations that respects real time and explains every answer.</summary>
 /// <remarks>
-/// In the shape of A. Athalye's Porcupine: calls and returns stand in one doubly linked list; an operation that is
-/// given its place is lifted out, and put back when the search turns around. At equal times a call comes first.
+/// Modeled on A. Athalye's Porcupine: calls and returns form a doubly linked list. A linearized operation is unlinked,
+/// and relinked on backtracking. At equal times, calls come first.
 /// </remarks>
 internal sealed class LinearizationSearch<TState, TOperation, TResult>
     : OrderSearch<TState, TOperation, TResult>
@@ -12,16 +12,18 @@ internal sealed class LinearizationSearch<TState, TOperation, TResult>
 {
     private const int Head = 0;
 
-    /// <summary>Up to here, looking ahead saves nothing, and would only shorten the longest order found.</summary>
+    /// <summary>
+    /// Up to this many operations, lookahead saves nothing and would only shorten the reported prefix.
+    /// </summary>
     private const int FewOperations = 16;
 
-    /// <summary>How many calls and returns it looks ahead for a read.</summary>
+    /// <summary>The maximum number of events to scan for the next read.</summary>
     private const int Sight = 128;
 
     private readonly Operation<TOperation, TResult>[] _operations;
     private readonly IAppendOnly<TState, TOperation, TResult>? _appendOnly;
 
-    // Each call and each return is a node; an open operation has no return, which the head stands for.
+    // Each call and return is a node. The head serves as the return of an unfinished operation.
     private readonly (int Operation, bool IsReturn)[] _nodes;
     private readonly int[] _next;
     private readonly int[] _previous;
@@ -77,7 +79,7 @@ internal sealed class LinearizationSearch<TState, TOperation, TResult>
     }
 
     /// <inheritdoc/>
-    /// <remarks>The next read to return has to begin with the state, unless a write can come in between.</remarks>
+    /// <remarks>The state must be a prefix of the next read's result, unless a write can intervene.</remarks>
     protected override bool IsHopeless(int operation, in TState after)
     {
         var read = _appendOnly is null ? Head : NextReturnOfRead();
@@ -109,7 +111,7 @@ internal sealed class LinearizationSearch<TState, TOperation, TResult>
             Unlink(_returnNode[operation]);
         }
 
-        // Last, so that this node still knows the next one in the list.
+        // Unlink last, so that this node's next pointer stays valid.
         Unlink(_callNode[operation]);
     }
 
@@ -141,10 +143,12 @@ internal sealed class LinearizationSearch<TState, TOperation, TResult>
         return [(None, false), .. events.ConvertAll(one => (one.Operation, one.IsReturn))];
     }
 
-    /// <summary>The operation called there; none at a return, which what is called later has to wait for.</summary>
+    /// <summary>Returns a call node's operation, or None for a return node, which later calls can't pass.</summary>
     private int CalledAt(int node) => _nodes[node].IsReturn ? None : _nodes[node].Operation;
 
-    /// <summary>The first return of a read that has no place yet; the head if there's none in sight.</summary>
+    /// <summary>
+    /// Returns the return node of the next unlinearized read, or the head if none is within the lookahead.
+    /// </summary>
     private int NextReturnOfRead()
     {
         var node = _next[Head];

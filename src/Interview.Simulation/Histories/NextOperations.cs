@@ -1,20 +1,17 @@
 namespace Interview.Simulation.Histories;
 
-/// <summary>The next operation of each process, by call.</summary>
-/// <remarks>
-/// They stand in a doubly linked list. One that is done is lifted out, and put back when the search turns around.
-/// </remarks>
+/// <summary>Each process's next operation, in invocation order.</summary>
+/// <remarks>A doubly linked list. A placed operation is unlinked, and relinked on backtracking.</remarks>
 internal sealed class NextOperations
 {
     private readonly Processes _processes;
     private readonly long[] _calls;
 
-    // The last place is the head of the list.
+    // The last index is the list's head.
     private readonly int[] _next;
     private readonly int[] _previous;
 
     /// <summary>Starts before the first operation of each process.</summary>
-    /// <param name="processes">The processes.</param>
     /// <param name="calls">When each operation was called.</param>
     public NextOperations(Processes processes, long[] calls)
     {
@@ -27,15 +24,17 @@ internal sealed class NextOperations
         }
     }
 
-    /// <summary>The first one, or none.</summary>
+    /// <summary>The first operation, or None.</summary>
     public int First => At(_next[Head]);
 
     private int Head => _calls.Length;
 
-    /// <summary>The one after another, also after one that was just done; or none.</summary>
+    /// <summary>
+    /// Returns an operation's successor in the list, even if the operation was just unlinked, or None.
+    /// </summary>
     public int After(int operation) => At(_next[operation]);
 
-    /// <summary>Puts in place of an operation what its process does next.</summary>
+    /// <summary>Replaces an operation with its process's next operation.</summary>
     public void Do(int operation)
     {
         var following = _processes.Following(operation);
@@ -50,11 +49,11 @@ internal sealed class NextOperations
             Insert(following, place);
         }
 
-        // Last, so that it still knows the one after it.
+        // Unlink last, so that this node's next pointer stays valid.
         Unlink(operation);
     }
 
-    /// <summary>Puts the operation back that was done last.</summary>
+    /// <summary>Restores the most recently placed operation.</summary>
     public void Undo(int operation)
     {
         Link(operation);

@@ -1,31 +1,31 @@
 namespace Interview.Simulation.Histories;
 
-/// <summary>What sort of object the clients of a history use.</summary>
+/// <summary>The data type of the objects in a history.</summary>
 public enum ObjectKind
 {
-    /// <summary>One value, which is written, compared and read.</summary>
+    /// <summary>A single value with read, write, and compare-and-set.</summary>
     Register,
 
-    /// <summary>A number, to which one adds.</summary>
+    /// <summary>An integer with read and add.</summary>
     Counter,
 
-    /// <summary>A list, to which one appends.</summary>
+    /// <summary>A list with read and append.</summary>
     List,
 
     /// <summary>A queue: first in, first out.</summary>
     Queue,
 
-    /// <summary>A text, which is written, read, and appended to.</summary>
+    /// <summary>A string with read, write, and append.</summary>
     Text,
 }
 
-/// <summary>Tells the sort of the objects from what is asked of them.</summary>
+/// <summary>Infers the data type of a history's objects from its requests.</summary>
 public static class ObjectKinds
 {
-    /// <summary>The sort that all objects of a history have; a register where reads alone leave it open.</summary>
+    /// <summary>Infers the data type of a history's objects, defaulting to a register if it has only reads.</summary>
     /// <param name="history">The operations.</param>
     /// <exception cref="FormatException">
-    /// Two requests are for different sorts, or a queue is read; the message names them.
+    /// The requests imply different types, or a queue is read. The message identifies them.
     /// </exception>
     public static ObjectKind Of(IEnumerable<Operation<Request, string>> history)
     {

@@ -1,8 +1,8 @@
 namespace Interview.Simulation.Histories;
 
 /// <summary>One operation of a client, as the client saw it.</summary>
-/// <typeparam name="TOperation">What was asked.</typeparam>
-/// <typeparam name="TResult">What was answered.</typeparam>
+/// <typeparam name="TOperation">The request type.</typeparam>
+/// <typeparam name="TResult">The result type.</typeparam>
 /// <remarks>
 /// An operation takes effect at one moment between its call and its return. One whose outcome is unknown (the client
 /// gave up, or the history ends) takes effect at some moment after its call, or never.
@@ -15,25 +15,25 @@ public sealed record Operation<TOperation, TResult>
         (Client, Call, Return, Input, End, Result) = (client, call, end, input, outcome, result);
     }
 
-    /// <summary>Who asked.</summary>
+    /// <summary>The name of the calling client.</summary>
     public string Client { get; }
 
-    /// <summary>When it was called; any unit, the same for the whole history.</summary>
+    /// <summary>The invocation time, in any unit that is consistent across the history.</summary>
     public long Call { get; }
 
-    /// <summary>When the answer came, at the call or later; null where none came.</summary>
+    /// <summary>The completion time, no earlier than the call, or null if no response arrived.</summary>
     public long? Return { get; }
 
-    /// <summary>What was asked.</summary>
+    /// <summary>The client's request.</summary>
     public TOperation Input { get; }
 
-    /// <summary>How it ended.</summary>
+    /// <summary>Whether the operation returned, failed, or has an unknown outcome.</summary>
     public OperationEnd End { get; }
 
-    /// <summary>What was answered; the default value unless <see cref="End"/> is returned.</summary>
+    /// <summary>The operation's result, or the default value if it didn't return successfully.</summary>
     public TResult? Result { get; }
 
-    /// <summary>The same operation as if nobody had noted its times and its answer.</summary>
+    /// <summary>Returns a copy with unknown timing and outcome.</summary>
     internal Operation<TOperation, TResult> Unnoted(int number) =>
         new($"{Client} ({number})", long.MinValue, null, Input, OperationEnd.Unknown, default);
 }
@@ -41,50 +41,52 @@ public sealed record Operation<TOperation, TResult>
 /// <summary>How an operation ended, as far as its client knows.</summary>
 public enum OperationEnd
 {
-    /// <summary>It took effect and was answered.</summary>
+    /// <summary>The operation took effect and returned a result.</summary>
     Returned,
 
-    /// <summary>Nobody knows whether it took effect.</summary>
+    /// <summary>The operation may or may not have taken effect.</summary>
     Unknown,
 
-    /// <summary>It certainly had no effect; the checkers pass over it.</summary>
+    /// <summary>The operation definitely had no effect, so checkers ignore it.</summary>
     Failed,
 }
 
-/// <summary>Makes operations.</summary>
+/// <summary>Creates operations for a history.</summary>
 public static class Operation
 {
-    /// <summary>An operation that was answered.</summary>
-    /// <param name="client">Who asked.</param>
-    /// <param name="call">When it was called.</param>
-    /// <param name="end">When the answer came; not before the call.</param>
-    /// <param name="input">What was asked.</param>
-    /// <param name="result">What was answered.</param>
-    /// <typeparam name="TOperation">What was asked.</typeparam>
-    /// <typeparam name="TResult">What was answered.</typeparam>
-    /// <exception cref="ArgumentOutOfRangeException">The answer comes before the call.</exception>
+    /// <summary>Creates an operation that completed with a result.</summary>
+    /// <param name="client">The name of the calling client.</param>
+    /// <param name="call">The invocation time.</param>
+    /// <param name="end">The completion time; no earlier than the call.</param>
+    /// <param name="input">The client's request.</param>
+    /// <param name="result">The operation's result.</param>
+    /// <typeparam name="TOperation">The request type.</typeparam>
+    /// <typeparam name="TResult">The result type.</typeparam>
+    /// <exception cref="ArgumentOutOfRangeException">The end time is earlier than the call.</exception>
     public static Operation<TOperation, TResult> Returned<TOperation, TResult>(
         string client, long call, long end, TOperation input, TResult result) =>
         new(client, call, NotBefore(call, end), input, OperationEnd.Returned, result);
 
-    /// <summary>An operation without an answer: it may have happened at any time after its call, or never.</summary>
-    /// <param name="client">Who asked.</param>
-    /// <param name="call">When it was called.</param>
-    /// <param name="input">What was asked.</param>
-    /// <typeparam name="TOperation">What was asked.</typeparam>
-    /// <typeparam name="TResult">What would have been answered.</typeparam>
+    /// <summary>
+    /// Creates an indeterminate operation, which may have taken effect any time after its call, or never.
+    /// </summary>
+    /// <param name="client">The name of the calling client.</param>
+    /// <param name="call">The invocation time.</param>
+    /// <param name="input">The client's request.</param>
+    /// <typeparam name="TOperation">The request type.</typeparam>
+    /// <typeparam name="TResult">The result type.</typeparam>
     public static Operation<TOperation, TResult> Unknown<TOperation, TResult>(
         string client, long call, TOperation input) =>
         new(client, call, null, input, OperationEnd.Unknown, default);
 
-    /// <summary>An operation that certainly had no effect, such as a read that failed.</summary>
-    /// <param name="client">Who asked.</param>
-    /// <param name="call">When it was called.</param>
+    /// <summary>Creates an operation that definitely had no effect, such as a failed read.</summary>
+    /// <param name="client">The name of the calling client.</param>
+    /// <param name="call">The invocation time.</param>
     /// <param name="end">When the client learned of the failure; not before the call.</param>
-    /// <param name="input">What was asked.</param>
-    /// <typeparam name="TOperation">What was asked.</typeparam>
-    /// <typeparam name="TResult">What would have been answered.</typeparam>
-    /// <exception cref="ArgumentOutOfRangeException">The failure comes before the call.</exception>
+    /// <param name="input">The client's request.</param>
+    /// <typeparam name="TOperation">The request type.</typeparam>
+    /// <typeparam name="TResult">The result type.</typeparam>
+    /// <exception cref="ArgumentOutOfRangeException">The end time is earlier than the call.</exception>
     public static Operation<TOperation, TResult> Failed<TOperation, TResult>(
         string client, long call, long end, TOperation input) =>
         new(client, call, NotBefore(call, end), input, OperationEnd.Failed, default);

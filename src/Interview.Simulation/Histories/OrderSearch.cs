@@ -1,15 +1,14 @@
 namespace Interview.Simulation.Histories;
 
-/// <summary>Gives operations their places in an order one after the other, and takes them back where it ends.</summary>
+/// <summary>A backtracking search that builds a total order one operation at a time.</summary>
 /// <remarks>
-/// J. Wing, C. Gong, "Testing and Verifying Concurrent Objects", JPDC 17, 1993, with the memory of G. Lowe, 2017.
-/// An operation that cannot have changed anything is given its place as soon as it fits: if any order is left, one
-/// is with it at the front. So only the others are tried in turn.
+/// J. Wing, C. Gong, "Testing and Verifying Concurrent Objects", JPDC 17, 1993, with the memoization of G. Lowe, 2017.
+/// Read-only operations are placed as soon as they fit, which never rules out a valid order, so the search branches
+/// only on updates.
 /// </remarks>
-/// <param name="model">What the object does.</param>
-/// <param name="operations">The operations.</param>
-/// <param name="budget">What it may take at most.</param>
-/// <param name="readsFirst">False to try these operations in turn too.</param>
+/// <param name="model">The sequential specification of one object.</param>
+/// <param name="budget">The limit on states explored.</param>
+/// <param name="readsFirst">False to branch on read-only operations too.</param>
 internal abstract class OrderSearch<TState, TOperation, TResult>(
     ISequentialModel<TState, TOperation, TResult> model,
     Operation<TOperation, TResult>[] operations,
@@ -18,7 +17,7 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
     where TState : IEquatable<TState>
     where TResult : IEquatable<TResult>
 {
-    /// <summary>Stands for no operation.</summary>
+    /// <summary>The index that means no operation.</summary>
     protected const int None = Processes.None;
 
     private readonly bool[] _isRead = Array.ConvertAll(
@@ -26,17 +25,17 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
     private readonly Placements<TState> _placed = new(operations.Length);
     private TState _state = model.Initial;
 
-    /// <summary>How many operations with an answer have no place yet; the order is legal when none is left.</summary>
+    /// <summary>The number of completed operations not yet placed. The order is legal when this reaches 0.</summary>
     private int _unanswered = operations.Count(one => one.Return is not null);
     private int? _blocking;
 
-    /// <summary>The first operation that can have the next place, or none.</summary>
+    /// <summary>The first candidate for the next position, or None.</summary>
     protected abstract int First { get; }
 
-    /// <summary>Equal where the same operations have a place.</summary>
+    /// <summary>A canonical encoding of the set of placed operations.</summary>
     protected abstract ReadOnlySpan<ulong> Done { get; }
 
-    /// <summary>Looks for an order until the budget ends.</summary>
+    /// <summary>Searches for a valid order within the state budget.</summary>
     public SearchResult Run()
     {
         var seen = new Configurations<TState>(Done.Length);
@@ -78,29 +77,31 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
         return new SearchResult(Outcome.Legal, _placed.Order, null);
     }
 
-    /// <summary>The next operation that can have the same place, or none.</summary>
-    /// <param name="operation">One that can have it, or that was just given it.</param>
+    /// <summary>Returns the next candidate for the same position, or None.</summary>
+    /// <param name="operation">A candidate, or the operation that was just placed.</param>
     protected abstract int After(int operation);
 
-    /// <summary>The first operation with an answer that has no place.</summary>
+    /// <summary>Returns the first completed operation that hasn't been placed.</summary>
     protected abstract int Blocking();
 
-    /// <summary>Whether an operation that may change something is tried here.</summary>
+    /// <summary>Whether an update can be tried at the current position.</summary>
     protected virtual bool CanChange(int operation) => true;
 
-    /// <summary>Whether it's plain that no order goes on from the state that an operation leaves.</summary>
+    /// <summary>Whether lookahead shows that placing an operation leads to a dead end.</summary>
     protected virtual bool IsHopeless(int operation, in TState after) => false;
 
-    /// <summary>Whether an operation was answered, and can't have changed anything.</summary>
+    /// <summary>Whether an operation completed and is read-only.</summary>
     protected bool IsRead(int operation) => _isRead[operation];
 
-    /// <summary>Notes that an operation has the next place.</summary>
+    /// <summary>Marks an operation as placed.</summary>
     protected abstract void Do(int operation);
 
-    /// <summary>Notes that the operation with the last place has it no more.</summary>
+    /// <summary>Unmarks the most recently placed operation.</summary>
     protected abstract void Undo(int operation);
 
-    /// <summary>Whether the operation explains its answer here; an open one must at least change something.</summary>
+    /// <summary>
+    /// Whether an operation produces its recorded result here or, if indeterminate, changes the state.
+    /// </summary>
     private bool Fits(int operation, out TState after)
     {
         var asked = operations[operation];
@@ -108,7 +109,7 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
         return asked.Return is null ? !after.Equals(_state) : result.Equals(asked.Result!);
     }
 
-    /// <summary>Gives an operation the next place; false where the budget ends.</summary>
+    /// <summary>Places an operation, or returns false if the budget is exhausted.</summary>
     private bool TryTake(int operation, in TState after)
     {
         if (!budget.TryTake())
@@ -123,7 +124,7 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
         return true;
     }
 
-    /// <summary>Gives a place to all that fit here and change nothing; false where the budget ends.</summary>
+    /// <summary>Places all read-only operations that fit, or returns false if the budget is exhausted.</summary>
     private bool TryTakeReads()
     {
         for (var operation = First; operation != None; operation = After(operation))
@@ -137,8 +138,8 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
         return true;
     }
 
-    /// <summary>Undoes the last change and what followed it; false where there is none.</summary>
-    /// <param name="next">What to try in its place, or none.</param>
+    /// <summary>Backtracks past the last update, or returns false if there is none.</summary>
+    /// <param name="next">The next candidate to try, or None.</param>
     private bool TryTurnAround(out int next)
     {
         while (_placed.Count > 0)

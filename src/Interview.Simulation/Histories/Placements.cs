@@ -1,7 +1,6 @@
 namespace Interview.Simulation.Histories;
 
-/// <summary>The operations that have a place, in order, each with the state before it; and the longest such order.
-/// </summary>
+/// <summary>A stack of placed operations and their prior states, which also tracks the longest order reached.</summary>
 internal sealed class Placements<TState>(int operations)
 {
     private readonly int[] _order = new int[operations];
@@ -9,7 +8,7 @@ internal sealed class Placements<TState>(int operations)
     private readonly int[] _longest = new int[operations];
     private int _longestCount;
 
-    /// <summary>How many places, the first ones, are the same in the longest order.</summary>
+    /// <summary>The length of the prefix shared with the longest order.</summary>
     private int _shared;
 
     public int Count { get; private set; }
@@ -17,7 +16,7 @@ internal sealed class Placements<TState>(int operations)
     /// <summary>The order so far.</summary>
     public int[] Order => _order[..Count];
 
-    /// <summary>The longest order that was noted.</summary>
+    /// <summary>The longest order recorded.</summary>
     public int[] Longest => _longest[.._longestCount];
 
     public void Push(int operation, in TState before)
@@ -34,8 +33,8 @@ internal sealed class Placements<TState>(int operations)
         return _order[Count];
     }
 
-    /// <summary>Notes the order if none noted was longer or as long; only what changed since is written.</summary>
-    /// <returns>Whether it was noted.</returns>
+    /// <summary>Records the current order if it is the longest so far, copying only the changed suffix.</summary>
+    /// <returns>Whether the order was recorded.</returns>
     public bool TryNoteLongest()
     {
         if (Count <= _longestCount)

@@ -2,17 +2,17 @@ using System.Numerics;
 
 namespace Interview.Simulation.Histories;
 
-/// <summary>How many operations each process has done, in as few bits as hold the numbers.</summary>
+/// <summary>Bit-packed counts of each process's placed operations.</summary>
 internal sealed class ProcessCounts
 {
     private const int BitsInWord = 64;
 
-    /// <summary>For each process the word with its number, and a one at its place there.</summary>
+    /// <summary>Each counter's word index, and its lowest bit within that word.</summary>
     private readonly (int Word, ulong One)[] _places;
     private readonly ulong[] _words;
 
     /// <summary>Gives each process its bits.</summary>
-    /// <param name="most">How many operations each of them does in all.</param>
+    /// <param name="most">Each process's total number of operations.</param>
     public ProcessCounts(IReadOnlyList<int> most)
     {
         _places = new (int, ulong)[most.Count];
@@ -28,7 +28,7 @@ internal sealed class ProcessCounts
         _words = new ulong[word + 1];
     }
 
-    /// <summary>Equal where each process has done as many.</summary>
+    /// <summary>The canonical encoding of the counts.</summary>
     public ReadOnlySpan<ulong> Words => _words;
 
     public void Increase(int process) => _words[_places[process].Word] += _places[process].One;

@@ -1,10 +1,10 @@
 namespace Interview.Simulation.Histories;
 
-/// <summary>The processes of a history: each does one operation after the other.</summary>
-/// <remarks>A client that had several operations under way at once counts as several processes.</remarks>
+/// <summary>Splits a history into processes whose operations don't overlap.</summary>
+/// <remarks>A client with concurrent operations counts as several processes.</remarks>
 internal sealed class Processes
 {
-    /// <summary>Stands for no operation.</summary>
+    /// <summary>The index that means no operation.</summary>
     public const int None = -1;
 
     private readonly List<List<int>> _all = [];
@@ -41,11 +41,10 @@ internal sealed class Processes
     /// <summary>The process that does an operation.</summary>
     public int ProcessOf(int operation) => _processOf[operation];
 
-    /// <summary>What the process does after an operation, or none.</summary>
+    /// <summary>Returns the same process's next operation, or None.</summary>
     public int Following(int operation) => _following[operation];
 
-    /// <summary>What other processes of the client have to do before an operation; what comes before it is left out.
-    /// </summary>
+    /// <summary>Returns an operation's direct predecessors in its client's other processes.</summary>
     public int[] Earlier(int operation) => _earlier[operation];
 
     /// <summary>Gives an operation to the first process of its client that is free by then.</summary>

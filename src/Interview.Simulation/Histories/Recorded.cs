@@ -7,12 +7,14 @@ namespace Interview.Simulation.Histories;
 /// <summary>Turns what the clients of a cluster recorded into a history to check.</summary>
 public static class Recorded
 {
-    /// <summary>The history; process 0 is called <c>c0</c>, and so on.</summary>
+    /// <summary>
+    /// Decodes recorded operations into a history, naming the clients <c>c0</c>, <c>c1</c>, and so on.
+    /// </summary>
     /// <param name="operations">What the clients recorded.</param>
-    /// <param name="input">What an encoded operation asks.</param>
-    /// <param name="result">What an operation, the first argument, was answered with the second.</param>
-    /// <typeparam name="TOperation">What is asked.</typeparam>
-    /// <typeparam name="TResult">What is answered.</typeparam>
+    /// <param name="input">Decodes an operation.</param>
+    /// <param name="result">Decodes a result, given the encoded operation and the encoded result.</param>
+    /// <typeparam name="TOperation">The request type.</typeparam>
+    /// <typeparam name="TResult">The result type.</typeparam>
     public static ImmutableArray<Operation<TOperation, TResult>> Of<TOperation, TResult>(
         IEnumerable<RecordedOperation> operations, Func<long, TOperation> input, Func<long, long, TResult> result) =>
     [

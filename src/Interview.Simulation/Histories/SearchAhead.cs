@@ -2,15 +2,15 @@ using System.Runtime.ExceptionServices;
 
 namespace Interview.Simulation.Histories;
 
-/// <summary>A search that runs beside others and is charged for in its turn, as if it ran only then.</summary>
+/// <summary>A search that runs in parallel but is charged to the shared budget as if it had run sequentially.</summary>
 /// <param name="search">The search.</param>
-/// <param name="budget">What it may take at most.</param>
+/// <param name="budget">The limit on states explored.</param>
 internal sealed class SearchAhead(Func<StateBudget, SearchResult> search, StateBudget budget)
 {
     private SearchResult? _found;
     private ExceptionDispatchInfo? _fault;
 
-    /// <summary>Runs it on this thread.</summary>
+    /// <summary>Runs the search on the calling thread.</summary>
     public void Run()
     {
         try
@@ -19,12 +19,12 @@ internal sealed class SearchAhead(Func<StateBudget, SearchResult> search, StateB
         }
         catch (Exception fault)
         {
-            // An earlier search may end the check before it comes to this one.
+            // Defer the exception, because an earlier search may end the check first.
             _fault = ExceptionDispatchInfo.Capture(fault);
         }
     }
 
-    /// <summary>What it found, or that it did not get so far with what the others have left.</summary>
+    /// <summary>Charges the shared budget and returns the result, or Unknown if too little budget remained.</summary>
     public SearchResult Charge(StateBudget whole)
     {
         if (!whole.TryTake(budget.Used))

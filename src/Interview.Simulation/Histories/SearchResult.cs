@@ -1,11 +1,11 @@
 namespace Interview.Simulation.Histories;
 
-/// <summary>What a search for a legal order found; operations are named by their index in what it searched.</summary>
+/// <summary>The result of a search for a legal order, as indexes into the searched operations.</summary>
 /// <param name="Outcome">The verdict.</param>
-/// <param name="Order">The legal order, or the longest beginning of one.</param>
-/// <param name="Blocking">Where illegal: the operation that fits nowhere after it.</param>
+/// <param name="Order">The legal order, or the longest valid prefix.</param>
+/// <param name="Blocking">If illegal, an operation that can't follow the longest valid prefix.</param>
 internal sealed record SearchResult(Outcome Outcome, int[] Order, int? Blocking)
 {
-    /// <summary>The budget ended first.</summary>
+    /// <summary>The result of a search that exhausted its budget.</summary>
     public static readonly SearchResult Unknown = new(Outcome.Unknown, [], null);
 }

@@ -17,22 +17,20 @@ internal sealed class SequentialSearch<TState, TOperation, TResult>
     private readonly ProcessCounts _counts;
     private readonly bool[] _isDone;
 
-    /// <summary>For each operation the time of the last call that may come before it if it changes something.</summary>
+    /// <summary>For each operation, the latest invocation time of an update that can be ordered before it.</summary>
     private readonly long[] _latest;
 
-    /// <summary>The least of these times among the operations without a place; null where it has to be found.</summary>
+    /// <summary>The cached minimum of those times over unplaced operations, or null if stale.</summary>
     private long? _latestHere;
 
-    /// <summary>Prepares a search.</summary>
-    /// <param name="model">What the object does.</param>
-    /// <param name="operations">The operations.</param>
-    /// <param name="budget">What it may take at most.</param>
+    /// <param name="model">The sequential specification of one object.</param>
+    /// <param name="budget">The limit on states explored.</param>
     /// <param name="lag">
-    /// How many calls after the return of an operation a change may still come before it; with 0, changes keep to real
-    /// time.
+    /// The number of calls after an operation's return within which an update can still precede it. With 0, updates
+    /// follow real time.
     /// </param>
     /// <param name="readsFirst">
-    /// False to try reads in turn too: without a lag to keep to, it finds the first order by call.
+    /// False to branch on reads too. With unlimited lag, this finds the first order by invocation time.
     /// </param>
     public SequentialSearch(
         ISequentialModel<TState, TOperation, TResult> model,
@@ -50,7 +48,7 @@ internal sealed class SequentialSearch<TState, TOperation, TResult>
         _latest = Latest(operations, lag);
     }
 
-    /// <summary>Whether there may be orders that it did not try because of the lag.</summary>
+    /// <summary>Whether the lag limit may have excluded some orders.</summary>
     public bool IsPartial { get; private set; }
 
     /// <inheritdoc/>
@@ -100,7 +98,9 @@ internal sealed class SequentialSearch<TState, TOperation, TResult>
         _latestHere = null;
     }
 
-    /// <summary>The last call up to each return, and then so many more.</summary>
+    /// <summary>
+    /// Returns, for each operation, the time of the call that is <paramref name="lag"/> calls past its return.
+    /// </summary>
     private static long[] Latest(Operation<TOperation, TResult>[] operations, int lag)
     {
         var calls = Array.ConvertAll(operations, one => one.Call);
@@ -113,7 +113,7 @@ internal sealed class SequentialSearch<TState, TOperation, TResult>
         });
     }
 
-    /// <summary>What was called later than the least time so far can only have a later one.</summary>
+    /// <summary>Returns the minimum bound over unplaced operations, stopping once later calls can't lower it.</summary>
     private long LatestHere()
     {
         var latest = long.MaxValue;
@@ -127,7 +127,7 @@ internal sealed class SequentialSearch<TState, TOperation, TResult>
         return latest;
     }
 
-    /// <summary>The operation, or the first one after it that waits for no other process of its client.</summary>
+    /// <summary>Returns the first operation, starting at the given one, whose predecessors are all placed.</summary>
     private int Ready(int operation)
     {
         while (operation != None && IsWaiting(operation))

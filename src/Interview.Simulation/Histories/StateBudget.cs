@@ -1,22 +1,22 @@
 namespace Interview.Simulation.Histories;
 
-/// <summary>Counts the states that a search looks at, and says when to stop.</summary>
-/// <param name="limit">The most states.</param>
+/// <summary>Counts and limits the states that a search explores.</summary>
+/// <param name="limit">The maximum number of states.</param>
 /// <param name="cancel">Stops the search at once.</param>
-/// <param name="whole">The budget that this one is a part of, or null.</param>
+/// <param name="whole">The parent budget, or null.</param>
 internal sealed class StateBudget(long limit, CancellationToken cancel, StateBudget? whole = null)
 {
     private const int BetweenLooks = 1024;
 
     public long Used { get; private set; }
 
-    /// <summary>How many it can still take, as far as the whole has them.</summary>
+    /// <summary>The number of states remaining, ignoring the parent's limit.</summary>
     public long Left => limit - Used;
 
-    /// <summary>Whether none is left.</summary>
+    /// <summary>Whether the budget is exhausted.</summary>
     public bool IsSpent => Left <= 0;
 
-    /// <summary>Takes one state; false where none is left.</summary>
+    /// <summary>Consumes one state, or returns false if the budget is exhausted.</summary>
     public bool TryTake()
     {
         if (Used >= limit || whole?.TryTake() == false)
@@ -32,7 +32,7 @@ internal sealed class StateBudget(long limit, CancellationToken cancel, StateBud
         return true;
     }
 
-    /// <summary>Takes states that were looked at already, or all that is left; then it is false.</summary>
+    /// <summary>Charges for states already explored. If too few remain, consumes them all and returns false.</summary>
     public bool TryTake(long states)
     {
         var taken = Math.Min(states, Left);
@@ -40,9 +40,9 @@ internal sealed class StateBudget(long limit, CancellationToken cancel, StateBud
         return taken == states;
     }
 
-    /// <summary>A budget of its own that does not draw on this one; no larger than what is left here.</summary>
+    /// <summary>Creates an independent budget no larger than this one's remainder.</summary>
     public StateBudget Beside(long most) => new(Math.Min(most, Left), cancel);
 
-    /// <summary>A budget of its own that also draws on this one.</summary>
+    /// <summary>Creates a child budget that also draws on this one.</summary>
     public StateBudget Part(long most) => new(most, cancel, this);
 }

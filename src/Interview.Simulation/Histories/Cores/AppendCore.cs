@@ -1,21 +1,21 @@
 namespace Interview.Simulation.Histories.Cores;
 
-/// <summary>Finds a read of a list or a text that lacks what an earlier operation left there.</summary>
+/// <summary>Finds a read of a list or string that is missing data from an earlier operation.</summary>
 internal static class AppendCore
 {
     private const int MostReads = 64;
 
-    /// <summary>The two operations, or null.</summary>
-    /// <param name="operations">Those of one object, by call.</param>
-    /// <param name="blocking">The one for which a search found no place.</param>
-    /// <param name="textOf">A value or a result as a text that appending only makes longer at its end.</param>
+    /// <summary>Returns the conflicting pair of operations, or null if none is found.</summary>
+    /// <param name="operations">One object's operations, in invocation order.</param>
+    /// <param name="blocking">The operation that the search couldn't linearize.</param>
+    /// <param name="textOf">Converts a value or result to a string that appends only extend.</param>
     public static IllegalCore? Near(Operation<Request, string>[] operations, int blocking, Func<string, string> textOf)
     {
         var stuck = operations[blocking].Return;
         var reads = operations.Index().Where(one => one.Item.Input.Verb == Verb.Read && one.Item.Return >= stuck);
         foreach (var (later, read) in reads.OrderBy(one => one.Item.Return).Take(MostReads))
         {
-            // Only a write that the result begins with can have replaced something.
+            // A write can explain missing data only if its value is a prefix of the result.
             var seen = textOf(read.Result!);
             var replacedUntil = operations
                 .Where(one => one.Input.Verb == Verb.Write && one.Call <= read.Return && Survives(one, seen))
@@ -23,7 +23,7 @@ internal static class AppendCore
             var lost = operations.Index().Where(one =>
                 one.Item.Return < read.Call && !(one.Item.Call <= replacedUntil) && !Survives(one.Item, seen));
 
-            // An append names what's missing.
+            // Prefer an append, because it identifies the missing value.
             if (lost.OrderBy(one => one.Item.Input.Verb == Verb.Append).LastOrDefault() is (var earlier, not null))
             {
                 return new([earlier, later], [], IsMinimal: false);

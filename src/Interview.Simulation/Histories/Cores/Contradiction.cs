@@ -3,14 +3,14 @@ using static Interview.Simulation.Histories.Cores.RegisterEffects;
 
 namespace Interview.Simulation.Histories.Cores;
 
-/// <summary>Finds the sentence that tells why operations on one object contradict each other.</summary>
+/// <summary>Explains in one sentence why operations on an object contradict each other.</summary>
 /// <remarks>
-/// Of a register it looks for a reason that is true by itself: a value that was there although nothing can have
-/// written it by then, or since another value was there. Where no pair of operations shows that, it names the last one.
+/// For a register, it looks for a self-contained reason: a value that was observed before it was written, or after it
+/// was overwritten. Otherwise it reports the last operation.
 /// </remarks>
 internal sealed class Contradiction
 {
-    /// <summary>Each pair of a core is held against the whole history, which takes too long for more.</summary>
+    /// <summary>Each pair in a core is compared with the whole history, which is too slow for larger cores.</summary>
     private const int MostOperations = 128;
 
     private readonly HistoryFile _file;
@@ -49,7 +49,7 @@ internal sealed class Contradiction
             _ => ("added", "added", one.Input.Value),
         };
 
-    /// <summary>Of a long list or text, the end: that's what changes.</summary>
+    /// <summary>Truncates a long list or string to its end, which is the part that changes.</summary>
     private static string Short(string value) => value.Length > 60 ? $"…{value[^50..]}" : value;
 
     private string Who(Operation<Request, string> one) =>
@@ -94,7 +94,9 @@ internal sealed class Contradiction
         return null;
     }
 
-    /// <summary>Each value that is replaced has to be written again before the next one can replace it.</summary>
+    /// <summary>
+    /// Explains a value that compare-and-set replaced more often than it was written, or returns null.
+    /// </summary>
     private string? TooOften()
     {
         foreach (var value in _core.Where(one => one.Input.Verb == Verb.CompareAndSet).Select(Needs).OfType<string>())
@@ -128,7 +130,7 @@ internal sealed class Contradiction
         };
     }
 
-    /// <summary>Whether something else can have written a value after a moment and before an operation.</summary>
+    /// <summary>Whether another operation could have written a value between a time and an operation.</summary>
     private bool CanBeStored(string value, Operation<Request, string> before, long since) =>
         Array.Exists(_same, one => one != before && Stores(one) == value
             && one.Call <= before.Return && (one.Return is null || one.Return >= since));

@@ -4,11 +4,10 @@ namespace Interview.Simulation.Histories.Cores;
 
 /// <summary>Shrinks an illegal history to the operations that contradict each other.</summary>
 /// <remarks>
-/// Dropping what was noted about an operation only ever allows more orders. So if a set of operations can be
-/// explained, each part of it can, and one pass over single operations finds a core from which none can be dropped.
-/// Of few operations, each one dropped may have happened once. To try that for many takes too long, and a search that
-/// ends early drops nothing. There they may happen any number of times: that allows even more orders, so what
-/// stays illegal is a contradiction, and the search has no choice to make about them.
+/// Dropping an operation's constraints only allows more orders, so any subset of a legal set is legal, and one pass
+/// finds a minimal core. In a short history, each dropped operation can occur once. That is too slow for long
+/// histories, where an inconclusive search drops nothing, so dropped operations can occur any number of times. This
+/// allows even more orders, so it stays sound, and the search doesn't have to branch on them.
 /// </remarks>
 internal sealed class CoreSearch<TState, TOperation, TResult>(
     ISequentialModel<TState, TOperation, TResult> model,
@@ -18,22 +17,22 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
     where TState : IEquatable<TState>
     where TResult : IEquatable<TResult>
 {
-    /// <summary>A check of a few operations that takes longer than this is better left undone.</summary>
+    /// <summary>The state limit for checking one candidate subset.</summary>
     private const long MostStatesOfOneCheck = 20_000;
 
-    /// <summary>Each operation beyond so many costs a state in each check, which has to set it up.</summary>
+    /// <summary>Each operation beyond this count is charged one state per check, to cover setup.</summary>
     private const int FreeOperations = 128;
 
-    /// <summary>So many operations that each dropped one can be tried everywhere, once.</summary>
+    /// <summary>The largest history in which each dropped operation is tried once at every position.</summary>
     private const int FewOperations = 16;
 
     private readonly int[] _all = [.. Enumerable.Range(0, operations.Length)];
 
-    /// <summary>Null where the operations are few.</summary>
+    /// <summary>Null for short histories.</summary>
     private readonly StateTable<TState, TOperation, TResult>? _table =
         operations.Length > FewOperations ? new StateTable<TState, TOperation, TResult>(model, operations) : null;
 
-    /// <summary>The core; the operations are indexes into what was searched.</summary>
+    /// <summary>Finds the core, as indexes into the searched operations.</summary>
     public IllegalCore Find()
     {
         var core = _table is { IsComplete: true } ? Fewest() : Shrink(_all);
@@ -48,7 +47,7 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
         return new IllegalCore([.. core], [.. context], isMinimal);
     }
 
-    /// <summary>The smallest of several cores: which one is found depends on what is dropped first.</summary>
+    /// <summary>Returns the smallest of the cores that different removal orders produce.</summary>
     private int[] Fewest()
     {
         int[][] orders =
@@ -63,7 +62,7 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
     private int[] Shrink(int[] kept) => Shrinking.Of(
         kept, fewer => budget.IsSpent ? Outcome.Unknown : OutcomeOf(fewer, _all.Except(fewer)));
 
-    /// <summary>Whether every part with one operation less can be explained, with the help of the context.</summary>
+    /// <summary>Whether removing any one operation makes the core legal, given the context.</summary>
     private bool IsMinimal(int[] core, int[] context) => Array.TrueForAll(core, one =>
         OutcomeOf([.. core.Where(other => other != one)], [.. context, one]) == Outcome.Legal);
 
@@ -85,7 +84,7 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
         return rule.Find(model, known, part).Outcome;
     }
 
-    /// <summary>The operation by its index, with the note that it was answered as it was.</summary>
+    /// <summary>Converts an operation to the indexed form that <see cref="PossibleStates"/> uses.</summary>
     private Operation<int, bool> Fitting(int one)
     {
         var asked = operations[one];

@@ -1,11 +1,11 @@
 namespace Interview.Simulation.Histories.Cores;
 
-/// <summary>A model that knows what its contradictions look like, so a long history needn't be shrunk.</summary>
+/// <summary>A model that finds its own contradictions directly, so long histories don't need shrinking.</summary>
 internal interface IKnowsContradictions<TOperation, TResult>
 {
-    /// <summary>A few operations that can't be linearized, near the place where a search got stuck; or null.</summary>
-    /// <param name="operations">Those of one object, by call.</param>
-    /// <param name="blocking">The one for which the search found no place.</param>
-    /// <param name="budget">What it may take.</param>
+    /// <summary>Returns a few non-linearizable operations near where the search failed, or null.</summary>
+    /// <param name="operations">One object's operations, in invocation order.</param>
+    /// <param name="blocking">The operation that the search couldn't linearize.</param>
+    /// <param name="budget">The limit on states explored.</param>
     IllegalCore? CoreNear(Operation<TOperation, TResult>[] operations, int blocking, StateBudget budget);
 }

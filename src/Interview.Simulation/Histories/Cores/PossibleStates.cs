@@ -2,24 +2,25 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Histories.Cores;
 
-/// <summary>An object of which one knows only in which states it can be; operations are named by their index.</summary>
+/// <summary>
+/// A model whose state is the set of an object's possible states. Operations are identified by index.
+/// </summary>
 /// <remarks>
-/// Some of its operations happen at any time, any number of times. Each set of states is one state here, a bit for each
-/// of them, so that a search never has to guess when they happen. An operation returns whether it can have been
-/// answered as it was.
+/// Some operations can occur at any time, any number of times. Tracking a bitmask of states avoids branching on them.
+/// Applying an operation returns whether its recorded result is possible.
 /// </remarks>
 internal sealed class PossibleStates : ISequentialModel<UInt128, int, bool>
 {
     private readonly int[][] _next;
     private readonly UInt128[] _fitting;
 
-    /// <summary>For each state those that the repeated operations can make of it, itself too.</summary>
+    /// <summary>For each state, the states reachable through repeated operations, including itself.</summary>
     private readonly UInt128[] _reached;
 
-    /// <summary>Joins the states that repeated operations connect.</summary>
+    /// <summary>Computes the transitive closure over the repeated operations.</summary>
     /// <param name="states">How many states there are; the first one is the initial one.</param>
     /// <param name="next">For each operation and state the state after it.</param>
-    /// <param name="fitting">For each operation the states in which it is answered as it was.</param>
+    /// <param name="fitting">For each operation, the states that produce its recorded result.</param>
     /// <param name="repeated">The operations that happen at any time.</param>
     public PossibleStates(int states, int[][] next, UInt128[] fitting, int[] repeated)
     {

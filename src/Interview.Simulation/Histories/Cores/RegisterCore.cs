@@ -2,7 +2,7 @@ using static Interview.Simulation.Histories.Cores.RegisterEffects;
 
 namespace Interview.Simulation.Histories.Cores;
 
-/// <summary>Finds the contradiction in a long history of a register, among the operations around it.</summary>
+/// <summary>Finds a contradiction in a long register history by searching near the failure.</summary>
 /// <remarks>
 /// If each value is written once and there's no compare-and-set, the operations on two values are always enough
 /// (P. Gibbons, E. Korach, "Testing Shared Memories", SIAM J. Comput. 26(4), 1997), so those come early. All other
@@ -18,10 +18,10 @@ internal sealed class RegisterCore
     private readonly int _blocking;
     private readonly StateBudget _budget;
 
-    /// <summary>The operations that are called before the blocking one returns; an open read says nothing.</summary>
+    /// <summary>The operations called before the blocking one returns, except unfinished reads.</summary>
     private readonly int[] _before;
 
-    /// <summary>Those that may write, and are called in time for one of these; the last to return first.</summary>
+    /// <summary>The possible writes called early enough to affect those operations, latest return first.</summary>
     private readonly int[] _writes;
     private readonly ILookup<string, int> _writesOf;
 
@@ -39,7 +39,7 @@ internal sealed class RegisterCore
     public static IllegalCore? Near(
         string initial, Operation<Request, string>[] operations, int blocking, StateBudget budget)
     {
-        // A shorter order may have got past that operation, and failed at one that overlaps it.
+        // A shorter order may have passed that operation and failed at one that overlaps it.
         var first = new RegisterCore(initial, operations, blocking, budget);
         var last = first._before.Where(one => operations[one].Return is not null).MaxBy(first.EndOf);
         return first.Find() ?? (last == blocking ? null : new RegisterCore(initial, operations, last, budget).Find());
@@ -67,7 +67,7 @@ internal sealed class RegisterCore
         return new([.. timed.Order()], [.. anyTime.Order()], isMinimal);
     }
 
-    /// <summary>Sets of ever more operations before the blocking one's return.</summary>
+    /// <summary>Yields increasingly large candidate sets from before the blocking operation's return.</summary>
     private IEnumerable<int[]> Suspects()
     {
         var stuck = _operations[_blocking].Return;
@@ -95,15 +95,14 @@ internal sealed class RegisterCore
         }
     }
 
-    /// <summary>An operation alone, and with each one that returned before it, the latest first.</summary>
+    /// <summary>Yields an operation alone, then paired with each earlier operation, latest first.</summary>
     private IEnumerable<int[]> PairsWith(int later, int[] recent) => recent.Reverse()
         .Where(one => _operations[one].Return < _operations[later].Call)
         .Select(one => (int[])[one, later])
         .Prepend([later]);
 
-    /// <summary>The verdict on some operations.</summary>
-    /// <param name="kept">The operations.</param>
-    /// <param name="anyTime">Writes among the others that may happen even outside of their time.</param>
+    /// <summary>Checks a subset of the operations for linearizability.</summary>
+    /// <param name="anyTime">Omitted writes that can take effect outside their recorded intervals.</param>
     private Outcome OutcomeOf(int[] kept, int[] anyTime)
     {
         var accesses = Array.ConvertAll(kept, index =>
@@ -118,7 +117,7 @@ internal sealed class RegisterCore
         return new RealTimeOrder().Find(_register, accesses, _budget.Part(MostStatesOfOneCheck)).Outcome;
     }
 
-    /// <summary>Of the writes left out that can give an operation what it needs, the last to return.</summary>
+    /// <summary>Returns the last-returning omitted write that could explain an operation's result, or null.</summary>
     private int? LastHelp(int index, int[] kept)
     {
         var one = _operations[index];

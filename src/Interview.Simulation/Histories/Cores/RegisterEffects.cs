@@ -1,9 +1,9 @@
 namespace Interview.Simulation.Histories.Cores;
 
-/// <summary>What an operation says about the value of a register.</summary>
+/// <summary>Infers a register's value before and after an operation.</summary>
 internal static class RegisterEffects
 {
-    /// <summary>The value that has to be there when an operation takes effect; null where any may be.</summary>
+    /// <summary>Returns the value that the register must hold for an operation, or null if any value works.</summary>
     public static string? Needs(Operation<Request, string> one) => one switch
     {
         { End: OperationEnd.Returned, Input.Verb: Verb.Read } => one.Result,
@@ -11,11 +11,11 @@ internal static class RegisterEffects
         _ => null,
     };
 
-    /// <summary>The value that an answered operation certainly leaves.</summary>
+    /// <summary>Returns the register's value after a completed operation, or null if unknown.</summary>
     public static string? Leaves(Operation<Request, string> one) =>
         one.End != OperationEnd.Returned ? null : one.Input.Verb == Verb.Read ? one.Result : Stores(one);
 
-    /// <summary>The value that an operation may have written.</summary>
+    /// <summary>Returns the value that an operation may have written, or null.</summary>
     public static string? Stores(Operation<Request, string> one) =>
         one.Input.Verb == Verb.Read || one.Result == "no" ? null : one.Input.Value;
 }

@@ -2,12 +2,11 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Histories.Cores;
 
-/// <summary>A register that others write to as well: the operations that were left out of a history.</summary>
+/// <summary>A register model that accounts for writes omitted from a history.</summary>
 /// <param name="initial">The value before the first write.</param>
 /// <remarks>
-/// Each of these may write its value any number of times between its call and its return, or never. That allows every
-/// order of the whole history, so what's illegal here is illegal there. An operation returns whether it can have been
-/// answered as it was.
+/// An omitted write can take effect zero or more times between its call and return. This allows every order of the full
+/// history, so a violation here is a real one. Applying an operation returns whether its recorded result is possible.
 /// </remarks>
 internal sealed class SharedRegister(string initial)
     : ISequentialModel<SharedRegister.Known, SharedRegister.Access, bool>
@@ -38,11 +37,12 @@ internal sealed class SharedRegister(string initial)
     private static bool IsRefusal(Operation<Request, string> one) =>
         one is { Input.Verb: Verb.CompareAndSet, Result: "no" };
 
-    /// <summary>The last value that was seen or written, and a time before which that didn't happen.</summary>
+    /// <summary>The last value read or written, and a lower bound on when that happened.</summary>
     internal readonly record struct Known(string Value, long Since);
 
-    /// <summary>An operation that's kept.</summary>
-    /// <param name="Operation">The operation.</param>
-    /// <param name="HelpedUntil">Until when one that was left out can write the value that it needs, or null.</param>
+    /// <summary>An operation retained in the candidate set.</summary>
+    /// <param name="HelpedUntil">
+    /// The latest time at which an omitted write can supply the required value, or null.
+    /// </param>
     internal sealed record Access(Operation<Request, string> Operation, long? HelpedUntil);
 }

@@ -1,14 +1,14 @@
 namespace Interview.Simulation.Histories.Cores;
 
-/// <summary>Drops ever smaller parts of some operations, as long as the rest contradicts itself.</summary>
+/// <summary>Delta debugging: removes progressively smaller chunks while the rest stays illegal.</summary>
 internal static class Shrinking
 {
-    /// <summary>Drops all that can be dropped, what stands last first.</summary>
+    /// <summary>Removes as many operations as possible, starting from the end.</summary>
     public static int[] Of(int[] kept, Func<int[], Outcome> check)
     {
         for (var size = (kept.Length + 1) / 2; size >= 1; size = size == 1 ? 0 : (size + 1) / 2)
         {
-            // By call, the latest operations go first: what came after the contradiction has no part in it.
+            // Remove the latest operations first, because those after the contradiction are irrelevant.
             for (var start = (kept.Length - 1) / size * size; start >= 0; start -= size)
             {
                 int[] fewer = [.. kept[..start], .. kept[Math.Min(start + size, kept.Length)..]];

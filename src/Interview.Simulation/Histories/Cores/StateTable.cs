@@ -1,11 +1,11 @@
 namespace Interview.Simulation.Histories.Cores;
 
-/// <summary>The states that an object can reach at all, if they are few, and where each operation leads.</summary>
+/// <summary>The transition table of an object with few reachable states.</summary>
 internal sealed class StateTable<TState, TOperation, TResult>
     where TState : IEquatable<TState>
     where TResult : IEquatable<TResult>
 {
-    /// <summary>As many as there are bits in a set of states.</summary>
+    /// <summary>The number of bits in a state set.</summary>
     private const int StatesMax = 128;
 
     private readonly List<(ulong Fingerprint, TState State)> _states = [];
@@ -40,10 +40,10 @@ internal sealed class StateTable<TState, TOperation, TResult>
         IsComplete = true;
     }
 
-    /// <summary>Whether all states found room.</summary>
+    /// <summary>Whether all reachable states fit in the table.</summary>
     public bool IsComplete { get; }
 
-    /// <summary>The object while some operations happen at any time, any number of times.</summary>
+    /// <summary>Returns a model in which the given operations can occur at any time, any number of times.</summary>
     public PossibleStates With(IEnumerable<int> repeated) => new(_states.Count, _next, _fitting, [.. repeated]);
 
     private int PlaceOf(ulong fingerprint, TState state)

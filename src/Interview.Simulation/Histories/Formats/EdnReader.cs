@@ -3,9 +3,8 @@ using System.Text;
 
 namespace Interview.Simulation.Histories.Formats;
 
-/// <summary>Reads values of EDN one after the other; what tags mean is not asked.</summary>
-/// <param name="text">The text.</param>
-/// <param name="start">Where to begin, counted from 0.</param>
+/// <summary>Parses a sequence of EDN values, ignoring tags.</summary>
+/// <param name="start">The zero-based starting position in the text.</param>
 /// <param name="line">The number of its first line.</param>
 internal sealed class EdnReader(string text, int start = 0, int line = 1)
 {
@@ -104,7 +103,7 @@ internal sealed class EdnReader(string text, int start = 0, int line = 1)
         return quoted.ToString();
     }
 
-    /// <summary>Commas are blanks, and a semicolon begins a remark.</summary>
+    /// <summary>Skips white space, commas, and semicolon comments.</summary>
     private void SkipBlanks()
     {
         while (IsBlank(_cursor.Next) || _cursor.Next == ';')

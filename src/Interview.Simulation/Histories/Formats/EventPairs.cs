@@ -2,11 +2,11 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Histories.Formats;
 
-/// <summary>Joins each call with how it ended, as Jepsen means it.</summary>
+/// <summary>Pairs Jepsen invocation events with their completions.</summary>
 /// <remarks>
-/// A time is the place of an event in the history, from 1. <c>:ok</c> is an answer, <c>:fail</c> says that nothing
-/// happened, and after <c>:info</c> nobody knows. A failed <c>:cas</c> may have failed for any reason, so it does not
-/// say that another value was there. A value such as <c>[3 1]</c> is key 3 and value 1 where the test has many keys.
+/// An event's time is its one-based position. <c>:ok</c> means success, <c>:fail</c> means no effect, and <c>:info</c>
+/// is indeterminate. A <c>:cas</c> can fail for any reason, so failure implies nothing about the value. In multi-key
+/// tests, <c>[3 1]</c> means key 3 and value 1.
 /// </remarks>
 internal sealed class EventPairs
 {
@@ -30,11 +30,11 @@ internal sealed class EventPairs
         _hasAdds = Array.Exists(_events, one => one.Function == ":add");
     }
 
-    /// <summary>Whether the objects are texts, as in Porcupine's key-value histories.</summary>
+    /// <summary>Whether the objects are strings, as in Porcupine's key-value histories.</summary>
     public bool HasTexts { get; }
 
     /// <summary>The operations in the order of their calls.</summary>
-    /// <exception cref="FormatException">An event fits to no other one; the message gives its line.</exception>
+    /// <exception cref="FormatException">An event can't be paired. The message gives its line.</exception>
     public ImmutableArray<Operation<Request, string>> Read()
     {
         foreach (var (index, one) in _events.Index().Where(one => one.Item.IsOfClient))
@@ -52,7 +52,7 @@ internal sealed class EventPairs
         return [.. _operations];
     }
 
-    /// <summary>Whether the value can only be a key and what is read or replaced there.</summary>
+    /// <summary>Whether an event's value must be a key-value pair.</summary>
     private static bool HasKey(HistoryEvent one) => one.Function switch
     {
         ":read" => one.Type == ":invoke" && one.Value is { Kind: EdnKind.List, Items.Length: 2 },

@@ -7,7 +7,7 @@ internal sealed class EventText(string text)
 {
     private const string Example = "{:process 0, :type :invoke, :f :read, :value nil}";
 
-    /// <summary>What may stand before the first event.</summary>
+    /// <summary>The characters allowed before the first event.</summary>
     private const string Opening = "[( \t\r\n,";
 
     private static readonly EdnValue Nil = new(EdnKind.Word, "nil", [], 0);
@@ -18,7 +18,7 @@ internal sealed class EventText(string text)
         var bare = text.AsSpan().TrimStart(Opening);
         while (bare is [';', ..])
         {
-            // A remark before the history.
+            // Skip leading comments.
             var end = bare.IndexOf('\n');
             bare = end < 0 ? default : bare[end..].TrimStart(Opening);
         }
@@ -30,7 +30,7 @@ internal sealed class EventText(string text)
     /// <summary>Whether a text is a log that has events of a history in it.</summary>
     public static bool IsLog(string text) => Array.Exists(text.Split('\n'), line => PlaceOfType(line) >= 0);
 
-    /// <summary>The events of a text in EDN.</summary>
+    /// <summary>Parses events from EDN maps.</summary>
     public IEnumerable<HistoryEvent> Maps()
     {
         var reader = new EdnReader(text);
@@ -49,7 +49,7 @@ internal sealed class EventText(string text)
         }
     }
 
-    /// <summary>The events of a log; other lines are passed over.</summary>
+    /// <summary>Parses events from log lines, skipping unrelated lines.</summary>
     public IEnumerable<HistoryEvent> Lines()
     {
         var at = 0;
@@ -69,7 +69,7 @@ internal sealed class EventText(string text)
         }
     }
 
-    /// <summary>Says what is wrong in a line.</summary>
+    /// <summary>Creates a parse exception for the line at a position.</summary>
     public FormatException Fault(int at, string problem) => new(string.Create(
         CultureInfo.InvariantCulture, $"Line {text.AsSpan(0, at).Count('\n') + 1}: {problem}"));
 
@@ -84,7 +84,7 @@ internal sealed class EventText(string text)
 
     private static string[] Words(string line) => line.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 
-    /// <summary>Where the type of an event stands, after the process; -1 in a line without an event.</summary>
+    /// <summary>Returns the index of the event type in a line, or -1 if the line has no event.</summary>
     private static int PlaceOfType(string line)
     {
         foreach (var type in HistoryEvent.Types)

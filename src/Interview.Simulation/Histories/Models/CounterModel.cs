@@ -3,14 +3,14 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Histories.Models;
 
-/// <summary>A count that starts at 0, to which whole numbers are added.</summary>
+/// <summary>The sequential specification of an integer counter that starts at 0.</summary>
 public sealed class CounterModel : ISequentialModel<long, Request, string>
 {
     /// <inheritdoc/>
     public long Initial => 0;
 
     /// <inheritdoc/>
-    /// <exception cref="ArgumentOutOfRangeException">The request is none for a counter.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The model doesn't support the request.</exception>
     public string Apply(in long state, in Request operation, out long next)
     {
         next = state;

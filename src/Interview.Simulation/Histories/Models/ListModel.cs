@@ -2,7 +2,9 @@ using Interview.Simulation.Histories.Cores;
 
 namespace Interview.Simulation.Histories.Models;
 
-/// <summary>A list to which values are appended and that is read as a whole, such as <c>[1 2]</c>.</summary>
+/// <summary>
+/// The sequential specification of an append-only list whose reads return all values, such as <c>[1 2]</c>.
+/// </summary>
 public sealed class ListModel
     : ISequentialModel<ValueList, Request, string>,
         IAppendOnly<ValueList, Request, string>,
@@ -12,7 +14,7 @@ public sealed class ListModel
     public ValueList Initial => ValueList.Empty;
 
     /// <inheritdoc/>
-    /// <exception cref="ArgumentOutOfRangeException">The request is none for a list.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The model doesn't support the request.</exception>
     public string Apply(in ValueList state, in Request operation, out ValueList next)
     {
         next = state;
@@ -51,6 +53,6 @@ public sealed class ListModel
         Operation<Request, string>[] operations, int blocking, StateBudget budget) =>
         AppendCore.Near(operations, blocking, Spaced);
 
-    /// <summary>Values with a space before and after each, so that none is taken for a part of another.</summary>
+    /// <summary>Pads values with spaces, so that substring searches match only whole values.</summary>
     private static string Spaced(string values) => values.Trim('[', ']') is { Length: > 0 } some ? $" {some} " : " ";
 }

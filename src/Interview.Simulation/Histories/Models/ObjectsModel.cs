@@ -3,9 +3,11 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Histories.Models;
 
-/// <summary>Many objects of one kind, told apart by name: of registers, a key-value store.</summary>
-/// <param name="each">What one of them does.</param>
-/// <typeparam name="TState">A state of one object.</typeparam>
+/// <summary>
+/// The sequential specification of many named objects of one type. With registers, this is a key-value store.
+/// </summary>
+/// <param name="each">The sequential specification of one object.</param>
+/// <typeparam name="TState">The state type of one object.</typeparam>
 public sealed class ObjectsModel<TState>(ISequentialModel<TState, Request, string> each)
     : ISequentialModel<ObjectStates<TState>, Request, string>
     where TState : IEquatable<TState>
@@ -26,7 +28,8 @@ public sealed class ObjectsModel<TState>(ISequentialModel<TState, Request, strin
     /// <inheritdoc/>
     public ulong Fingerprint(in ObjectStates<TState> state)
     {
-        // An object that is back in its first state stays listed: it only costs a cache entry, never a verdict.
+        // An object that returns to its initial state stays listed. This wastes a cache entry but can't change the
+        // result.
         var digest = new Fingerprint();
         foreach (var (name, one) in state.Objects)
         {
@@ -46,7 +49,7 @@ public sealed class ObjectsModel<TState>(ISequentialModel<TState, Request, strin
 
 /// <summary>The states of the objects that were changed, by name in ordinal order.</summary>
 /// <param name="Objects">The names and states.</param>
-/// <typeparam name="TState">A state of one object.</typeparam>
+/// <typeparam name="TState">The state type of one object.</typeparam>
 public readonly record struct ObjectStates<TState>(ImmutableArray<(string Name, TState State)> Objects)
     : IEquatable<ObjectStates<TState>>
     where TState : IEquatable<TState>
@@ -57,7 +60,7 @@ public readonly record struct ObjectStates<TState>(ImmutableArray<(string Name, 
     /// <inheritdoc/>
     public override int GetHashCode() => Objects.Length;
 
-    /// <summary>The place of a name, or the complement of the place where it belongs.</summary>
+    /// <summary>Returns a name's index, or the bitwise complement of its insertion point.</summary>
     internal int PlaceOf(string name)
     {
         var (low, high) = (0, Objects.Length - 1);

@@ -1,16 +1,16 @@
 namespace Interview.Simulation.Histories.Models;
 
-/// <summary>A first-in, first-out queue; to take from the empty one is answered with <c>empty</c>.</summary>
+/// <summary>The sequential specification of a FIFO queue. Dequeuing from an empty queue returns <c>empty</c>.</summary>
 public sealed class QueueModel : ISequentialModel<ValueList, Request, string>
 {
-    /// <summary>The answer of an empty queue.</summary>
+    /// <summary>The result of dequeuing from an empty queue.</summary>
     public const string Nothing = "empty";
 
     /// <inheritdoc/>
     public ValueList Initial => ValueList.Empty;
 
     /// <inheritdoc/>
-    /// <exception cref="ArgumentOutOfRangeException">The request is none for a queue.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The model doesn't support the request.</exception>
     public string Apply(in ValueList state, in Request operation, out ValueList next)
     {
         next = state;

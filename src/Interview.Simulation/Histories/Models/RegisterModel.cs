@@ -2,7 +2,7 @@ using Interview.Simulation.Histories.Cores;
 
 namespace Interview.Simulation.Histories.Models;
 
-/// <summary>One value that can be read, written, and replaced if it is the expected one.</summary>
+/// <summary>The sequential specification of a register with read, write, and compare-and-set.</summary>
 /// <param name="initial">The value before the first write.</param>
 public sealed class RegisterModel(string initial = "0")
     : ISequentialModel<string, Request, string>, IKnowsContradictions<Request, string>
@@ -11,7 +11,7 @@ public sealed class RegisterModel(string initial = "0")
     public string Initial => initial;
 
     /// <inheritdoc/>
-    /// <exception cref="ArgumentOutOfRangeException">The request is none for a register.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The model doesn't support the request.</exception>
     public string Apply(in string state, in Request operation, out string next)
     {
         next = state;

@@ -2,8 +2,8 @@ using Interview.Simulation.Histories.Cores;
 
 namespace Interview.Simulation.Histories.Models;
 
-/// <summary>A text that is written, read as a whole, and appended to; empty at first.</summary>
-/// <remarks>Such are the values of the key-value stores in Porcupine's tests.</remarks>
+/// <summary>The sequential specification of an initially empty string with read, write, and append.</summary>
+/// <remarks>This matches the values of the key-value stores in Porcupine's tests.</remarks>
 public sealed class TextModel
     : ISequentialModel<string, Request, string>,
         IAppendOnly<string, Request, string>,
@@ -13,7 +13,7 @@ public sealed class TextModel
     public string Initial => string.Empty;
 
     /// <inheritdoc/>
-    /// <exception cref="ArgumentOutOfRangeException">The request is none for a text.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The model doesn't support the request.</exception>
     public string Apply(in string state, in Request operation, out string next)
     {
         next = state;

@@ -3,11 +3,11 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Histories.Models;
 
-/// <summary>Values in order; equal to every list of the same values.</summary>
-/// <param name="Values">The values, first one first.</param>
+/// <summary>An immutable list of strings with value equality.</summary>
+/// <param name="Values">The list's values, in order.</param>
 public readonly record struct ValueList(ImmutableArray<string> Values) : IEquatable<ValueList>
 {
-    /// <summary>No values.</summary>
+    /// <summary>The empty list.</summary>
     public static ValueList Empty { get; } = new([]);
 
     internal ulong Fingerprint
@@ -30,6 +30,6 @@ public readonly record struct ValueList(ImmutableArray<string> Values) : IEquata
     /// <inheritdoc/>
     public override int GetHashCode() => unchecked((int)Fingerprint);
 
-    /// <summary>The list as <c>[1 2]</c>.</summary>
+    /// <summary>Formats the list as <c>[1 2]</c>.</summary>
     public override string ToString() => $"[{string.Join(' ', Values)}]";
 }

@@ -3,16 +3,16 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Histories.Sessions;
 
-/// <summary>Which writes have to come before which, so that a guarantee is kept.</summary>
+/// <summary>The constraints that session guarantees impose on the order of writes.</summary>
 /// <param name="operations">Reads and writes.</param>
 /// <param name="sources">
-/// For each operation the index of the write that it is about; -1 for a read of the first value, before all writes.
+/// The index of the write that each operation performs or reads, or -1 for a read of the initial value.
 /// </param>
 internal sealed class SessionDemands(Operation<Request, string>[] operations, int[] sources)
 {
     private const int First = -1;
 
-    /// <summary>The fewest demands that contradict each other, as sentences; empty where none do.</summary>
+    /// <summary>Describes the shortest cycle of constraints, or returns empty if there is none.</summary>
     public ImmutableArray<string> Circle(SessionGuarantee guarantee)
     {
         Demand[] demands = [.. DemandsOf(guarantee)];
@@ -47,7 +47,7 @@ internal sealed class SessionDemands(Operation<Request, string>[] operations, in
         operations[operation].End == OperationEnd.Returned
         && operations[operation].Input.Verb == (isWrite ? Verb.Write : Verb.Read);
 
-    /// <summary>The shortest row of demands that begins with one and comes back to where it began.</summary>
+    /// <summary>Returns the shortest cycle that starts with a given constraint.</summary>
     private static ImmutableArray<Demand> Way(Demand start, ILookup<int, Demand> leaving)
     {
         var ways = new Queue<ImmutableArray<Demand>>([[start]]);
@@ -85,7 +85,7 @@ internal sealed class SessionDemands(Operation<Request, string>[] operations, in
 
     private string Quoted(int write) => $"\"{operations[write].Input}\"";
 
-    /// <summary>That a write comes before another, and the two operations of a session that ask for it.</summary>
+    /// <summary>A constraint that one write precedes another, with the two session operations that imply it.</summary>
     [StructLayout(LayoutKind.Auto)]
     private readonly record struct Demand(int Before, int After, int Earlier, int Later);
 }

@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Histories.Sessions;
 
-/// <summary>What a store can promise to a session.</summary>
+/// <summary>The consistency guarantees that a store can provide within a client session.</summary>
 public enum SessionGuarantee
 {
     /// <summary>A read sees every earlier write of its session.</summary>

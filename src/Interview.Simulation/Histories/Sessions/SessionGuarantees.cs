@@ -2,27 +2,28 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Histories.Sessions;
 
-/// <summary>Judges what a store promises to each session.</summary>
+/// <summary>Checks session guarantees, such as read-your-writes, when the store's write order is known.</summary>
 /// <remarks>
-/// D. Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", PDIS 1994, section 3; here for a store
-/// that puts all writes in one order. What a read must see are the writes of its own key.
+/// D. Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", PDIS 1994, section 3, for a store that
+/// totally orders its writes. A read only has to reflect writes to its own key.
 /// </remarks>
 public static class SessionGuarantees
 {
-    /// <summary>Judges all four guarantees, in the order of <see cref="SessionGuarantee"/>.</summary>
-    /// <param name="operations">The operations; those of one client in the order of its session.</param>
+    /// <summary>Checks all four session guarantees, in <see cref="SessionGuarantee"/> order.</summary>
+    /// <param name="operations">The operations, with each client's in session order.</param>
     public static ImmutableArray<SessionVerdict> CheckAll(IReadOnlyList<SessionOperation> operations) =>
         [.. Enum.GetValues<SessionGuarantee>().Select(guarantee => Check(guarantee, operations))];
 
-    /// <summary>The earlier name of <see cref="CheckAll"/>.</summary>
-    /// <param name="operations">The operations; those of one client in the order of its session.</param>
+    /// <summary>Checks all four session guarantees. An older name for <see cref="CheckAll"/>.</summary>
+    /// <param name="operations">The operations, with each client's in session order.</param>
     public static ImmutableArray<SessionVerdict> Check(IReadOnlyList<SessionOperation> operations) =>
         CheckAll(operations);
 
-    /// <summary>Judges one guarantee.</summary>
-    /// <param name="guarantee">Which one.</param>
-    /// <param name="operations">The operations; those of one client in the order of its session.</param>
-    /// <returns>The verdict; for each operation that breaks the guarantee, the earlier one that it forgets.</returns>
+    /// <summary>Checks one session guarantee.</summary>
+    /// <param name="operations">The operations, with each client's in session order.</param>
+    /// <returns>
+    /// The verdict, which pairs each violating operation with the earlier operation that it conflicts with.
+    /// </returns>
     public static SessionVerdict Check(SessionGuarantee guarantee, IReadOnlyList<SessionOperation> operations)
     {
         var (earlierIsWrite, laterIsWrite) = Kinds(guarantee);

@@ -2,33 +2,33 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Histories.Sessions;
 
-/// <summary>A read or a write of one session, with its place in the store's order of writes.</summary>
-/// <param name="Client">Whose session it is.</param>
+/// <summary>A session's read or write, with its position in the store's write order.</summary>
+/// <param name="Client">The client that owns the session.</param>
 /// <param name="IsWrite">Whether it is a write; otherwise a read.</param>
-/// <param name="Key">What is read or written.</param>
+/// <param name="Key">The key that is accessed.</param>
 /// <param name="Position">
-/// Of a write: its place among all writes of the store, counted from 1, such as a log position. Of a read: the
-/// position of the newest write of the key that it saw; 0 where it saw none.
+/// For a write, its one-based position among all writes, such as a log index. For a read, the position of the latest
+/// write that it saw for the key, or 0.
 /// </param>
 public sealed record SessionOperation(string Client, bool IsWrite, string Key, long Position)
 {
-    /// <summary>A write.</summary>
-    /// <param name="client">Whose session it is.</param>
-    /// <param name="key">What is written.</param>
-    /// <param name="position">Its place among all writes, counted from 1.</param>
+    /// <summary>Creates a write at a position in the store's write order.</summary>
+    /// <param name="client">The client that owns the session.</param>
+    /// <param name="key">The key that is accessed.</param>
+    /// <param name="position">The one-based position among all writes.</param>
     public static SessionOperation Write(string client, string key, long position) =>
         new(client, IsWrite: true, key, position);
 
-    /// <summary>A read.</summary>
-    /// <param name="client">Whose session it is.</param>
-    /// <param name="key">What is read.</param>
+    /// <summary>Creates a read that observed the write at a given position.</summary>
+    /// <param name="client">The client that owns the session.</param>
+    /// <param name="key">The key that is accessed.</param>
     /// <param name="position">The position of the newest write of the key that it saw, or 0.</param>
     public static SessionOperation Read(string client, string key, long position) =>
         new(client, IsWrite: false, key, position);
 
-    /// <summary>The answered reads and writes of a history, in the order of their calls.</summary>
-    /// <param name="history">Reads and writes; an operation without an answer is passed over.</param>
-    /// <param name="order">The writes in the order in which the store applied them; none stands in it twice.</param>
+    /// <summary>Converts a history's completed reads and writes to session operations, in invocation order.</summary>
+    /// <param name="history">The reads and writes. Operations without a result are skipped.</param>
+    /// <param name="order">The distinct writes, in the order that the store applied them.</param>
     /// <exception cref="ArgumentException">An answered write is not in the order.</exception>
     public static ImmutableArray<SessionOperation> Of(
         IEnumerable<Operation<Request, string>> history, IEnumerable<Request> order)

@@ -2,16 +2,16 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Histories.Sessions;
 
-/// <summary>Judges session guarantees where nobody noted in which order the store put the writes.</summary>
+/// <summary>Checks session guarantees when the store's write order is unknown.</summary>
 /// <remarks>
-/// A guarantee was kept if some order of all writes keeps it, each by an order of its own. What the sessions did asks
-/// that some writes come before others; there is such an order exactly if these demands do not go round in a circle.
-/// In a session one operation follows another if it was called after the other had returned. An operation without an
-/// answer is in no session's order, but its write may be read. For <see cref="SessionGuarantees"/> the order is known.
+/// A guarantee holds if some total order of writes satisfies it, and each guarantee can use a different order. Such an
+/// order exists if and only if the sessions' ordering constraints are acyclic. Within a session, an operation follows
+/// another if it was called after the other returned. An indeterminate operation isn't ordered, but its write can be
+/// read. If the write order is known, use <see cref="SessionGuarantees"/>.
 /// </remarks>
 public static class SessionOrders
 {
-    /// <summary>Judges all four guarantees.</summary>
+    /// <summary>Checks whether each of the four session guarantees holds for some order of writes.</summary>
     /// <param name="history">The operations, in any order.</param>
     /// <param name="initial">The value of every object before its first write.</param>
     /// <returns>A verdict for each, in the order of <see cref="SessionGuarantee"/>, or why none can be given.</returns>
@@ -33,7 +33,7 @@ public static class SessionOrders
             ]);
     }
 
-    /// <summary>The write that an operation is about: itself, or the one whose value was read.</summary>
+    /// <summary>Returns the write that an operation performs or reads from.</summary>
     private static Request WriteSeen(Operation<Request, string> one) =>
         one.Input.Verb == Verb.Write ? one.Input : Request.Write(one.Input.Key, one.Result ?? string.Empty);
 
@@ -64,16 +64,16 @@ public static class SessionOrders
     }
 }
 
-/// <summary>What was judged without the store's order of writes.</summary>
-/// <param name="Refusal">Why nothing can be judged, as a sentence; null where it can.</param>
-/// <param name="Verdicts">One for each guarantee; empty where nothing can be judged.</param>
+/// <summary>The results of checking session guarantees without a known write order.</summary>
+/// <param name="Refusal">The reason that the history can't be checked, or null if it can.</param>
+/// <param name="Verdicts">One verdict per guarantee, or empty if the history can't be checked.</param>
 public sealed record SessionOrderReport(string? Refusal, ImmutableArray<SessionOrderVerdict> Verdicts);
 
-/// <summary>Whether a guarantee can have been kept.</summary>
-/// <param name="Guarantee">Which one.</param>
-/// <param name="Circle">Sentences whose demands on the order of writes go round in a circle; empty if none do.</param>
+/// <summary>The result of checking one session guarantee against all possible write orders.</summary>
+/// <param name="Guarantee">The guarantee that was checked.</param>
+/// <param name="Circle">Descriptions of ordering constraints that form a cycle, or empty if there is none.</param>
 public sealed record SessionOrderVerdict(SessionGuarantee Guarantee, ImmutableArray<string> Circle)
 {
-    /// <summary>Whether some order of the writes keeps it.</summary>
+    /// <summary>Whether some order of writes satisfies the guarantee.</summary>
     public bool Holds => Circle.IsEmpty;
 }

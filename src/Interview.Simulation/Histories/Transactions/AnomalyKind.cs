@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Histories.Transactions;
 
-/// <summary>What can be wrong with transactions, from the plainest to the subtlest.</summary>
+/// <summary>Transaction isolation anomalies, from the most obvious to the most subtle.</summary>
 /// <remarks>
 /// A. Adya, "Weak Consistency", MIT 1999, chapters 3 and 4, for those with a letter and a number; K. Kingsbury,
 /// P. Alvaro, "Elle", VLDB 2020, section 4.2, for the others.
@@ -8,15 +8,15 @@ namespace Interview.Simulation.Histories.Transactions;
 public enum AnomalyKind
 {
     /// <summary>
-    /// A read does not show what its own transaction appended before, or shows what it appended only afterwards. The
-    /// histories of Adya cannot contain that, so it is wrong at every level.
+    /// A read misses its own transaction's earlier append, or sees a later one. Adya's model excludes this, so every
+    /// isolation level forbids it.
     /// </summary>
     Internal,
 
-    /// <summary>A read holds a value twice, or one that nobody appended.</summary>
+    /// <summary>A read returned a duplicate value, or a value that was never appended.</summary>
     Garbage,
 
-    /// <summary>Two reads of a list hold its values in orders that do not agree.</summary>
+    /// <summary>Two reads of a list disagree on the order of its values.</summary>
     IncompatibleOrder,
 
     /// <summary>A committed transaction read what an aborted one had appended: aborted read.</summary>
@@ -25,24 +25,24 @@ public enum AnomalyKind
     /// <summary>A transaction read a list between two appends of another: intermediate read.</summary>
     G1b,
 
-    /// <summary>A committed append stands on one of an aborted transaction.</summary>
+    /// <summary>A committed append builds on an aborted transaction's append.</summary>
     DirtyUpdate,
 
-    /// <summary>A cycle of appends alone: write cycle.</summary>
+    /// <summary>Write cycle: a cycle of only write-write dependencies.</summary>
     G0,
 
-    /// <summary>A cycle of appends and reads of what was appended: circular information flow.</summary>
+    /// <summary>Circular information flow: a cycle of write-write and write-read dependencies.</summary>
     G1c,
 
     /// <summary>Two transactions read the same version of a list and both appended to it.</summary>
     LostUpdate,
 
-    /// <summary>A cycle with exactly one read of what was overwritten: read skew.</summary>
+    /// <summary>Read skew: a cycle with exactly one read-write anti-dependency.</summary>
     GSingle,
 
-    /// <summary>A cycle with several such reads, no two of them in a row.</summary>
+    /// <summary>A cycle with multiple read-write anti-dependencies, none of them adjacent.</summary>
     GNonadjacent,
 
-    /// <summary>A cycle with several such reads: write skew.</summary>
+    /// <summary>Write skew: a cycle with multiple read-write anti-dependencies.</summary>
     G2Item,
 }

@@ -2,18 +2,16 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Histories.Transactions;
 
-/// <summary>What is wrong with some transactions, and which isolation levels forbid it.</summary>
+/// <summary>The anomalies in a transaction history, and the isolation levels that forbid them.</summary>
 /// <param name="Anomalies">One of each kind found, in the order of <see cref="AnomalyKind"/>; may be empty.</param>
-/// <param name="Edges">Which transaction must come before which.</param>
+/// <param name="Edges">The edges of the transaction dependency graph.</param>
 public sealed record AnomalyReport(ImmutableArray<Anomaly> Anomalies, ImmutableArray<Dependency> Edges)
 {
-    /// <summary>The anomalies that a level forbids; empty where it accepts the history.</summary>
-    /// <param name="level">The level.</param>
+    /// <summary>Returns the detected anomalies that an isolation level forbids.</summary>
     public ImmutableArray<Anomaly> ForbiddenBy(IsolationLevel level) =>
         [.. Anomalies.Where(anomaly => IsForbidden(anomaly.Kind, level))];
 
-    /// <summary>Whether a level accepts the history.</summary>
-    /// <param name="level">The level.</param>
+    /// <summary>Determines whether the history is valid at an isolation level.</summary>
     public bool IsAcceptedBy(IsolationLevel level) => ForbiddenBy(level).IsEmpty;
 
     private static bool IsForbidden(AnomalyKind kind, IsolationLevel level) => kind switch
@@ -27,28 +25,28 @@ public sealed record AnomalyReport(ImmutableArray<Anomaly> Anomalies, ImmutableA
     };
 }
 
-/// <summary>Something wrong.</summary>
-/// <param name="Kind">What sort of thing.</param>
-/// <param name="Transactions">The indexes of the transactions; of a cycle, in its order.</param>
-/// <param name="Sentence">What happened, in words.</param>
+/// <summary>An isolation anomaly found in a transaction history.</summary>
+/// <param name="Kind">The kind of anomaly.</param>
+/// <param name="Transactions">The indexes of the transactions involved, in cycle order if they form a cycle.</param>
+/// <param name="Sentence">A description of the anomaly.</param>
 public sealed record Anomaly(AnomalyKind Kind, ImmutableArray<int> Transactions, string Sentence);
 
-/// <summary>One transaction has to come before another.</summary>
-/// <param name="From">The index of the earlier one.</param>
-/// <param name="To">The index of the later one.</param>
-/// <param name="Kind">Why.</param>
-/// <param name="Reason">Why, in words, without a full stop.</param>
+/// <summary>A constraint that one transaction must be serialized before another.</summary>
+/// <param name="From">The index of the earlier transaction.</param>
+/// <param name="To">The index of the later transaction.</param>
+/// <param name="Kind">The kind of dependency.</param>
+/// <param name="Reason">A description of the dependency, without a trailing period.</param>
 public sealed record Dependency(int From, int To, DependencyKind Kind, string Reason);
 
 /// <summary>Why one transaction has to come before another.</summary>
 public enum DependencyKind
 {
-    /// <summary>The later one appended after it: write-write.</summary>
+    /// <summary>The later transaction appended after the earlier transaction's append.</summary>
     WriteWrite,
 
-    /// <summary>The later one read what it appended: write-read.</summary>
+    /// <summary>The later transaction read a value that the earlier transaction appended.</summary>
     WriteRead,
 
-    /// <summary>The later one appended to what it had read: read-write, an anti-dependency.</summary>
+    /// <summary>An anti-dependency: the later transaction appended to a version that the earlier one read.</summary>
     ReadWrite,
 }

@@ -10,9 +10,7 @@ internal sealed class CycleSearch
     private readonly Dependency[] _edges;
     private readonly IReadOnlyList<Transaction> _transactions;
 
-    /// <summary>Prepares the search.</summary>
-    /// <param name="transactions">The transactions.</param>
-    /// <param name="edges">What comes before what, in ascending order of the earlier ones.</param>
+    /// <param name="edges">The dependencies, sorted by source transaction.</param>
     public CycleSearch(IReadOnlyList<Transaction> transactions, ImmutableArray<Dependency> edges)
     {
         _transactions = transactions;
@@ -22,14 +20,14 @@ internal sealed class CycleSearch
             graph.Add(edge.From, edge.To);
         }
 
-        // An edge between two components is on no cycle.
+        // An edge between strongly connected components can't be on a cycle.
         var component = graph.Components(transactions.Count);
         _edges = [.. edges.Where(edge => component[edge.From] == component[edge.To])];
         var from = _edges.ToLookup(edge => edge.From);
         _from = [.. Enumerable.Range(0, transactions.Count).Select(node => from[node].ToArray())];
     }
 
-    /// <summary>One anomaly for each kind of cycle that there is.</summary>
+    /// <summary>Returns one anomaly for each kind of cycle found.</summary>
     public IEnumerable<Anomaly> Find()
     {
         var cycles = _edges.Select(CycleThrough).OfType<(AnomalyKind Kind, Dependency[] Edges)>().ToArray();
@@ -39,7 +37,7 @@ internal sealed class CycleSearch
                 new Anomaly(cycle.Kind, [.. cycle.Edges.Select(edge => edge.From)], Sentence(cycle.Edges)));
     }
 
-    /// <summary>The plainest cycle through an edge, among those that get their kind from it.</summary>
+    /// <summary>Returns the simplest kind of cycle that an edge's kind can define, or null.</summary>
     private (AnomalyKind Kind, Dependency[] Edges)? CycleThrough(Dependency edge)
     {
         (AnomalyKind Kind, DependencyKind Most, bool MayRepeat)[] kinds = edge.Kind switch
@@ -64,10 +62,9 @@ internal sealed class CycleSearch
         return null;
     }
 
-    /// <summary>A shortest way from the end of an edge to its beginning.</summary>
-    /// <param name="edge">The edge.</param>
-    /// <param name="most">The last kind of edges to use.</param>
-    /// <param name="mayRepeat">Whether a read-write edge may follow on another, all around the cycle.</param>
+    /// <summary>Returns a shortest path from an edge's target back to its source, or null.</summary>
+    /// <param name="most">The highest dependency kind that the path can use.</param>
+    /// <param name="mayRepeat">Whether the cycle can have adjacent read-write edges.</param>
     private List<Dependency>? PathBack(Dependency edge, DependencyKind most, bool mayRepeat)
     {
         var start = (Node: edge.To, IsAfterReadWrite: IsReadWrite(edge));

@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Histories.Transactions;
 
-/// <summary>Which transaction must come before which, as far as the reads tell.</summary>
+/// <summary>Infers transaction dependencies from reads.</summary>
 internal static class Dependencies
 {
-    /// <summary>The edges, by transactions and kind.</summary>
+    /// <summary>Returns the dependencies, sorted by source, target, and kind.</summary>
     /// <param name="history">What was read.</param>
     /// <param name="keys">The lists whose longest read gives an order.</param>
     public static ImmutableArray<Dependency> Of(ListHistory history, IEnumerable<string> keys) =>
@@ -44,7 +44,7 @@ internal static class Dependencies
     {
         foreach (var (reader, read) in history.Reads.Where(read => read.Step.Key == key))
         {
-            // A version in the middle of a transaction was never installed: that is G1b, and no dependency.
+            // An intermediate version was never installed, so reading it is G1b rather than a dependency.
             if (DirectAnomalies.FollowsOwnAppend(history.Transactions[reader], read)
                 || history.FinalAfter(reader, read) is not null)
             {
@@ -58,13 +58,13 @@ internal static class Dependencies
                 yield return Seen(history, writer, reader, read);
             }
 
-            // A read that contradicts the longest one stands nowhere in the order: nothing is known to come after it.
+            // A read that contradicts the longest read has no position in the version order, so no known successor.
             if (!history.IsInOrder(read))
             {
                 continue;
             }
 
-            // Of appends that no read shows only so much is known: they come after all that was read.
+            // Unobserved appends are known only to follow everything that was read.
             var next = Kept(history, key, read.Values.Length).Take(1).ToArray();
             foreach (var value in next is [_] ? next : history.Unread(key).Select(one => one.Step.Value))
             {
@@ -91,7 +91,7 @@ internal static class Dependencies
             + $"{history.Transactions[writer].Name} appended");
     }
 
-    /// <summary>The appends that were read and not aborted, from a place in the list on.</summary>
+    /// <summary>Returns the observed, non-aborted values of a list, starting at an index.</summary>
     private static IEnumerable<int> Kept(ListHistory history, string key, int from) =>
         history.Orders[key].Skip(from).Where(value => !history.IsAborted(key, value));
 }

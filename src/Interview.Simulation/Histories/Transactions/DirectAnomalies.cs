@@ -1,9 +1,9 @@
 namespace Interview.Simulation.Histories.Transactions;
 
-/// <summary>Finds what is wrong without a cycle.</summary>
+/// <summary>Finds anomalies that don't require a cycle search.</summary>
 internal static class DirectAnomalies
 {
-    /// <summary>All of them, in the order of the history.</summary>
+    /// <summary>Returns all direct anomalies, in history order within each kind.</summary>
     public static IEnumerable<Anomaly> Of(ListHistory history) =>
     [
         .. Internal(history),
@@ -15,7 +15,7 @@ internal static class DirectAnomalies
         .. LostUpdates(history),
     ];
 
-    /// <summary>Whether a transaction had appended to the list of a read before it.</summary>
+    /// <summary>Whether a transaction appended to a list before reading it.</summary>
     public static bool FollowsOwnAppend(Transaction transaction, ReadStep read) =>
         OwnAppends(transaction, read).Any();
 
@@ -24,7 +24,9 @@ internal static class DirectAnomalies
         .OfType<AppendStep>()
         .Where(append => append.Key == read.Key);
 
-    /// <summary>A read shows all that its transaction has appended so far, the last at the end, and no more.</summary>
+    /// <summary>
+    /// Finds reads that don't show exactly their transaction's earlier appends, with the latest at the end.
+    /// </summary>
     private static IEnumerable<Anomaly> Internal(ListHistory history)
     {
         foreach (var (reader, read) in history.Reads)

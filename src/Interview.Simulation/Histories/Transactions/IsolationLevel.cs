@@ -1,24 +1,24 @@
 namespace Interview.Simulation.Histories.Transactions;
 
-/// <summary>How far transactions are kept apart, each level stronger than the one before over items.</summary>
+/// <summary>Transaction isolation levels, from weakest to strongest for item (non-predicate) operations.</summary>
 /// <remarks>
-/// A. Adya, 1999, with the cycles of snapshot isolation as in A. Cerone, A. Gotsman, "Analysing Snapshot Isolation",
-/// PODC 2016. Over predicates snapshot isolation and repeatable read cannot be compared; here are none.
+/// A. Adya, 1999, with snapshot isolation cycles as in A. Cerone, A. Gotsman, "Analysing Snapshot Isolation", PODC
+/// 2016. With predicate reads, snapshot isolation and repeatable read are incomparable, but this model has none.
 /// </remarks>
 public enum IsolationLevel
 {
-    /// <summary>PL-1: no write cycles.</summary>
+    /// <summary>PL-1: forbids write cycles.</summary>
     ReadUncommitted,
 
-    /// <summary>PL-2: moreover no aborted or intermediate reads and no circular information flow.</summary>
+    /// <summary>PL-2: forbids write cycles, aborted and intermediate reads, and circular information flow.</summary>
     ReadCommitted,
 
-    /// <summary>PL-SI: moreover every cycle has two reads of overwritten values in a row.</summary>
+    /// <summary>PL-SI: read committed, and allows only cycles with two adjacent anti-dependencies.</summary>
     SnapshotIsolation,
 
-    /// <summary>PL-2.99: as read committed, and no cycle over items at all.</summary>
+    /// <summary>PL-2.99: read committed, and forbids all item dependency cycles.</summary>
     RepeatableRead,
 
-    /// <summary>PL-3: as if one transaction ran after the other.</summary>
+    /// <summary>PL-3: equivalent to running the transactions one at a time.</summary>
     Serializable,
 }

@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Histories.Transactions;
 
-/// <summary>What the reads of committed transactions say about the order of the appends to each list.</summary>
+/// <summary>The version order of each list, inferred from committed reads.</summary>
 /// <remarks>
-/// A list that was read shows the order of its appends, so the longest read of a list gives the order of all appends
-/// up to it (Elle, section 3). Appends that no read shows come after it, in an order that nobody knows.
+/// A read reveals the order of a list's appends, so the longest read orders all observed appends (Elle, section 3).
+/// Unobserved appends follow in an unknown order.
 /// </remarks>
 internal sealed class ListHistory
 {
@@ -45,11 +45,11 @@ internal sealed class ListHistory
     /// <summary>The longest read of each list.</summary>
     public ImmutableSortedDictionary<string, ImmutableArray<int>> Orders { get; }
 
-    /// <summary>Who appended a value, or null for nobody.</summary>
+    /// <summary>Returns the index of the transaction that appended a value, or null.</summary>
     public int? AppenderOf(string key, int value) =>
         _appender.TryGetValue((key, value), out var transaction) ? transaction : null;
 
-    /// <summary>Whether a value of a list is there although its transaction aborted.</summary>
+    /// <summary>Whether the transaction that appended a value aborted.</summary>
     public bool IsAborted(string key, int value) =>
         AppenderOf(key, value) is { } transaction && Transactions[transaction].End == OperationEnd.Failed;
 
@@ -57,7 +57,7 @@ internal sealed class ListHistory
     public bool IsCommitted(string key, int value) =>
         AppenderOf(key, value) is { } transaction && Transactions[transaction].End == OperationEnd.Returned;
 
-    /// <summary>Where a read ends in the middle of another transaction, the last append of that one.</summary>
+    /// <summary>Returns the writer's final append if a read saw an intermediate version; otherwise null.</summary>
     public AppendStep? FinalAfter(int reader, ReadStep read)
     {
         if (read.Values.IsEmpty || AppenderOf(read.Key, read.Values[^1]) is not { } writer || writer == reader)
@@ -69,12 +69,12 @@ internal sealed class ListHistory
         return final.Value == read.Values[^1] ? null : final;
     }
 
-    /// <summary>Whether the longest read of a list shows values once and only such as somebody appended.</summary>
+    /// <summary>Whether a list's longest read has only distinct values that were actually appended.</summary>
     public bool HasOrder(string key) =>
         Orders[key].Distinct().Count() == Orders[key].Length
         && Orders[key].All(value => AppenderOf(key, value) is not null);
 
-    /// <summary>Whether a read shows a beginning of the longest read of its list.</summary>
+    /// <summary>Whether a read is a prefix of its list's longest read.</summary>
     public bool IsInOrder(ReadStep read) => Orders[read.Key].AsSpan().StartsWith(read.Values.AsSpan());
 
     /// <summary>The appends of committed transactions that no read shows.</summary>

@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace Interview.Simulation.Histories.Transactions;
 
-/// <summary>The text form of transactions over lists.</summary>
+/// <summary>Parses a compact text notation for list-append transactions.</summary>
 /// <remarks>
 /// Slashes stand between transactions, which are called T1, T2 and so on. <c>ax1</c> appends 1 to x; <c>rx12</c> reads
 /// x as [1 2]; <c>rx</c> reads it empty. A list has a name of one letter, a value is a digit. <c>!</c> before a
@@ -12,9 +12,9 @@ namespace Interview.Simulation.Histories.Transactions;
 /// </remarks>
 public static class TransactionText
 {
-    /// <summary>Reads transactions.</summary>
+    /// <summary>Parses transactions from text such as <c>ax1 ry / ay1 rx</c>.</summary>
     /// <param name="text">The text form.</param>
-    /// <exception cref="FormatException">The text is malformed; the message says at which character.</exception>
+    /// <exception cref="FormatException">The text is malformed. The message gives the position.</exception>
     public static ImmutableArray<Transaction> Read(string text)
     {
         var cursor = new TextCursor(text);
