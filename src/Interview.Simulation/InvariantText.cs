@@ -3,15 +3,15 @@ using System.Runtime.CompilerServices;
 
 namespace Interview.Simulation;
 
-/// <summary>A sentence with numbers in it, written alike on every machine.</summary>
-/// <param name="literalLength">The number of characters outside the holes.</param>
-/// <param name="formattedCount">The number of holes.</param>
+/// <summary>An interpolated string handler that formats with the invariant culture.</summary>
+/// <param name="literalLength">The number of literal characters.</param>
+/// <param name="formattedCount">The number of interpolation expressions.</param>
 [InterpolatedStringHandler]
 internal ref struct InvariantText(int literalLength, int formattedCount)
 {
     private DefaultInterpolatedStringHandler _text = new(literalLength, formattedCount, CultureInfo.InvariantCulture);
 
-    /// <summary>The sentence.</summary>
+    /// <summary>Formats an interpolated string with the invariant culture.</summary>
     public static string Text(InvariantText sentence) => sentence._text.ToStringAndClear();
 
     public void AppendLiteral(string text) => _text.AppendLiteral(text);

@@ -1,14 +1,14 @@
 namespace Interview.Simulation;
 
-/// <summary>A mean found by repeated seeded trials.</summary>
+/// <summary>A Monte Carlo estimate of a mean, with its standard error.</summary>
 /// <param name="Mean">The mean of the trials.</param>
 /// <param name="StandardError">The estimated standard deviation of <paramref name="Mean"/>; at least 0.</param>
-/// <param name="Trials">How many trials there were; at least 2.</param>
+/// <param name="Trials">The number of trials; at least 2.</param>
 public sealed record MeanEstimate(double Mean, double StandardError, long Trials)
 {
-    /// <summary>Runs a trial many times.</summary>
-    /// <param name="trials">How often; at least 2.</param>
-    /// <param name="trial">Gives one outcome; draws from a seeded generator of the caller.</param>
+    /// <summary>Runs a trial repeatedly and returns the mean and standard error of its outcomes.</summary>
+    /// <param name="trials">The number of trials; at least 2.</param>
+    /// <param name="trial">Returns one outcome, using the caller's seeded generator.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="trials"/> is under 2.</exception>
     /// <remarks>B. P. Welford, "Note on a Method for Calculating Corrected Sums", Technometrics 4(3), 1962.</remarks>
     public static MeanEstimate Of(long trials, Func<double> trial)

@@ -3,10 +3,10 @@ using System.Numerics;
 
 namespace Interview.Simulation;
 
-/// <summary>A number as somebody wrote it, with the precision in which it was written.</summary>
+/// <summary>A parsed number that retains the precision it was written with.</summary>
 /// <remarks>
-/// A decimal point or a decimal comma; no separator of thousands. <c>1,234</c> is refused, since some read it as
-/// 1234 and some as 1.234.
+/// Accepts a decimal point or comma, but no thousands separators. <c>1,234</c> is rejected because it could mean 1234
+/// or 1.234.
 /// </remarks>
 internal sealed record NumberText
 {
@@ -21,7 +21,10 @@ internal sealed record NumberText
         _digits = digits;
     }
 
-    /// <summary>Reads <c>3</c>, <c>-0.25</c>, <c>0,25</c>, <c>2/3</c> or <c>66.7 %</c>; null if it is none.</summary>
+    /// <summary>
+    /// Parses <c>3</c>, <c>-0.25</c>, <c>0,25</c>, <c>2/3</c>, or <c>66.7 %</c>, or returns null if the text is
+    /// invalid.
+    /// </summary>
     public static NumberText? Read(string text)
     {
         var trimmed = text.Trim();
@@ -39,12 +42,14 @@ internal sealed record NumberText
         return line < 0 ? ReadDecimal(trimmed, percent: false) : ReadQuotient(trimmed[..line], trimmed[(line + 1)..]);
     }
 
-    /// <summary>Whether a value, rounded as this number is, gives it; a whole number is never rounded.</summary>
+    /// <summary>
+    /// Whether a value equals this number when rounded to its precision. Integers must match exactly.
+    /// </summary>
     public bool Says(Fraction value) => _digits is not { } digits || _written.IsWhole
         ? value == _written
         : value.Rounded(digits) == _written.Rounded(digits);
 
-    /// <summary>Below, at or above 0 where this number is smaller than, equal to or larger than another.</summary>
+    /// <summary>Compares two numbers by value, as <c>CompareTo</c> does.</summary>
     public int ComparedWith(NumberText other) =>
         (_written.Numerator * other._written.Denominator).CompareTo(other._written.Numerator * _written.Denominator);
 

@@ -8,12 +8,14 @@ namespace Interview.Simulation.Kernel;
 /// </remarks>
 public enum Fairness
 {
-    /// <summary>Nothing: a process may never get a turn, as long as others move.</summary>
+    /// <summary>No fairness: a process can starve as long as others keep running.</summary>
     None,
 
-    /// <summary>A process that can move all the time does so at some point.</summary>
+    /// <summary>A process that is continuously enabled eventually takes a step.</summary>
     Weak,
 
-    /// <summary>A process that can move again and again does so at some point, even if it's blocked between.</summary>
+    /// <summary>
+    /// A process that is enabled infinitely often eventually takes a step, even if it is blocked in between.
+    /// </summary>
     Strong,
 }

@@ -1,9 +1,9 @@
 namespace Interview.Simulation.Kernel;
 
-/// <summary>A 64-bit digest of a sequence of values, the same in every process and on every machine.</summary>
+/// <summary>Builds a 64-bit hash of a sequence of values that is stable across processes and machines.</summary>
 /// <remarks>
-/// FNV-1a over 64-bit words (G. Fowler, L. Noll, K.-P. Vo, RFC 9923) with the SplitMix64 mixer at the end. Texts count
-/// with their length, so that two neighbours cannot be mistaken for one. Not for secrets.
+/// FNV-1a over 64-bit words (G. Fowler, L. Noll, K.-P. Vo, RFC 9923), finalized with the SplitMix64 mixer. Strings are
+/// length-prefixed, so adjacent strings can't be confused with one. Not cryptographically secure.
 /// </remarks>
 public sealed class Fingerprint
 {
@@ -12,26 +12,26 @@ public sealed class Fingerprint
 
     private ulong _state = OffsetBasis;
 
-    /// <summary>A digest of the places of small negative numbers; 0 without any.</summary>
+    /// <summary>A hash of the positions of small negative numbers, or 0 if there are none.</summary>
     private ulong _signs;
 
-    /// <summary>The digest of all that was added.</summary>
-    /// <remarks>For a state with negative numbers, take <see cref="SignedValue"/>.</remarks>
+    /// <summary>The hash of the values added so far.</summary>
+    /// <remarks>If the values can be negative, use <see cref="SignedValue"/>.</remarks>
     public ulong Value => SplitMix64.Mix(_state);
 
-    /// <summary>The digest of all that was added, for numbers that may be negative; without any, it's Value.</summary>
+    /// <summary>
+    /// A hash that is also safe for negative numbers. It equals <see cref="Value"/> if none were added.
+    /// </summary>
     /// <remarks>
     /// In <see cref="Value"/>, two changes of sign can cancel out: 1 and 1 often give the same as -1 and -1. It stays
     /// that way because links to runs depend on it.
     /// </remarks>
     public ulong SignedValue => Value ^ _signs;
 
-    /// <summary>The digest of one text.</summary>
-    /// <param name="text">Any text.</param>
+    /// <summary>Returns the hash of a single string.</summary>
     public static ulong Of(string text) => new Fingerprint().Add(text).Value;
 
-    /// <summary>Adds a number.</summary>
-    /// <param name="number">Any number.</param>
+    /// <summary>Adds a number to the hash and returns this instance.</summary>
     public Fingerprint Add(long number)
     {
         if (number is < 0 and >= int.MinValue)
@@ -43,8 +43,7 @@ public sealed class Fingerprint
         return this;
     }
 
-    /// <summary>Adds a text.</summary>
-    /// <param name="text">Any text.</param>
+    /// <summary>Adds a string to the hash and returns this instance.</summary>
     public Fingerprint Add(string text)
     {
         Add(text.Length);

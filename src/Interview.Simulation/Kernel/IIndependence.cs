@@ -1,18 +1,16 @@
 namespace Interview.Simulation.Kernel;
 
-/// <summary>Says which actions of a system may be swapped without anyone telling.</summary>
-/// <typeparam name="TAction">An action, with equality by value.</typeparam>
+/// <summary>Enables partial-order reduction by identifying actions that commute.</summary>
+/// <typeparam name="TAction">The action type, which must have value equality.</typeparam>
 /// <remarks>
 /// P. Godefroid, "Partial-Order Methods for the Verification of Concurrent Systems", LNCS 1032, 1996, section 3.1.
 /// </remarks>
 public interface IIndependence<TAction>
 {
-    /// <summary>Whether two actions are independent.</summary>
-    /// <param name="one">An action.</param>
-    /// <param name="other">Another action.</param>
+    /// <summary>Determines whether two actions commute and can't enable or disable each other.</summary>
     /// <returns>
-    /// True only if in every reachable state in which one of them is a step, taking it neither makes the other
-    /// possible nor impossible, and in which both are, either order leads to the same state. False is always safe.
+    /// True only if, in every reachable state, neither action enables or disables the other, and taking both in either
+    /// order gives the same state. False is always safe.
     /// </returns>
     bool AreIndependent(in TAction one, in TAction other);
 }

@@ -2,33 +2,31 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Kernel;
 
-/// <summary>Says in words what can happen in a state, and why something else cannot.</summary>
-/// <typeparam name="TState">A state.</typeparam>
-/// <typeparam name="TAction">One thing that can happen.</typeparam>
+/// <summary>Provides readable action names, reasons for disabled actions, and traces for a system.</summary>
+/// <typeparam name="TState">The state type.</typeparam>
+/// <typeparam name="TAction">The action type.</typeparam>
 public interface INarrated<TState, TAction>
 {
-    /// <summary>An enabled action in a few words, such as "S1 receives Vote from S2".</summary>
+    /// <summary>Returns a short label for an enabled action, such as "S1 receives Vote from S2".</summary>
     /// <param name="state">The state in which it can be taken.</param>
-    /// <param name="action">The action.</param>
     string Name(in TState state, in TAction action);
 
-    /// <summary>Adds the actions that a reader would expect in this state and that its guards refuse.</summary>
-    /// <param name="state">The state.</param>
-    /// <param name="into">Where to add them.</param>
+    /// <summary>Adds the actions that a user might expect in a state but that are disabled, with reasons.</summary>
+    /// <param name="into">The collection that receives the actions.</param>
     void Disabled(in TState state, ICollection<DisabledAction> into);
 
-    /// <summary>Starts the trace of one run.</summary>
+    /// <summary>Creates a narrator that builds the trace of one run.</summary>
     INarrator<TState, TAction> Narrate();
 }
 
-/// <summary>An action that cannot be taken, and the guard that says so.</summary>
+/// <summary>An action that can't be taken, with the reason.</summary>
 /// <param name="Name">The action in a few words, such as "S3 votes for S1".</param>
 /// <param name="Reason">Why not, as a sentence: "Its log ends in term 2, after term 1."</param>
 public sealed record DisabledAction(string Name, string Reason);
 
 /// <summary>Writes the trace of one run, step by step.</summary>
-/// <typeparam name="TState">A state.</typeparam>
-/// <typeparam name="TAction">One thing that can happen.</typeparam>
+/// <typeparam name="TState">The state type.</typeparam>
+/// <typeparam name="TAction">The action type.</typeparam>
 public interface INarrator<TState, TAction>
 {
     /// <summary>Adds the events of a step.</summary>
@@ -37,6 +35,6 @@ public interface INarrator<TState, TAction>
     /// <param name="after">The state after it.</param>
     void Step(in TState before, in TAction action, in TState after);
 
-    /// <summary>The trace of all steps so far.</summary>
+    /// <summary>Returns the trace of all steps so far.</summary>
     Trace Build();
 }

@@ -1,14 +1,12 @@
 namespace Interview.Simulation.Kernel;
 
-/// <summary>Says which process takes an action.</summary>
-/// <typeparam name="TAction">An action.</typeparam>
+/// <summary>Maps actions to the processes that take them, for fairness and scheduling.</summary>
+/// <typeparam name="TAction">The action type.</typeparam>
 public interface IProcesses<TAction>
 {
-    /// <summary>The number of the process that acts, from 0; the network, if it acts, is a process too.</summary>
-    /// <param name="action">The action.</param>
+    /// <summary>Returns the zero-based index of the acting process. The network can count as a process.</summary>
     int ProcessOf(in TAction action);
 
     /// <summary>Whether <see cref="Fairness"/> never forces an action, such as a crash, or asking for a lock.</summary>
-    /// <param name="action">The action.</param>
     bool IsOptional(in TAction action) => false;
 }

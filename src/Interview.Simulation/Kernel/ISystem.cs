@@ -3,13 +3,13 @@ using Interview.Simulation.Kernel.Shapes;
 
 namespace Interview.Simulation.Kernel;
 
-/// <summary>A transition system: a first state, and what can happen next in each state.</summary>
-/// <typeparam name="TState">A state; equal states are the same point of the search.</typeparam>
-/// <typeparam name="TAction">One thing that can happen.</typeparam>
+/// <summary>A transition system: an initial state, and the actions enabled in each state.</summary>
+/// <typeparam name="TState">The state type. A search visits equal states only once.</typeparam>
+/// <typeparam name="TAction">The action type.</typeparam>
 /// <remarks>
-/// Everything here is a pure function: equal arguments give equal results, in every process. Stepping, going back,
-/// exhaustive search, replay and links are written once, over this interface. Faults are ordinary actions.
-/// L. Lamport, "Specifying Systems", 2002, chapter 2; the shape is that of explicit-state model checkers.
+/// All members must be pure and deterministic across processes. Stepping, rewinding, exhaustive search, replay, and
+/// links are all built on this interface, as in explicit-state model checkers. Faults are ordinary actions. L. Lamport,
+/// "Specifying Systems", 2002, chapter 2.
 /// </remarks>
 public interface ISystem<TState, TAction>
     where TState : IEquatable<TState>
@@ -18,42 +18,41 @@ public interface ISystem<TState, TAction>
     TState Initial { get; }
 
     /// <summary>Adds the actions that can be taken in a state.</summary>
-    /// <param name="state">The state.</param>
-    /// <param name="into">Where to add them, in a fixed order: a link stores the index of the one chosen.</param>
+    /// <param name="into">
+    /// The collection that receives the actions. The order must be stable, because links store action indexes.
+    /// </param>
     void Enabled(in TState state, ICollection<TAction> into);
 
-    /// <summary>Takes an action.</summary>
-    /// <param name="state">The state before; it is not changed.</param>
+    /// <summary>Computes the state that results from an action.</summary>
+    /// <param name="state">The current state, which must not be modified.</param>
     /// <param name="action">One of the actions enabled in it.</param>
-    /// <param name="next">The state after.</param>
+    /// <param name="next">The resulting state.</param>
     /// <returns>
-    /// False where the action has no effect here and is not a step at all (a message that its receiver ignores): a
-    /// search does not count it as generated. An action that leads back to the same state is a step, and true.
+    /// False if the action isn't a step at all, such as an ignored message, so a search doesn't count it as generated.
+    /// A step that returns to the same state returns true.
     /// </returns>
     bool TryApply(in TState state, in TAction action, out TState next);
 
-    /// <summary>A 64-bit digest of a state: equal for equal states, in every process and on every machine.</summary>
-    /// <param name="state">The state.</param>
-    /// <remarks>It covers every field: a search throws when it finds different states with one digest.</remarks>
+    /// <summary>Returns a 64-bit hash of a state that is stable across processes and machines.</summary>
+    /// <remarks>The hash must cover every field: a search throws if different states have the same hash.</remarks>
     ulong Fingerprint(in TState state);
 
     /// <summary>Whether a run may end in a state; by default, every state without a step is a deadlock.</summary>
     /// <param name="state">A state in which nothing can happen.</param>
     bool MayEnd(in TState state) => false;
 
-    /// <summary>This system for a thread of its own, while others use this instance.</summary>
+    /// <summary>Returns an instance that another thread can use concurrently, or null if unsupported.</summary>
     /// <returns>
-    /// The instance itself where its members keep nothing between calls, or another one. Null, as by default, keeps a
-    /// search on one thread; its result is the same, and only takes longer.
+    /// This instance if it is stateless, or a new instance. The default, null, makes searches single-threaded, which is
+    /// slower but gives the same result.
     /// </returns>
     ISystem<TState, TAction>? ForAnotherThread() => null;
 
-    /// <summary>About how many bytes a state takes while it waits in a search, without what it shares with others.
-    /// </summary>
-    /// <param name="state">The state.</param>
+    /// <summary>Estimates a state's size in bytes in the search frontier, excluding shared data.</summary>
     /// <remarks>
-    /// By default the size of the value and, where it refers to objects, their measured size, at least 256. Large
-    /// objects that the initial state has too aren't counted. Override it if states share others, or to save the time.
+    /// The default is the value's size plus, if it has references, the measured size of its objects (at least 256).
+    /// Large objects shared with the initial state are excluded. Override this if states share other objects, or for
+    /// speed.
     /// </remarks>
     int BytesOf(in TState state) => RuntimeHelpers.IsReferenceOrContainsReferences<TState>()
         ? Unsafe.SizeOf<TState>() + Math.Max(256, Weight.Of(state, this, static system => system.Initial))

@@ -1,19 +1,18 @@
 #pragma warning disable RS0030 // The one place where threads start: a search and a check give them parts of their work.
 namespace Interview.Simulation.Kernel;
 
-/// <summary>Shares out work whose parts do not touch each other, so that the number of threads changes no result.
-/// </summary>
+/// <summary>Runs independent work in parallel, so that results don't depend on the thread count.</summary>
 internal static class Processors
 {
-    /// <summary>Does all parts and returns when the last one is done.</summary>
-    /// <param name="parts">How many there are.</param>
-    /// <param name="work">Does one part; it has to keep what it throws.</param>
+    /// <summary>Runs all parts in parallel and waits for them to finish.</summary>
+    /// <param name="parts">The number of parts.</param>
+    /// <param name="work">Runs one part. It must catch its own exceptions.</param>
     public static void Share(int parts, Action<int> work) => Parallel.For(0, parts, work);
 
-    /// <summary>Does some work on this thread while others help, and returns when all are done.</summary>
+    /// <summary>Runs work on this thread alongside background workers, and waits for all of them.</summary>
     /// <param name="own">The work of this thread.</param>
-    /// <param name="helpers">How many others there are.</param>
-    /// <param name="help">The work of one of them; it has to keep what it throws.</param>
+    /// <param name="helpers">The number of background workers.</param>
+    /// <param name="help">One worker's task. It must catch its own exceptions.</param>
     public static void Beside(Action own, int helpers, Action<int> help)
     {
         Task[] helping = [.. Enumerable.Range(0, helpers).Select(helper => Task.Run(() => help(helper)))];

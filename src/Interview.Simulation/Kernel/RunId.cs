@@ -2,13 +2,13 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Kernel;
 
-/// <summary>Everything that a run depends on: equal ids give equal runs.</summary>
+/// <summary>All the inputs needed to reproduce a run. Equal IDs give identical runs.</summary>
 /// <param name="Scenario">The scenario's slug.</param>
 /// <param name="Version">The version of its rules.</param>
-/// <param name="Parameters">Its settings in their address form, such as <c>n=3&amp;w=2&amp;r=2</c>.</param>
-/// <param name="Seed">Seed of everything that is drawn.</param>
+/// <param name="Parameters">The settings as a query string, such as <c>n=3&amp;w=2&amp;r=2</c>.</param>
+/// <param name="Seed">The random seed.</param>
 /// <param name="Choices">The index chosen among the enabled actions at each step; may be empty.</param>
-/// <remarks>Ids are equal if all of that is. <see cref="Runs.RunLink"/> writes them as a short text.</remarks>
+/// <remarks>IDs compare by value. <see cref="Runs.RunLink"/> encodes them as short strings.</remarks>
 public sealed record RunId(
     string Scenario, int Version, string Parameters, ulong Seed, ImmutableArray<ushort> Choices)
 {

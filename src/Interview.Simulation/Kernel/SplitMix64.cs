@@ -11,22 +11,23 @@ public sealed class SplitMix64
 
     private ulong _state;
 
-    /// <summary>Starts a sequence.</summary>
+    /// <summary>Creates a generator from a seed.</summary>
     /// <param name="seed">Any value.</param>
     public SplitMix64(ulong seed)
     {
         _state = seed;
     }
 
-    /// <summary>The next 64 bits.</summary>
+    /// <summary>Returns the next 64 random bits.</summary>
     public ulong Next()
     {
         _state += GoldenGamma;
         return Mix(_state);
     }
 
-    /// <summary>Spreads every bit of a value over the whole result; different values give different results.</summary>
-    /// <param name="value">Any value.</param>
+    /// <summary>
+    /// Scrambles a value's bits with the SplitMix64 finalizer. Distinct inputs give distinct outputs.
+    /// </summary>
     public static ulong Mix(ulong value)
     {
         value = (value ^ (value >> 30)) * 0xBF58476D1CE4E5B9;

@@ -2,10 +2,12 @@ using System.Numerics;
 
 namespace Interview.Simulation.Kernel;
 
-/// <summary>The xoshiro256** generator: equal seeds give equal sequences on every machine. Not for secrets.</summary>
+/// <summary>
+/// The xoshiro256** random number generator, reproducible on every machine. Not cryptographically secure.
+/// </summary>
 /// <remarks>
-/// D. Blackman, S. Vigna, "Scrambled Linear Pseudorandom Number Generators", ACM TOMS 47(4), 2021. The state is
-/// filled by <see cref="SplitMix64"/>, as its authors advise. One instance serves one thread.
+/// D. Blackman, S. Vigna, "Scrambled Linear Pseudorandom Number Generators", ACM TOMS 47(4), 2021. Seeded with
+/// <see cref="SplitMix64"/>, as the authors advise. Instances aren't thread-safe.
 /// </remarks>
 public sealed class Xoshiro256
 {
@@ -14,7 +16,7 @@ public sealed class Xoshiro256
     private ulong _s2;
     private ulong _s3;
 
-    /// <summary>Starts a sequence.</summary>
+    /// <summary>Creates a generator from a seed.</summary>
     /// <param name="seed">Any value.</param>
     public Xoshiro256(ulong seed)
     {
@@ -27,7 +29,7 @@ public sealed class Xoshiro256
         (_s0, _s1, _s2, _s3) = (s0, s1, s2, s3);
     }
 
-    /// <summary>Continues from a state.</summary>
+    /// <summary>Creates a generator from its four words of internal state.</summary>
     /// <param name="s0">First word.</param>
     /// <param name="s1">Second word.</param>
     /// <param name="s2">Third word.</param>
@@ -37,7 +39,7 @@ public sealed class Xoshiro256
         ? throw new ArgumentException("At least one of the four words must be nonzero.", nameof(s0))
         : new(s0, s1, s2, s3);
 
-    /// <summary>The next 64 bits.</summary>
+    /// <summary>Returns the next 64 random bits.</summary>
     public ulong Next()
     {
         var result = BitOperations.RotateLeft(_s1 * 5, 7) * 9;
@@ -51,8 +53,8 @@ public sealed class Xoshiro256
         return result;
     }
 
-    /// <summary>A number from 0 to <paramref name="bound"/> - 1, each equally likely.</summary>
-    /// <param name="bound">How many numbers there are; at least 1.</param>
+    /// <summary>Returns a uniformly random integer from 0 to <paramref name="bound"/> - 1.</summary>
+    /// <param name="bound">The exclusive upper bound; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="bound"/> is under 1.</exception>
     /// <remarks>D. Lemire, "Fast Random Integer Generation in an Interval", ACM TOMACS 29(1), 2019.</remarks>
     public int Below(int bound)
@@ -62,7 +64,7 @@ public sealed class Xoshiro256
         var high = Math.BigMul(Next(), range, out var low);
         if (low < range)
         {
-            // The first 2^64 mod range products of each stretch would make some numbers likelier: draw again.
+            // Reject low words below 2^64 mod range, which would bias the result.
             var threshold = unchecked(0 - range) % range;
             while (low < threshold)
             {
@@ -73,10 +75,10 @@ public sealed class Xoshiro256
         return (int)high;
     }
 
-    /// <summary>A number from 0 up to but not including 1, in steps of 2^-53.</summary>
+    /// <summary>Returns a uniformly random number in [0, 1), in steps of 2^-53.</summary>
     public double NextDouble() => (Next() >> 11) * (1.0 / (1UL << 53));
 
-    /// <summary>Puts the items in an order drawn from all orders, each equally likely (Fisher-Yates).</summary>
+    /// <summary>Shuffles the items in place, uniformly (Fisher-Yates).</summary>
     /// <param name="items">What to reorder, in place.</param>
     /// <typeparam name="T">The type of the items.</typeparam>
     public void Shuffle<T>(Span<T> items)
@@ -88,10 +90,12 @@ public sealed class Xoshiro256
         }
     }
 
-    /// <summary>A generator for one part of a model, so that its draws do not move those of other parts.</summary>
+    /// <summary>
+    /// Creates a separate generator, so that one part of a model doesn't affect another's random numbers.
+    /// </summary>
     /// <remarks>Takes one output of this generator as the seed of the new one.</remarks>
     public Xoshiro256 Split() => new(Next());
 
-    /// <summary>A generator that goes on exactly as this one will, for a run that forks.</summary>
+    /// <summary>Returns a copy that produces the same sequence from here on, for forking a run.</summary>
     public Xoshiro256 Copy() => new(_s0, _s1, _s2, _s3);
 }

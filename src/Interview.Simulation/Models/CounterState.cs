@@ -5,7 +5,7 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Models;
 
 /// <summary>A counter in shared memory, and the threads that add 1 to it.</summary>
-/// <param name="Counter">Its value.</param>
+/// <param name="Counter">The counter's value.</param>
 /// <param name="Threads">The threads, in order.</param>
 public sealed record CounterState(int Counter, ImmutableArray<CounterThread> Threads)
 {
@@ -30,28 +30,28 @@ public sealed record CounterState(int Counter, ImmutableArray<CounterThread> Thr
 
 /// <summary>A thread that adds 1 to a counter.</summary>
 /// <param name="StepsDone">How many steps of its program it has done.</param>
-/// <param name="Seen">The value that it read; 0 before.</param>
+/// <param name="Seen">The value that the thread read, or 0 before its read.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct CounterThread(int StepsDone, int Seen);
 
 /// <summary>The next step of a thread.</summary>
 /// <param name="Thread">The thread's number, from 0.</param>
-/// <param name="Step">What it does.</param>
+/// <param name="Step">The operation to perform.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct CounterAction(int Thread, CounterStep Step);
 
-/// <summary>What a thread can do; each is one indivisible step.</summary>
+/// <summary>The atomic steps of a thread that increments a shared counter.</summary>
 public enum CounterStep
 {
-    /// <summary>It takes the lock, which must be free.</summary>
+    /// <summary>Acquires the lock, which must be free.</summary>
     Lock,
 
-    /// <summary>It reads the counter.</summary>
+    /// <summary>Reads the counter.</summary>
     Read,
 
-    /// <summary>It writes what it read, plus 1.</summary>
+    /// <summary>Writes the value read, plus 1.</summary>
     Write,
 
-    /// <summary>It frees the lock.</summary>
+    /// <summary>Releases the lock.</summary>
     Unlock,
 }

@@ -11,7 +11,7 @@ public abstract class SharedCounter
         IProcesses<CounterAction>,
         INarrated<CounterState, CounterAction>
 {
-    /// <summary>The most threads.</summary>
+    /// <summary>The maximum number of threads.</summary>
     public const int MostThreads = 8;
 
     private readonly ImmutableArray<CounterStep> _program;
@@ -27,7 +27,9 @@ public abstract class SharedCounter
     /// <inheritdoc/>
     public CounterState Initial { get; }
 
-    /// <summary>The counter is the number of threads that have written.</summary>
+    /// <summary>
+    /// The invariant that no increment is lost: the counter equals the number of threads that have written.
+    /// </summary>
     public Property<CounterState> CountsEveryThread => new(
         "the counter counts every thread that has written",
         PropertyKind.Always,

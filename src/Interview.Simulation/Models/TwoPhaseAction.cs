@@ -2,13 +2,13 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Models;
 
-/// <summary>One thing that can happen in <see cref="TwoPhaseCommit"/>.</summary>
-/// <param name="Kind">What happens.</param>
+/// <summary>An action in the <see cref="TwoPhaseCommit"/> model.</summary>
+/// <param name="Kind">The kind of action.</param>
 /// <param name="Manager">The number of the resource manager; 0 for a decision.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct TwoPhaseAction(TwoPhaseActionKind Kind, int Manager);
 
-/// <summary>What can happen in <see cref="TwoPhaseCommit"/>.</summary>
+/// <summary>The kinds of actions in the <see cref="TwoPhaseCommit"/> model.</summary>
 public enum TwoPhaseActionKind
 {
     /// <summary>The transaction manager decides to commit: it has received Prepared from all.</summary>
@@ -17,7 +17,7 @@ public enum TwoPhaseActionKind
     /// <summary>The transaction manager decides to abort, for whatever reason.</summary>
     DecideAbort,
 
-    /// <summary>The transaction manager receives Prepared from a resource manager, perhaps once more.</summary>
+    /// <summary>The transaction manager receives Prepared from a resource manager, possibly as a duplicate.</summary>
     ReceivePrepared,
 
     /// <summary>A resource manager votes yes and sends Prepared.</summary>
@@ -26,9 +26,9 @@ public enum TwoPhaseActionKind
     /// <summary>A resource manager aborts on its own: it has not voted.</summary>
     ChooseAbort,
 
-    /// <summary>A resource manager receives Commit, perhaps once more.</summary>
+    /// <summary>A resource manager receives Commit, possibly as a duplicate.</summary>
     ReceiveCommit,
 
-    /// <summary>A resource manager receives Abort, perhaps once more.</summary>
+    /// <summary>A resource manager receives Abort, possibly as a duplicate.</summary>
     ReceiveAbort,
 }

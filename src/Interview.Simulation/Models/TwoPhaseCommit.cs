@@ -2,7 +2,9 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Models;
 
-/// <summary>Two-phase commit as an abstract model: no crash, no loss, messages stay in the network for ever.</summary>
+/// <summary>
+/// An abstract model of two-phase commit, with no crashes or losses. Sent messages stay deliverable forever.
+/// </summary>
 /// <remarks>
 /// J. Gray, L. Lamport, "Consensus on Transaction Commit", ACM TODS 31(1), 2006: the protocol of section 3, as the
 /// module TwoPhase of the appendix has it. Receiving a message again is a step that leads back to the same state.
@@ -13,34 +15,34 @@ public sealed class TwoPhaseCommit
         IIndependence<TwoPhaseAction>,
         INarrated<TwoPhaseState, TwoPhaseAction>
 {
-    /// <summary>The most resource managers.</summary>
+    /// <summary>The maximum number of resource managers.</summary>
     public const int MostManagers = 15;
 
-    /// <summary>Makes the model.</summary>
+    /// <summary>Creates a model with the given number of resource managers.</summary>
     /// <param name="managers">How many resource managers, from 1 to <see cref="MostManagers"/>.</param>
-    /// <exception cref="ArgumentOutOfRangeException">Outside that range.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The value is out of range.</exception>
     public TwoPhaseCommit(int managers)
     {
         Managers = Required.Within(managers, 1, MostManagers);
     }
 
-    /// <summary>How many resource managers there are.</summary>
+    /// <summary>The number of resource managers.</summary>
     public int Managers { get; }
 
     /// <inheritdoc/>
     public TwoPhaseState Initial => default;
 
-    /// <summary>No resource manager commits while another aborts.</summary>
+    /// <summary>The invariant that no resource manager commits while another aborts.</summary>
     public Property<TwoPhaseState> Consistent => new(
         "all resource managers agree",
         PropertyKind.Never,
         state => Count(state, ManagerStatus.Committed) > 0 && Count(state, ManagerStatus.Aborted) > 0);
 
-    /// <summary>Every resource manager commits.</summary>
+    /// <summary>The property that some run commits on every resource manager.</summary>
     public Property<TwoPhaseState> AllCommit => new(
         "all commit", PropertyKind.Reachable, state => Count(state, ManagerStatus.Committed) == Managers);
 
-    /// <summary>Every resource manager aborts.</summary>
+    /// <summary>The property that some run aborts on every resource manager.</summary>
     public Property<TwoPhaseState> AllAbort => new(
         "all abort", PropertyKind.Reachable, state => Count(state, ManagerStatus.Aborted) == Managers);
 
@@ -113,7 +115,7 @@ public sealed class TwoPhaseCommit
         var (lower, higher) = one.Kind <= other.Kind ? (one, other) : (other, one);
         return lower.Kind switch
         {
-            // A decision ends the collection of votes and puts a message into the network; votes are cast beside it.
+            // A decision ends vote collection and sends a message, so it commutes only with casting votes.
             TwoPhaseActionKind.DecideCommit or TwoPhaseActionKind.DecideAbort =>
                 higher.Kind is TwoPhaseActionKind.Prepare or TwoPhaseActionKind.ChooseAbort,
             _ => lower.Manager != higher.Manager,

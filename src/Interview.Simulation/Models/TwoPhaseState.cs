@@ -4,9 +4,8 @@ namespace Interview.Simulation.Models;
 
 /// <summary>A state of <see cref="TwoPhaseCommit"/>, packed into 64 bits.</summary>
 /// <remarks>
-/// Four bits for each resource manager: two for what it does, one for whether its message Prepared was ever sent, one
-/// for whether the transaction manager has received it. The highest four bits are those of the transaction manager:
-/// two for what it does, one for each decision that was ever sent.
+/// Each resource manager uses four bits: two for its status, one for whether it sent Prepared, and one for whether that
+/// was received. The top four bits are the transaction manager's: two for its status, and one for each decision sent.
 /// </remarks>
 public readonly record struct TwoPhaseState
 {
@@ -22,7 +21,7 @@ public readonly record struct TwoPhaseState
         _bits = bits;
     }
 
-    /// <summary>What the transaction manager does.</summary>
+    /// <summary>The transaction manager's status in two-phase commit.</summary>
     public CoordinatorStatus Coordinator => (CoordinatorStatus)((_bits >> CoordinatorShift) & 0b11);
 
     /// <summary>Whether the message Commit was ever sent; it stays in the network for ever.</summary>
@@ -31,16 +30,16 @@ public readonly record struct TwoPhaseState
     /// <summary>Whether the message Abort was ever sent; it stays in the network for ever.</summary>
     public bool IsAbortSent => (_bits & (Received << CoordinatorShift)) != 0;
 
-    /// <summary>What a resource manager does.</summary>
-    /// <param name="manager">Its number, from 0.</param>
+    /// <summary>Returns a resource manager's status.</summary>
+    /// <param name="manager">The resource manager's zero-based index.</param>
     public ManagerStatus StatusOf(int manager) => (ManagerStatus)((_bits >> (manager * BitsEach)) & 0b11);
 
     /// <summary>Whether a resource manager ever sent its message Prepared.</summary>
-    /// <param name="manager">Its number, from 0.</param>
+    /// <param name="manager">The resource manager's zero-based index.</param>
     public bool HasSent(int manager) => (_bits & (Sent << (manager * BitsEach))) != 0;
 
     /// <summary>Whether the transaction manager has received the message Prepared of a resource manager.</summary>
-    /// <param name="manager">Its number, from 0.</param>
+    /// <param name="manager">The resource manager's zero-based index.</param>
     public bool IsReceived(int manager) => (_bits & (Received << (manager * BitsEach))) != 0;
 
     internal ulong Fingerprint => SplitMix64.Mix(_bits);
@@ -83,31 +82,31 @@ public readonly record struct TwoPhaseState
     }
 }
 
-/// <summary>What the transaction manager does.</summary>
+/// <summary>The transaction manager's status in two-phase commit.</summary>
 public enum CoordinatorStatus
 {
-    /// <summary>It collects votes.</summary>
+    /// <summary>The transaction manager is collecting votes.</summary>
     Init,
 
-    /// <summary>It decided to commit.</summary>
+    /// <summary>The transaction manager decided to commit.</summary>
     Committed,
 
-    /// <summary>It decided to abort.</summary>
+    /// <summary>The transaction manager decided to abort.</summary>
     Aborted,
 }
 
-/// <summary>What a resource manager does.</summary>
+/// <summary>A resource manager's status in two-phase commit.</summary>
 public enum ManagerStatus
 {
-    /// <summary>It works on its part of the transaction.</summary>
+    /// <summary>The resource manager hasn't voted yet.</summary>
     Working,
 
-    /// <summary>It voted yes and waits.</summary>
+    /// <summary>The resource manager voted yes and is waiting for the decision.</summary>
     Prepared,
 
-    /// <summary>It committed its part.</summary>
+    /// <summary>The resource manager has committed.</summary>
     Committed,
 
-    /// <summary>It aborted its part.</summary>
+    /// <summary>The resource manager has aborted.</summary>
     Aborted,
 }

@@ -2,7 +2,7 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Models;
 
-/// <summary>Names what can happen in <see cref="TwoPhaseCommit"/>, and why something else cannot.</summary>
+/// <summary>Describes the enabled and disabled actions of <see cref="TwoPhaseCommit"/>.</summary>
 internal static class TwoPhaseWords
 {
     public static string Name(TwoPhaseAction action)

@@ -2,20 +2,22 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Programs;
 
-/// <summary>Two to four threads over shared variables, and what should be true when all have ended.</summary>
+/// <summary>A program of two to four threads over shared variables, with a postcondition.</summary>
 /// <remarks>
-/// Every thread is a straight line of steps, and a step is indivisible: nobody runs between its statements, unless one
-/// of them has to wait. The text form is described at <see cref="ProgramText"/>.
+/// Each thread is a sequence of steps with no branches. A step is atomic unless one of its statements blocks. See
+/// <see cref="ProgramText"/> for the syntax.
 /// </remarks>
 public sealed class ConcurrentProgram
 {
-    /// <summary>Makes a program.</summary>
-    /// <param name="variables">The shared variables with their first values.</param>
+    /// <summary>Creates and validates a program.</summary>
+    /// <param name="variables">The shared variables and their initial values.</param>
     /// <param name="mutexes">The names of the mutexes.</param>
     /// <param name="counters">The names of the counters; they start at 0.</param>
-    /// <param name="promise">What should hold of variables and counters at the end, all of it; may be empty.</param>
+    /// <param name="promise">
+    /// The conditions on variables and counters that must all hold at the end; can be empty.
+    /// </param>
     /// <param name="threads">Two to four threads.</param>
-    /// <exception cref="ArgumentException">A rule of the language is broken; the message says where.</exception>
+    /// <exception cref="ArgumentException">The program is invalid. The message gives the location.</exception>
     public ConcurrentProgram(
         ImmutableArray<SharedVariable> variables,
         ImmutableArray<string> mutexes,
@@ -36,7 +38,7 @@ public sealed class ConcurrentProgram
         Locals = [.. threads.Select(ProgramRules.LocalsOf)];
     }
 
-    /// <summary>The shared variables with their first values.</summary>
+    /// <summary>The shared variables and their initial values.</summary>
     public ImmutableArray<SharedVariable> Variables { get; }
 
     /// <summary>The names of the mutexes.</summary>
@@ -45,7 +47,7 @@ public sealed class ConcurrentProgram
     /// <summary>The names of the counters; they start at 0.</summary>
     public ImmutableArray<string> Counters { get; }
 
-    /// <summary>What should hold of variables and counters at the end, all of it; may be empty.</summary>
+    /// <summary>The conditions on variables and counters that must all hold at the end; can be empty.</summary>
     public ImmutableArray<Condition> Promise { get; }
 
     /// <summary>The threads; from 2 to 4.</summary>
@@ -69,15 +71,15 @@ public sealed class ConcurrentProgram
 }
 
 /// <summary>A variable that all threads share.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Initial">Its first value, from -1,000,000 to 1,000,000.</param>
+/// <param name="Name">The variable's name.</param>
+/// <param name="Initial">The initial value, from -1,000,000 to 1,000,000.</param>
 public sealed record SharedVariable(string Name, long Initial);
 
-/// <summary>A thread: a straight line of steps.</summary>
-/// <param name="Name">Its name, such as <c>A</c>; no thread's name begins with another's.</param>
+/// <summary>A named thread and its sequence of steps.</summary>
+/// <param name="Name">The thread's name, such as <c>A</c>. No name can be a prefix of another.</param>
 /// <param name="Steps">Its steps; from 1 to 8.</param>
 public sealed record ThreadProgram(string Name, ImmutableArray<ProgramStep> Steps);
 
-/// <summary>An indivisible step.</summary>
-/// <param name="Statements">What it does, in order; from 1 to 8 statements.</param>
+/// <summary>A group of statements that a thread runs atomically, unless one blocks.</summary>
+/// <param name="Statements">The statements in order; from 1 to 8.</param>
 public sealed record ProgramStep(ImmutableArray<Statement> Statements);

@@ -1,9 +1,9 @@
 namespace Interview.Simulation.Programs;
 
 /// <summary>A comparison of two expressions, such as <c>q &gt;= 1</c>.</summary>
-/// <param name="Left">What stands before the sign.</param>
-/// <param name="Sign">How the two compare.</param>
-/// <param name="Right">What stands after it.</param>
+/// <param name="Left">The left operand.</param>
+/// <param name="Sign">The comparison operator.</param>
+/// <param name="Right">The right operand.</param>
 public sealed record Condition(Expression Left, Comparison Sign, Expression Right)
 {
     internal IEnumerable<string> Names => Left.Names.Concat(Right.Names);
@@ -23,7 +23,7 @@ public sealed record Condition(Expression Left, Comparison Sign, Expression Righ
     }
 }
 
-/// <summary>The signs of comparison.</summary>
+/// <summary>The comparison operators.</summary>
 public enum Comparison
 {
     /// <summary>Written <c>=</c>.</summary>

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Programs;
 
-/// <summary>A sum of whole numbers and names, such as <c>v + 1</c>.</summary>
-/// <remarks>Numbers are 64 bits wide and wrap around, as the integers of most machines do.</remarks>
+/// <summary>An integer expression that adds and subtracts literals and variables, such as <c>v + 1</c>.</summary>
+/// <remarks>Arithmetic is 64-bit and wraps on overflow.</remarks>
 public abstract record Expression
 {
     private protected Expression()
@@ -25,7 +25,7 @@ public abstract record Term : Expression
     internal override int Terms => 1;
 }
 
-/// <summary>A number.</summary>
+/// <summary>An integer literal.</summary>
 /// <param name="Number">The number, from -1,000,000 to 1,000,000.</param>
 public sealed record Literal(long Number) : Term
 {
@@ -35,7 +35,7 @@ public sealed record Literal(long Number) : Term
 }
 
 /// <summary>The value of a local, a shared variable or a counter.</summary>
-/// <param name="Name">Its name.</param>
+/// <param name="Name">The variable's name.</param>
 public sealed record Named(string Name) : Term
 {
     internal override IEnumerable<string> Names => [Name];
@@ -43,9 +43,9 @@ public sealed record Named(string Name) : Term
     internal override long Evaluate(Func<string, long> valueOf) => valueOf(Name);
 }
 
-/// <summary>A sum.</summary>
-/// <param name="Left">What stands before the plus.</param>
-/// <param name="Right">What is added.</param>
+/// <summary>An addition expression.</summary>
+/// <param name="Left">The left operand.</param>
+/// <param name="Right">The right operand.</param>
 public sealed record Sum(Expression Left, Term Right) : Expression
 {
     internal override IEnumerable<string> Names => Left.Names.Concat(Right.Names);
@@ -56,9 +56,9 @@ public sealed record Sum(Expression Left, Term Right) : Expression
         unchecked(Left.Evaluate(valueOf) + Right.Evaluate(valueOf));
 }
 
-/// <summary>A difference.</summary>
-/// <param name="Left">What stands before the minus.</param>
-/// <param name="Right">What is taken away.</param>
+/// <summary>A subtraction expression.</summary>
+/// <param name="Left">The left operand.</param>
+/// <param name="Right">The right operand.</param>
 public sealed record Difference(Expression Left, Term Right) : Expression
 {
     internal override IEnumerable<string> Names => Left.Names.Concat(Right.Names);

@@ -3,12 +3,12 @@ using System.Numerics;
 
 namespace Interview.Simulation.Programs;
 
-/// <summary>How many schedules there are: the closed form.</summary>
+/// <summary>Counts thread interleavings with a closed-form formula.</summary>
 public static class Interleavings
 {
-    /// <summary>The orders of all steps of some threads that keep the order of each thread.</summary>
-    /// <param name="threads">n, the threads; from 1 to 100.</param>
-    /// <param name="steps">k, the steps of each; from 1 to 100.</param>
+    /// <summary>Returns the number of interleavings of n threads with k steps each: (nk)! / (k!)^n.</summary>
+    /// <param name="threads">The number of threads (n); from 1 to 100.</param>
+    /// <param name="steps">The number of steps per thread (k); from 1 to 100.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<BigInteger> Count(int threads, int steps)
     {

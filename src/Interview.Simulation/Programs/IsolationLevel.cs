@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Programs;
 
-/// <summary>What a transaction sees of the others, and when it is refused.</summary>
+/// <summary>Specifies which changes a transaction sees, and when it is aborted.</summary>
 /// <remarks>
 /// A write locks its row until the transaction ends, at every level; a plain read never waits. Names of levels are not
 /// portable: two products call different things "repeatable read".
@@ -12,8 +12,8 @@ public enum IsolationLevel
     ReadCommitted,
 
     /// <summary>
-    /// PostgreSQL's Repeatable Read: one snapshot, taken by the first statement. Who writes or locks a row that was
-    /// changed since is refused with SQLSTATE 40001: the first updater wins.
+    /// PostgreSQL's Repeatable Read: one snapshot, taken at the first statement. Writing or locking a row that has
+    /// changed since fails with SQLSTATE 40001 (first updater wins).
     /// </summary>
     Snapshot,
 
@@ -24,8 +24,8 @@ public enum IsolationLevel
     MySqlRepeatableRead,
 
     /// <summary>
-    /// PostgreSQL's Serializable: a snapshot, and in addition a transaction that would close a dangerous pair of
-    /// read-write conflicts is refused with SQLSTATE 40001.
+    /// PostgreSQL's Serializable: snapshot isolation that also aborts, with SQLSTATE 40001, a transaction that would
+    /// complete a dangerous pair of read-write conflicts.
     /// </summary>
     Serializable,
 }

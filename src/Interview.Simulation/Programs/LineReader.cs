@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Interview.Simulation.Programs;
 
-/// <summary>Reads one line of a program token by token, and says at which character it stopped.</summary>
+/// <summary>Tokenizes one line of a program and reports errors by column.</summary>
 /// <param name="line">The text of the line.</param>
 /// <param name="number">Its number, from 1.</param>
 internal sealed class LineReader(string line, int number)
@@ -28,7 +28,7 @@ internal sealed class LineReader(string line, int number)
         }
     }
 
-    /// <summary>Takes a word or sign if it comes next.</summary>
+    /// <summary>Consumes a keyword or operator if it comes next.</summary>
     public bool Takes(string token)
     {
         SkipBlanks();

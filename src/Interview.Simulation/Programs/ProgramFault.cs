@@ -3,9 +3,9 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Programs;
 
-/// <summary>A rule of the language that a program breaks.</summary>
-/// <param name="Place">Where.</param>
-/// <param name="Text">Which rule, in words.</param>
+/// <summary>A validation error in a program.</summary>
+/// <param name="Place">The error's location.</param>
+/// <param name="Text">The error message.</param>
 internal sealed record ProgramFault(ProgramPlace Place, string Text)
 {
     public string Describe(ConcurrentProgram program) => Place switch
@@ -19,7 +19,7 @@ internal sealed record ProgramFault(ProgramPlace Place, string Text)
     };
 }
 
-/// <summary>A place in a program.</summary>
+/// <summary>A location in a program.</summary>
 /// <param name="Thread">The index of the thread, or -1 for the declarations before the threads.</param>
 /// <param name="Step">The index of the step or declaration, or -1 for the thread or program as a whole.</param>
 /// <param name="Statement">The index of the statement within the step.</param>

@@ -5,7 +5,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Programs;
 
-/// <summary>Tells a run of a program: the threads ask, the store works and answers.</summary>
+/// <summary>Builds a program's trace as requests from threads and replies from the store.</summary>
 internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
 {
     private readonly ProgramSystem _system;
@@ -67,7 +67,7 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
         }
     }
 
-    /// <summary>The name of the last event that tells a happening.</summary>
+    /// <summary>Returns the stable name for a happening's last trace event.</summary>
     private string? Outcome(Happening happened) => happened.Kind switch
     {
         HappeningKind.Waits => $"blocks {Name(happened)}",
@@ -143,7 +143,7 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
         .. Changes(_system.Program.Counters, happened.Before.Counters, happened.After.Counters),
     ];
 
-    /// <summary>The locals that the step has set, also to the value that they had before.</summary>
+    /// <summary>Returns the locals that a step assigned, even if their values didn't change.</summary>
     private ImmutableArray<StateChange> Locals(Happening happened)
     {
         var names = _system.Program.Locals[happened.Thread];

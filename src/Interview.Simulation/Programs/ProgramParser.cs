@@ -38,7 +38,7 @@ internal sealed class ProgramParser(string text)
         return Build();
     }
 
-    /// <summary>Makes the program; a broken rule is given as a place in the text.</summary>
+    /// <summary>Builds the program, mapping validation errors to source positions.</summary>
     private ConcurrentProgram Build()
     {
         try

@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Programs;
 
-/// <summary>Carries a broken rule from the program to the parser, which knows the line.</summary>
+/// <summary>Carries a validation error to the parser, which adds the line number.</summary>
 internal sealed class ProgramRuleException(ProgramFault fault, string message) : ArgumentException(message)
 {
     public ProgramFault Fault => fault;

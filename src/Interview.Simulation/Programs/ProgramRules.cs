@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Programs;
 
-/// <summary>The rules of the language that its types cannot say: sizes, and names that must be declared.</summary>
+/// <summary>Validates the program rules that types can't express: size limits and declared names.</summary>
 internal static class ProgramRules
 {
     public const int FewestThreads = 2;
@@ -128,7 +128,7 @@ internal static class ProgramRules
             yield return new(place, NoName(name));
         }
 
-        // A schedule is a row of thread names without a mark between them.
+        // Schedules concatenate thread names with no separator, so no name can be a prefix of another.
         var other = program.Threads.Where((_, i) => i < thread).FirstOrDefault(earlier =>
             earlier.Name.StartsWith(name, StringComparison.Ordinal)
             || name.StartsWith(earlier.Name, StringComparison.Ordinal));

@@ -4,21 +4,21 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Programs;
 
 /// <summary>One run of a program.</summary>
-/// <param name="Turns">Whose turn it was, step by step.</param>
-/// <param name="Choices">The same as indexes among the turns that were possible, as a link stores them.</param>
-/// <param name="Last">The state at its end.</param>
-/// <param name="Trace">What happened.</param>
+/// <param name="Turns">The thread that was scheduled at each step.</param>
+/// <param name="Choices">Each turn's index among the enabled turns, as stored in links.</param>
+/// <param name="Last">The final state.</param>
+/// <param name="Trace">The run's trace.</param>
 public sealed record ProgramRun(
     ImmutableArray<Turn> Turns, ImmutableArray<ushort> Choices, ProgramState Last, Trace Trace)
 {
-    /// <summary>Runs a program along a schedule.</summary>
+    /// <summary>Runs a program with a given schedule.</summary>
     /// <param name="system">The program.</param>
-    /// <param name="turns">The schedule; every turn must be possible where it stands.</param>
+    /// <param name="turns">The schedule. Each turn must be enabled when it is reached.</param>
     /// <exception cref="ArgumentException">A turn is not possible.</exception>
     public static ProgramRun Of(ProgramSystem system, IEnumerable<Turn> turns) =>
         Of(system, turns.Select(turn => (turn, AtMicroseconds: (long?)null)));
 
-    /// <summary>Runs a program along a schedule whose turns have times.</summary>
+    /// <summary>Runs a program with a schedule of timestamped turns.</summary>
     /// <param name="system">The program.</param>
     /// <param name="turns">The turns with their times since the start, in microseconds, or null.</param>
     /// <exception cref="ArgumentException">A turn is not possible.</exception>
@@ -47,7 +47,7 @@ public sealed record ProgramRun(
         return new ProgramRun(taken.ToImmutable(), choices.ToImmutable(), state, narrator.Build());
     }
 
-    /// <summary>Runs a program to its end, its threads in turn, so that they get in each other's way.</summary>
+    /// <summary>Runs a program to completion with round-robin scheduling, so that its threads contend.</summary>
     /// <param name="system">The program.</param>
     public static ProgramRun InTurn(ProgramSystem system)
     {

@@ -2,11 +2,11 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Programs;
 
-/// <summary>Everything that a program holds between two steps.</summary>
+/// <summary>The complete state of a program between steps.</summary>
 /// <param name="Values">The committed value of each shared variable.</param>
 /// <param name="Counters">The value of each counter.</param>
 /// <param name="Threads">The state of each thread.</param>
-/// <param name="Queue">The threads that wait for one another, in the order in which they began to.</param>
+/// <param name="Queue">The blocked threads, in the order that they started waiting.</param>
 public sealed record ProgramState(
     Sequence<long> Values, Sequence<long> Counters, Sequence<ThreadState> Threads, Sequence<int> Queue)
 {
@@ -27,17 +27,17 @@ public sealed record ProgramState(
     }
 }
 
-/// <summary>Where a thread stands.</summary>
-/// <param name="Given">How many steps the schedule has given it so far; 0 where executions are counted.</param>
-/// <param name="Next">The index of its next step; as many as it has when it is through.</param>
+/// <summary>A thread's position in its program and its local variables.</summary>
+/// <param name="Given">The number of turns scheduled so far, or 0 when counting executions.</param>
+/// <param name="Next">The index of the next step, or the step count if the thread has finished.</param>
 /// <param name="Statement">The index of the next statement within that step; not 0 only while it waits.</param>
 /// <param name="Locals">The values of its locals; 0 where none was set.</param>
 public sealed record ThreadState(int Given, int Next, int Statement, Sequence<long> Locals)
 {
-    /// <summary>Why it ended before its last step.</summary>
+    /// <summary>The reason that the thread ended early, if it did.</summary>
     public ThreadEnd End { get; init; }
 
-    /// <summary>How often the deadlock detector made it start again.</summary>
+    /// <summary>The number of times that the deadlock detector restarted the thread.</summary>
     public int Restarts { get; init; }
 
     /// <summary>The mutexes that it holds, as bits.</summary>
@@ -67,7 +67,7 @@ public sealed record ThreadState(int Given, int Next, int Statement, Sequence<lo
 /// <summary>Why a thread ended before its last step.</summary>
 public enum ThreadEnd
 {
-    /// <summary>It has not.</summary>
+    /// <summary>The thread hasn't ended early.</summary>
     None,
 
     /// <summary>A required condition was false.</summary>
@@ -76,26 +76,26 @@ public enum ThreadEnd
     /// <summary>A guarded update changed no row, or a compare-and-set lost.</summary>
     NoRow,
 
-    /// <summary>Its transaction was refused with SQLSTATE 40001.</summary>
+    /// <summary>The thread's transaction failed with a serialization error (SQLSTATE 40001).</summary>
     Refused,
 
-    /// <summary>It crashed.</summary>
+    /// <summary>The thread crashed.</summary>
     Crashed,
 }
 
-/// <summary>A transaction, and what remains of a serializable one while others may still conflict with it.</summary>
+/// <summary>A transaction's state, retained after a serializable commit for conflict detection.</summary>
 /// <param name="Level">Its isolation level.</param>
 internal sealed record TransactionState(IsolationLevel Level)
 {
     public bool IsOpen { get; init; } = true;
 
-    /// <summary>Whether its first read or write has fixed what it sees.</summary>
+    /// <summary>Whether the first read or write has taken the snapshot.</summary>
     public bool HasSnapshot { get; init; }
 
     /// <summary>The committed values when the snapshot was taken.</summary>
     public Sequence<long> Snapshot { get; init; }
 
-    /// <summary>The rows that others have changed since, as bits.</summary>
+    /// <summary>A bitmask of the rows that other transactions have changed since the snapshot.</summary>
     public int Changed { get; init; }
 
     /// <summary>The rows that it has locked, as bits.</summary>
@@ -104,19 +104,19 @@ internal sealed record TransactionState(IsolationLevel Level)
     /// <summary>The rows that it has written, as bits.</summary>
     public int Written { get; init; }
 
-    /// <summary>Its own values of the rows written.</summary>
+    /// <summary>The transaction's uncommitted row values.</summary>
     public Sequence<long> Pending { get; init; }
 
     /// <summary>The rows that it has read, as bits; kept for serializable transactions.</summary>
     public int Reads { get; init; }
 
-    /// <summary>The serializable transactions that overlap with it in time, as bits of their threads.</summary>
+    /// <summary>A bitmask of the threads with overlapping serializable transactions.</summary>
     public int Concurrent { get; init; }
 
-    /// <summary>Those of them that wrote a version newer than the one that it read.</summary>
+    /// <summary>A bitmask of the overlapping transactions that overwrote a version that this one read.</summary>
     public int Overtaken { get; init; }
 
-    /// <summary>How many serializable transactions had committed before it did.</summary>
+    /// <summary>The number of serializable transactions that committed before this one.</summary>
     public int Rank { get; init; }
 
     public void AddTo(Fingerprint digest) => digest.Add((int)Level).Add(IsOpen ? 1 : 0).Add(HasSnapshot ? 1 : 0)

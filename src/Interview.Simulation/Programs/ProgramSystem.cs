@@ -7,20 +7,21 @@ namespace Interview.Simulation.Programs;
 
 /// <summary>A program as a transition system: in each state some thread takes its next step.</summary>
 /// <remarks>
-/// The same program can be counted in three ways; see <see cref="Programs.Counting"/>. The detector, where it is on,
-/// acts within the step that closes a circle of waiting threads: it rolls back the one with the highest number, which
-/// starts again after the others of the circle have ended.
+/// Runs can be counted in three ways; see <see cref="Programs.Counting"/>. If enabled, the deadlock detector acts in
+/// the step that creates a wait-for cycle. It rolls back the highest-numbered thread, which restarts after the others
+/// in the cycle end.
 /// </remarks>
 public sealed class ProgramSystem
     : ISystem<ProgramState, Turn>, INarrated<ProgramState, Turn>, IProcesses<Turn>
 {
     private readonly Func<ProgramState, string>? _broken;
 
-    /// <summary>Makes a system.</summary>
-    /// <param name="program">The program.</param>
-    /// <param name="counting">What counts as one way of running it.</param>
-    /// <param name="detectsDeadlocks">Whether a deadlock is found and broken.</param>
-    /// <param name="broken">Says of a last state in which way the promise is broken; null for plain words.</param>
+    /// <summary>Creates a transition system for a program.</summary>
+    /// <param name="counting">The definition of a distinct run.</param>
+    /// <param name="detectsDeadlocks">Whether deadlocks are detected and resolved by restarting a thread.</param>
+    /// <param name="broken">
+    /// Describes how a final state violates the postcondition, or null for the default text.
+    /// </param>
     public ProgramSystem(
         ConcurrentProgram program,
         Counting counting = Counting.Schedules,
@@ -38,19 +39,19 @@ public sealed class ProgramSystem
             []);
     }
 
-    /// <summary>The program.</summary>
+    /// <summary>The program that this system runs.</summary>
     public ConcurrentProgram Program { get; }
 
-    /// <summary>What counts as one way of running it.</summary>
+    /// <summary>The definition of a distinct run.</summary>
     public Counting Counting { get; }
 
-    /// <summary>Whether a deadlock is found and broken.</summary>
+    /// <summary>Whether deadlocks are detected and resolved by restarting a thread.</summary>
     public bool DetectsDeadlocks { get; }
 
-    /// <summary>Says what becomes of a reply; null, or null from it, for plain words.</summary>
+    /// <summary>Customizes the store's replies. A null function or result selects the default text.</summary>
     internal Func<Happening, ThreadReply?>? Replies { get; init; }
 
-    /// <summary>What must hold of a last state besides the promise, such as what a thread was told.</summary>
+    /// <summary>An extra condition on final states, such as on the reply that a thread received.</summary>
     internal Func<ProgramState, bool> AlsoKeeps { get; init; } = _ => true;
 
     /// <inheritdoc/>
@@ -84,7 +85,7 @@ public sealed class ProgramSystem
         return digest.SignedValue;
     }
 
-    /// <summary>What a turn brings about, in order.</summary>
+    /// <summary>Returns the events that a turn causes, in order.</summary>
     /// <param name="state">The state before.</param>
     /// <param name="turn">A turn that is enabled in it.</param>
     public ImmutableArray<Happening> Happenings(ProgramState state, Turn turn)
@@ -94,8 +95,7 @@ public sealed class ProgramSystem
         return [.. log];
     }
 
-    /// <summary>Whether nobody can take a turn any more.</summary>
-    /// <param name="state">A state.</param>
+    /// <summary>Determines whether a state is final: no thread can take a turn.</summary>
     public bool IsLast(ProgramState state)
     {
         for (var thread = 0; thread < state.Threads.Count; thread++)
@@ -109,15 +109,13 @@ public sealed class ProgramSystem
         return true;
     }
 
-    /// <summary>Whether the promise of the program holds in a state; it is meant for last states.</summary>
-    /// <param name="state">A state.</param>
+    /// <summary>Determines whether the program's postcondition holds in a state, normally a final one.</summary>
     public bool KeepsPromise(ProgramState state) =>
         Program.Promise.All(condition => condition.Holds(name => ValueOf(state, name)));
 
-    /// <summary>The value of a shared variable or counter.</summary>
-    /// <param name="state">A state.</param>
+    /// <summary>Returns the value of a shared variable or counter.</summary>
     /// <param name="name">The name of a shared variable or counter of the program.</param>
-    /// <exception cref="ArgumentOutOfRangeException">There is neither of that name.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">No variable or counter has that name.</exception>
     public long ValueOf(ProgramState state, string name)
     {
         var (variable, counter) = (Program.Variable(name), Program.Counters.IndexOf(name));
@@ -126,8 +124,7 @@ public sealed class ProgramSystem
             : throw new ArgumentOutOfRangeException(nameof(name), name, "Must be a shared variable or a counter.");
     }
 
-    /// <summary>Whether every thread has ended; where nobody can go on and one has not, it waits for ever.</summary>
-    /// <param name="state">A state.</param>
+    /// <summary>Determines whether every thread has ended. In a final state, false means a deadlock.</summary>
     public bool AllEnded(ProgramState state) =>
         Enumerable.Range(0, state.Threads.Count).All(thread => HasEnded(state, thread));
 
@@ -162,30 +159,29 @@ public sealed class ProgramSystem
     /// <inheritdoc/>
     public int ProcessOf(in Turn action) => action.Thread;
 
-    /// <summary>The program as a model to play and to search; its property is its promise.</summary>
+    /// <summary>Returns a model for playback and search that checks the program's postcondition.</summary>
     public IModel ToModel() => ToModel(
         Program.Promise.IsEmpty ? "every thread ends" : $"in the end {ProgramText.Of(Program.Promise)}");
 
-    /// <summary>The same with the promise under another name.</summary>
-    /// <param name="promise">The name of the promise.</param>
+    /// <summary>Returns a model that checks the program's postcondition under a custom name.</summary>
+    /// <param name="promise">The name of the property.</param>
     public IModel ToModel(string promise) => ToModel(InTheEnd(promise, state => !IsBroken(state)));
 
-    /// <summary>The same with other properties than the promise.</summary>
-    /// <param name="properties">What the runs are judged by.</param>
+    /// <summary>Returns a model that checks the given properties instead of the postcondition.</summary>
+    /// <param name="properties">The properties to check.</param>
     internal IModel ToModel(params ImmutableArray<Property<ProgramState>> properties) =>
         new Model<ProgramState, Turn>(this, this, properties);
 
-    /// <summary>What has to hold when no thread can go on.</summary>
-    /// <param name="name">Its name.</param>
+    /// <summary>Creates a property that must hold in every final state.</summary>
     /// <param name="holds">Whether it holds in such a state.</param>
     internal Property<ProgramState> InTheEnd(string name, Func<ProgramState, bool> holds) =>
         new(name, PropertyKind.Always, state => !IsLast(state) || holds(state));
 
-    /// <summary>Whether a run has ended and broken the promise; without one, all threads have to end.</summary>
+    /// <summary>Whether a final state violates the postcondition, which by default is that all threads end.</summary>
     internal bool IsBroken(ProgramState state) =>
         IsLast(state) && !((Program.Promise.IsEmpty ? AllEnded(state) : KeepsPromise(state)) && AlsoKeeps(state));
 
-    /// <summary>Says in which way a last state breaks the promise.</summary>
+    /// <summary>Describes how a final state violates the postcondition.</summary>
     internal string Broken(ProgramState state) => _broken?.Invoke(state) ?? (Program.Promise.IsEmpty
         ? $"Not every thread ends: {string.Join(" and ", Stuck(state))} can never go on."
         : $"The promise that {ProgramText.Of(Program.Promise)} is broken: {string.Join(", ", PromisedValues(state))}.");
@@ -213,6 +209,6 @@ public sealed class ProgramSystem
     };
 }
 
-/// <summary>The turn of a thread to take its next step.</summary>
+/// <summary>A scheduling decision: the thread that takes the next step.</summary>
 /// <param name="Thread">The index of the thread.</param>
 public readonly record struct Turn(int Thread);

@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace Interview.Simulation.Programs;
 
-/// <summary>The text form of programs.</summary>
+/// <summary>Parses and formats the source text of concurrent programs.</summary>
 /// <remarks>
 /// One declaration or step a line; the statements of a step stand between semicolons; a line that begins with # is a
 /// remark. For example:
@@ -23,20 +23,19 @@ namespace Interview.Simulation.Programs;
 /// </remarks>
 public static class ProgramText
 {
-    /// <summary>The most characters that a program may have.</summary>
+    /// <summary>The maximum length of a program, in characters.</summary>
     public const int MostCharacters = 4_000;
 
-    /// <summary>Reads a program.</summary>
+    /// <summary>Parses a program from source text.</summary>
     /// <param name="text">The program; at most 4,000 characters.</param>
     /// <exception cref="FormatException">
-    /// The text is no program. The message gives the line and the column, both from 1, and what was expected.
+    /// The program is invalid. The message gives the one-based line and column, and what was expected.
     /// </exception>
     public static ConcurrentProgram Parse(string text) => text.Length > MostCharacters
         ? throw new FormatException($"A program can have at most {MostCharacters} characters, not {text.Length}.")
         : new ProgramParser(text).Parse();
 
-    /// <summary>Writes a program, so that reading it gives an equal one.</summary>
-    /// <param name="program">The program.</param>
+    /// <summary>Formats a program as source text that parses to an equivalent program.</summary>
     public static string Print(ConcurrentProgram program)
     {
         IEnumerable<string> lines =
@@ -50,8 +49,7 @@ public static class ProgramText
         return string.Concat(lines.Select(line => $"{line}\n"));
     }
 
-    /// <summary>Writes a statement.</summary>
-    /// <param name="statement">The statement.</param>
+    /// <summary>Formats a statement as source text.</summary>
     public static string Print(Statement statement) => statement switch
     {
         Read read => $"read {read.Variable} -> {read.Local}",
@@ -75,7 +73,7 @@ public static class ProgramText
         _ => "skip",
     };
 
-    /// <summary>Reads a program whose threads A, B, ... are made from their index.</summary>
+    /// <summary>Parses a program with threads A, B, and so on, generating each one's steps from its index.</summary>
     internal static ConcurrentProgram Parse(string declarations, int threads, Func<int, string> steps) => Parse(
         declarations + string.Concat(Enumerable.Range(0, threads).Select(thread =>
             $"\nthread {(char)('A' + thread)}\n{steps(thread)}")));

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Programs;
 
-/// <summary>The statements that a losing compare-and-set does again.</summary>
+/// <summary>Finds the statements that a failed compare-and-set repeats.</summary>
 internal static class RetryPath
 {
     /// <summary>All statements from the last read of the expected local up to the compare-and-set.</summary>
@@ -13,7 +13,7 @@ internal static class RetryPath
         return all[StartOf(all, end, swap)..end];
     }
 
-    /// <summary>The step and the statement of the read to which a losing compare-and-set goes back.</summary>
+    /// <summary>Returns the location of the read that a failed compare-and-set retries from.</summary>
     public static (int Step, int Statement) PlaceOf(ThreadProgram thread, CompareAndSet swap)
     {
         var all = thread.Steps.SelectMany(step => step.Statements).ToImmutableArray();
@@ -28,7 +28,7 @@ internal static class RetryPath
         return (step, start);
     }
 
-    /// <summary>By reference: the same statement may stand twice in a thread.</summary>
+    /// <summary>Finds a statement by reference, because equal statements can appear twice in a thread.</summary>
     private static int IndexOf(ImmutableArray<Statement> all, CompareAndSet swap)
     {
         var index = 0;

@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Programs;
 
-/// <summary>Shared variables as rows of a store: what a thread sees of them, and who keeps them locked.</summary>
+/// <summary>Treats shared variables as database rows, with visibility rules and row locks.</summary>
 internal static class Rows
 {
     /// <summary>The other thread whose open transaction has locked a row, or null.</summary>
@@ -17,7 +17,7 @@ internal static class Rows
         return null;
     }
 
-    /// <summary>Takes the snapshot of an open transaction if it is due.</summary>
+    /// <summary>Takes an open transaction's snapshot if it needs one and has none yet.</summary>
     public static ProgramState Look(ProgramState state, int thread)
     {
         var own = state.Threads[thread];
@@ -31,7 +31,7 @@ internal static class Rows
             : state;
     }
 
-    /// <summary>What a plain read sees.</summary>
+    /// <summary>Returns the value that a non-locking read sees.</summary>
     public static long Visible(ProgramState state, int thread, int row) => state.Threads[thread].Open switch
     {
         { } open when Has(open.Written, row) => open.Pending[row],
@@ -39,17 +39,17 @@ internal static class Rows
         _ => state.Values[row],
     };
 
-    /// <summary>What a write finds: the own value, else the newest committed one.</summary>
+    /// <summary>Returns the transaction's own write, or else the latest committed value.</summary>
     public static long Newest(ProgramState state, int thread, int row) =>
         state.Threads[thread].Open is { } open && Has(open.Written, row) ? open.Pending[row] : state.Values[row];
 
-    /// <summary>Whether the row was changed since a snapshot whose level then refuses to write it.</summary>
+    /// <summary>Whether writing a row must fail because it changed after the transaction's snapshot.</summary>
     public static bool Refuses(ProgramState state, int thread, int row) => state.Threads[thread].Open is
     {
         Level: IsolationLevel.Snapshot or IsolationLevel.Serializable,
     } open && Has(open.Changed, row);
 
-    /// <summary>Locks a row that nobody else has locked, if there is a transaction to keep it locked.</summary>
+    /// <summary>Locks an available row until the transaction ends. Does nothing outside a transaction.</summary>
     public static ProgramState Lock(ProgramState state, int thread, int row)
     {
         var own = state.Threads[thread];
@@ -94,7 +94,7 @@ internal static class Rows
         return published.With(thread, own with { Transaction = SerializableRules.AfterCommit(published, open) });
     }
 
-    /// <summary>Ends a thread's transaction without a trace of it.</summary>
+    /// <summary>Rolls back a thread's transaction and removes it from conflict tracking.</summary>
     public static ProgramState RollBack(ProgramState state, int thread) => state.Threads[thread].Open is null
         ? state
         : SerializableRules.Forget(state, thread)

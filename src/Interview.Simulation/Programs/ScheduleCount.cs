@@ -4,34 +4,34 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Programs;
 
-/// <summary>The ways of running a program, or that they are unknown.</summary>
+/// <summary>The result of counting a program's runs, which can be incomplete.</summary>
 /// <param name="Space">The counts, or null where the count ended before every state was visited.</param>
 /// <param name="States">How many states were visited.</param>
 public sealed record ScheduleCount(ScheduleSpace? Space, int States);
 
-/// <summary>How many ways end with a value.</summary>
+/// <summary>The number of runs that end with a given value.</summary>
 /// <param name="Value">The value.</param>
-/// <param name="Count">How many ways.</param>
+/// <param name="Count">The number of runs.</param>
 public readonly record struct OutcomeCount(long Value, BigInteger Count);
 
-/// <summary>A way of running that breaks the promise.</summary>
+/// <summary>A schedule that violates a program's postcondition.</summary>
 /// <param name="Turns">Its turns.</param>
-/// <param name="DecidedAfter">After so many of them no way of going on is right.</param>
+/// <param name="DecidedAfter">The number of turns after which a violation is unavoidable.</param>
 public sealed record WrongSchedule(ImmutableArray<Turn> Turns, int DecidedAfter);
 
-/// <summary>A turn of a schedule that was followed.</summary>
+/// <summary>One turn of a replayed schedule, with counts of its passing and failing continuations.</summary>
 /// <param name="Turn">Whose turn it was.</param>
-/// <param name="Happenings">What it brought about, also for those who waited.</param>
+/// <param name="Happenings">The events that the turn caused, including in unblocked threads.</param>
 /// <param name="State">The state after it.</param>
-/// <param name="StillRight">How many ways of going on keep the promise.</param>
-/// <param name="StillWrong">How many ways of going on break it.</param>
+/// <param name="StillRight">The number of continuations that satisfy the postcondition.</param>
+/// <param name="StillWrong">The number of continuations that violate the postcondition.</param>
 public sealed record JudgedTurn(
     Turn Turn, ImmutableArray<Happening> Happenings, ProgramState State, BigInteger StillRight, BigInteger StillWrong);
 
-/// <summary>Draws large whole numbers.</summary>
+/// <summary>Generates random big integers.</summary>
 internal static class BigRandom
 {
-    /// <summary>A number from 0 up to but not including a bound of at least 1, each equally likely.</summary>
+    /// <summary>Returns a uniformly random integer in [0, bound). The bound must be at least 1.</summary>
     public static BigInteger Below(BigInteger bound, Xoshiro256 random)
     {
         var bits = (int)bound.GetBitLength();

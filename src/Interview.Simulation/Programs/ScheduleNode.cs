@@ -3,7 +3,7 @@ using System.Numerics;
 
 namespace Interview.Simulation.Programs;
 
-/// <summary>A state, where each turn leads, and how its futures end.</summary>
+/// <summary>A state with its successors, and counts of all its continuations and the passing ones.</summary>
 internal sealed record ScheduleNode(
     ProgramState State, ImmutableArray<(Turn Turn, int Node)> Next, BigInteger Total, BigInteger Right)
 {

@@ -8,8 +8,8 @@ namespace Interview.Simulation.Programs;
 public sealed partial class ScheduleSpace
 {
     /// <summary>
-    /// The wrong way that is decided soonest: after its prefix no way of going on is right. Among equally short
-    /// prefixes the first in the order of the threads; after it the first threads go on. Null where all are right.
+    /// Returns the schedule whose violation becomes unavoidable soonest, or null if all pass. Ties and the remaining
+    /// turns favor lower-numbered threads.
     /// </summary>
     public WrongSchedule? ShortestWrong()
     {
@@ -35,8 +35,7 @@ public sealed partial class ScheduleSpace
         return null;
     }
 
-    /// <summary>One wrong way, or one way if none is wrong, each equally likely.</summary>
-    /// <param name="random">Where the draw comes from.</param>
+    /// <summary>Returns a uniformly random failing schedule, or any random schedule if none fail.</summary>
     public ImmutableArray<Turn> Draw(Xoshiro256 random)
     {
         var turns = ImmutableArray.CreateBuilder<Turn>();
@@ -58,11 +57,10 @@ public sealed partial class ScheduleSpace
         return turns.ToImmutable();
     }
 
-    /// <summary>The share of schedules of some sort, found by running schedules drawn at random.</summary>
-    /// <param name="trials">How many to draw; at least 1.</param>
-    /// <param name="random">Where the draws come from.</param>
-    /// <param name="which">Which last states count.</param>
-    /// <exception cref="InvalidOperationException">Executions are counted, not orders of all steps.</exception>
+    /// <summary>Estimates by sampling the fraction of schedules whose final state matches a predicate.</summary>
+    /// <param name="trials">The number of schedules to sample; at least 1.</param>
+    /// <param name="which">Selects the final states to count.</param>
+    /// <exception cref="InvalidOperationException">The system doesn't count by schedules.</exception>
     public Estimate Sample(int trials, Xoshiro256 random, Func<ProgramState, bool> which)
     {
         if (System.Counting != Counting.Schedules)
@@ -70,7 +68,7 @@ public sealed partial class ScheduleSpace
             throw new InvalidOperationException("Only schedules are equally likely interleavings of all steps.");
         }
 
-        // Every order of the steps is equally likely after a shuffle, since the steps of one thread are alike in it.
+        // A shuffle makes every interleaving equally likely, because one thread's entries are identical.
         int[] turns = [.. System.Program.Threads.SelectMany((thread, i) => Enumerable.Repeat(i, thread.Steps.Length))];
         var isHit = _nodes.Select(node => node.IsLast && which(node.State)).ToArray();
         var hits = 0;
@@ -83,8 +81,8 @@ public sealed partial class ScheduleSpace
         return new Estimate(hits, trials);
     }
 
-    /// <summary>Follows a way turn by turn.</summary>
-    /// <param name="turns">The turns; each must be possible where it stands.</param>
+    /// <summary>Replays a schedule, counting the passing and failing continuations after each turn.</summary>
+    /// <param name="turns">The schedule. Each turn must be enabled when it is reached.</param>
     /// <exception cref="ArgumentException">A turn is not possible; the message says which.</exception>
     public ImmutableArray<JudgedTurn> Judge(ImmutableArray<Turn> turns)
     {
@@ -112,7 +110,7 @@ public sealed partial class ScheduleSpace
         var at = _nodes.Length - 1;
         foreach (var turn in turns)
         {
-            // Threads that have no step left are not among the edges, so the place has to be looked for.
+            // Finished threads have no edge, so the edge index can be lower than the thread index.
             var next = _nodes[at].Next;
             var edge = Math.Min(turn, next.Length - 1);
             while (next[edge].Turn.Thread > turn)

@@ -3,11 +3,10 @@ using System.Numerics;
 
 namespace Interview.Simulation.Programs;
 
-/// <summary>All ways of running a program, counted exactly without listing them.</summary>
+/// <summary>All possible runs of a program, counted exactly without enumerating them.</summary>
 /// <remarks>
-/// Ways that meet in the same state have the same future, so each state is visited once and carries how many ways lead
-/// to it and how many of its futures are right. The 369,600 schedules of four threads with three steps take some
-/// hundred states.
+/// Runs that reach the same state have the same continuations, so each state is visited once and stores its path
+/// counts. The 369,600 schedules of four three-step threads need only a few hundred states.
 /// </remarks>
 public sealed partial class ScheduleSpace
 {
@@ -21,28 +20,30 @@ public sealed partial class ScheduleSpace
         _ways = Ways(nodes);
     }
 
-    /// <summary>The program and what counts as one way of running it.</summary>
+    /// <summary>The transition system whose runs are counted.</summary>
     public ProgramSystem System { get; }
 
-    /// <summary>How many ways of running there are.</summary>
+    /// <summary>The total number of runs.</summary>
     public BigInteger Total => Root.Total;
 
-    /// <summary>How many of them keep the promise; without one, in how many every thread ends.</summary>
+    /// <summary>
+    /// The number of runs that satisfy the postcondition or, if there is none, in which every thread ends.
+    /// </summary>
     public BigInteger Right => Root.Right;
 
-    /// <summary>How many of them break it.</summary>
+    /// <summary>The number of runs that violate the postcondition.</summary>
     public BigInteger Wrong => Root.Total - Root.Right;
 
-    /// <summary>How many different states were visited.</summary>
+    /// <summary>The number of distinct states visited.</summary>
     public int States => _nodes.Length;
 
     private ScheduleNode Root => _nodes[^1];
 
-    /// <summary>Counts the ways of running a program.</summary>
+    /// <summary>Counts a program's runs, within a state limit.</summary>
     /// <param name="system">The program.</param>
-    /// <param name="mostStates">The budget; from 1 to 10,000,000 states.</param>
+    /// <param name="mostStates">The maximum states to visit; from 1 to 10,000,000.</param>
     /// <param name="cancel">Ends the count early, with the counts unknown.</param>
-    /// <returns>The counts, or that they are unknown since the budget ended or it was cancelled.</returns>
+    /// <returns>The result, which has no counts if the limit was reached or the count was canceled.</returns>
     /// <exception cref="ArgumentOutOfRangeException">The budget is outside its range.</exception>
     public static ScheduleCount Count(
         ProgramSystem system, int mostStates = 200_000, CancellationToken cancel = default)
@@ -53,15 +54,15 @@ public sealed partial class ScheduleSpace
             : new ScheduleCount(Space: null, visit.Visited);
     }
 
-    /// <summary>Counts the ways of running a small program.</summary>
+    /// <summary>Counts the runs of a program with at most 200,000 states.</summary>
     /// <param name="system">The program; it must have at most 200,000 states.</param>
-    /// <exception cref="InvalidOperationException">It has more.</exception>
+    /// <exception cref="InvalidOperationException">The program has too many states.</exception>
     public static ScheduleSpace Of(ProgramSystem system) => Count(system) is { Space: { } space }
         ? space
         : throw new InvalidOperationException("The program has more than 200,000 states.");
 
-    /// <summary>How many ways end in a state of some sort.</summary>
-    /// <param name="which">Which last states count.</param>
+    /// <summary>Counts the runs whose final state matches a predicate.</summary>
+    /// <param name="which">Selects the final states to count.</param>
     public BigInteger CountWhere(Func<ProgramState, bool> which)
     {
         var count = BigInteger.Zero;
@@ -73,8 +74,7 @@ public sealed partial class ScheduleSpace
         return count;
     }
 
-    /// <summary>How many ways have a happening of some sort somewhere.</summary>
-    /// <param name="kind">The sort.</param>
+    /// <summary>Counts the runs with at least one event of a given kind.</summary>
     public BigInteger CountRunsWith(HappeningKind kind)
     {
         var without = new BigInteger[_nodes.Length];
@@ -91,8 +91,8 @@ public sealed partial class ScheduleSpace
         return Total - without[^1];
     }
 
-    /// <summary>How many ways end with each value, smallest value first.</summary>
-    /// <param name="value">The value of a last state.</param>
+    /// <summary>Counts runs by a value of their final state, in ascending order of value.</summary>
+    /// <param name="value">Returns the value for a final state.</param>
     public ImmutableArray<OutcomeCount> Distribution(Func<ProgramState, long> value)
     {
         var counts = new SortedDictionary<long, BigInteger>();
@@ -108,7 +108,7 @@ public sealed partial class ScheduleSpace
         return [.. counts.Select(pair => new OutcomeCount(pair.Key, pair.Value))];
     }
 
-    /// <summary>How many ways lead to each state. A state stands after those that it leads to.</summary>
+    /// <summary>Counts the paths to each state. The nodes are in reverse topological order.</summary>
     private static ImmutableArray<BigInteger> Ways(ImmutableArray<ScheduleNode> nodes)
     {
         var ways = new BigInteger[nodes.Length];

@@ -3,15 +3,15 @@ using System.Globalization;
 
 namespace Interview.Simulation.Programs;
 
-/// <summary>The text form of schedules: the threads in the order of their turns, such as <c>ABAB</c>.</summary>
+/// <summary>Parses and formats schedules as sequences of thread names, such as <c>ABAB</c>.</summary>
 public static class ScheduleText
 {
-    /// <summary>Reads a schedule; blanks between names do not count.</summary>
+    /// <summary>Parses a schedule such as <c>ABAB</c>, ignoring spaces between names.</summary>
     /// <param name="program">The program whose threads it names.</param>
-    /// <param name="text">The names, each as often as its thread has steps.</param>
+    /// <param name="text">The thread names, once for each step.</param>
     /// <returns>The index of the thread at each turn.</returns>
     /// <exception cref="FormatException">
-    /// The text is no complete schedule; the message gives the character, from 1, and what was expected.
+    /// The schedule is invalid or incomplete. The message gives the one-based position and what was expected.
     /// </exception>
     public static ImmutableArray<Turn> Parse(ConcurrentProgram program, string text)
     {
@@ -43,9 +43,8 @@ public static class ScheduleText
                 text.Length, $"expected {Count(left[unfinished])} more of {program.Threads[unfinished].Name}.");
     }
 
-    /// <summary>Writes a schedule; names of one letter stand without blanks.</summary>
+    /// <summary>Formats a schedule as thread names, separated by spaces unless all are single letters.</summary>
     /// <param name="program">The program whose threads it names.</param>
-    /// <param name="turns">The turns.</param>
     public static string Print(ConcurrentProgram program, IEnumerable<Turn> turns) => string.Join(
         program.Threads.All(thread => thread.Name.Length == 1) ? string.Empty : " ",
         turns.Select(turn => program.Threads[turn.Thread].Name));

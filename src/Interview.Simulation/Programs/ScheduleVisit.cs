@@ -5,18 +5,20 @@ namespace Interview.Simulation.Programs;
 
 /// <summary>Visits every state of a program once, depth first.</summary>
 /// <remarks>
-/// A run cannot come back to a state: a turn moves its thread on, and a compare-and-set that goes back was beaten by
-/// a thread that moved on. So the depth is bounded by the steps, and the recursion is shallow.
+/// The graph is acyclic: each turn advances a thread, and a compare-and-set retries only if another thread advanced.
+/// The step count therefore bounds the recursion depth.
 /// </remarks>
 internal sealed class ScheduleVisit(ProgramSystem system, int mostStates, CancellationToken cancel)
 {
     private readonly Dictionary<ProgramState, int> _known = [];
     private readonly ImmutableArray<ScheduleNode>.Builder _nodes = ImmutableArray.CreateBuilder<ScheduleNode>();
 
-    /// <summary>How many states were visited with all that follows them.</summary>
+    /// <summary>The number of fully explored states.</summary>
     public int Visited => _nodes.Count;
 
-    /// <summary>The states, each after those that it leads to, the first state last; null if it ends early.</summary>
+    /// <summary>
+    /// Returns the states in post-order, with the initial state last, or null if the visit ends early.
+    /// </summary>
     public ImmutableArray<ScheduleNode>? Nodes() => Visit(system.Initial) < 0 ? null : _nodes.ToImmutable();
 
     private int Visit(ProgramState state)

@@ -31,7 +31,7 @@ internal static class SerializableRules
         return Put(state, thread, own with { Concurrent = concurrent });
     }
 
-    /// <summary>Notes a read of a row, and the writers whose newer version it did not see.</summary>
+    /// <summary>Records a read, and its conflicts with concurrent writers of the row.</summary>
     public static ProgramState Read(ProgramState state, int thread, int row)
     {
         if (Find(state, thread) is not { IsOpen: true } own)
@@ -49,7 +49,7 @@ internal static class SerializableRules
         return Put(state, thread, own with { Reads = own.Reads | 1 << row, Overtaken = overtaken });
     }
 
-    /// <summary>Notes for everyone who has read a row that this thread has now written a newer version.</summary>
+    /// <summary>Records a write's conflicts with concurrent readers of the row.</summary>
     public static ProgramState Write(ProgramState state, int thread, int row)
     {
         if (Find(state, thread) is not { IsOpen: true } own)
@@ -69,13 +69,15 @@ internal static class SerializableRules
         return state;
     }
 
-    /// <summary>Whether a transaction has to be refused, as T2 or as T1 of the remarks.</summary>
+    /// <summary>
+    /// Whether a transaction must abort as T1 or T2 of a dangerous structure (see the class remarks).
+    /// </summary>
     public static bool Refuses(ProgramState state, int thread) =>
         Find(state, thread) is { IsOpen: true } own
         && (Overtakers(state, own).Any(last => ClosesAsSecond(state, thread, last))
             || Overtakers(state, own).Any(second => ClosesAsFirst(state, second)));
 
-    /// <summary>What remains of a transaction that commits.</summary>
+    /// <summary>Returns the conflict state to retain after a commit, or null if it isn't serializable.</summary>
     public static TransactionState? AfterCommit(ProgramState state, TransactionState open) =>
         open.Level != IsolationLevel.Serializable
             ? null
@@ -90,7 +92,7 @@ internal static class SerializableRules
                     .Count(other => Find(state, other) is { IsOpen: false }),
             };
 
-    /// <summary>Removes a transaction that is rolled back from the notes of the others.</summary>
+    /// <summary>Removes a rolled-back transaction from the others' conflict sets.</summary>
     public static ProgramState Forget(ProgramState state, int thread)
     {
         for (var other = 0; other < state.Threads.Count; other++)
@@ -108,7 +110,7 @@ internal static class SerializableRules
         return state;
     }
 
-    /// <summary>This thread is T2: whom it overtook did not commit before the one that overtook it.</summary>
+    /// <summary>Whether this thread is the pivot T2, where T3 has committed and T1 didn't commit before it.</summary>
     private static bool ClosesAsSecond(ProgramState state, int thread, int last) =>
         Find(state, last) is { IsOpen: false } third
         && Enumerable.Range(0, state.Threads.Count).Any(first =>
@@ -116,7 +118,7 @@ internal static class SerializableRules
             && Rows.Has(reader.Overtaken, thread)
             && (reader.IsOpen || reader.Rank >= third.Rank));
 
-    /// <summary>This thread is T1: T2 has committed, after a T3 that overtook it.</summary>
+    /// <summary>Whether this thread is T1, where the pivot T2 has committed after T3.</summary>
     private static bool ClosesAsFirst(ProgramState state, int second) =>
         Find(state, second) is { IsOpen: false } pivot
         && Overtakers(state, pivot).Any(last =>

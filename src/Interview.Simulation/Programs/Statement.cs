@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Programs;
 
-/// <summary>What a thread can do. The set is closed.</summary>
+/// <summary>The base type of a thread's statements. It can't be extended outside this library.</summary>
 /// <remarks>
 /// A statement outside a transaction is committed and visible at once. A statement whose check fails ends the thread:
 /// its open transaction is rolled back, its locks are released, and its later steps do nothing.
@@ -24,7 +24,7 @@ public sealed record LockingRead(string Variable, string Local) : Statement;
 
 /// <summary><c>write x = v + 1</c>: stores a value computed from locals, whatever the variable holds now.</summary>
 /// <param name="Variable">The shared variable.</param>
-/// <param name="Value">The value, over locals.</param>
+/// <param name="Value">The new value, which can refer only to locals.</param>
 public sealed record Write(string Variable, Expression Value) : Statement;
 
 /// <summary>
@@ -32,8 +32,8 @@ public sealed record Write(string Variable, Expression Value) : Statement;
 /// no row is changed and the thread ends.
 /// </summary>
 /// <param name="Variable">The shared variable.</param>
-/// <param name="Value">The new value, over locals and the variable itself.</param>
-/// <param name="When">The guard, over the same names, or null.</param>
+/// <param name="Value">The new value, which can refer to locals and the variable itself.</param>
+/// <param name="When">An optional guard, which can refer to the same names.</param>
 public sealed record Update(string Variable, Expression Value, Condition? When) : Statement;
 
 /// <summary>
@@ -41,20 +41,20 @@ public sealed record Update(string Variable, Expression Value, Condition? When) 
 /// </summary>
 /// <param name="Variable">The shared variable.</param>
 /// <param name="Expected">The local that holds the value read before.</param>
-/// <param name="Value">The new value, over locals.</param>
-/// <param name="OnLoss">What happens where the variable holds another value.</param>
+/// <param name="Value">The new value, which can refer only to locals.</param>
+/// <param name="OnLoss">The action to take when a compare-and-set fails.</param>
 public sealed record CompareAndSet(string Variable, string Expected, Expression Value, Loss OnLoss) : Statement;
 
 /// <summary><c>compute w = v + 1</c>: sets a local from locals.</summary>
 /// <param name="Local">The local.</param>
-/// <param name="Value">The value, over locals.</param>
+/// <param name="Value">The new value, which can refer only to locals.</param>
 public sealed record Compute(string Local, Expression Value) : Statement;
 
-/// <summary><c>require v >= 1</c>: ends the thread where the condition is false.</summary>
-/// <param name="Condition">The condition, over locals.</param>
+/// <summary><c>require v >= 1</c>: ends the thread if the condition is false.</summary>
+/// <param name="Condition">The condition, which can refer only to locals.</param>
 public sealed record Require(Condition Condition) : Statement;
 
-/// <summary><c>lock m</c>: takes a mutex, or waits for it in the order of arrival.</summary>
+/// <summary><c>lock m</c>: acquires a mutex, waiting in FIFO order if it is held.</summary>
 /// <param name="Mutex">The mutex.</param>
 public sealed record Acquire(string Mutex) : Statement;
 
@@ -70,31 +70,33 @@ public sealed record Begin(IsolationLevel Level) : Statement;
 public sealed record Commit : Statement;
 
 /// <summary>
-/// <c>count acknowledged</c>: adds 1 to a counter. It stands for something outside the store that nothing undoes: an
-/// answer to a client, a message sent.
+/// <c>count acknowledged</c>: increments a counter, which represents an irreversible side effect such as a reply or a
+/// sent message.
 /// </summary>
 /// <param name="Counter">The counter.</param>
 public sealed record Count(string Counter) : Statement;
 
-/// <summary><c>count mails once</c>: the same, where the receiver ignores a repetition; at most 1.</summary>
+/// <summary>
+/// <c>count emails once</c>: increments a counter to at most 1, modeling a receiver that ignores duplicates.
+/// </summary>
 /// <param name="Counter">The counter.</param>
 public sealed record CountOnce(string Counter) : Statement;
 
 /// <summary><c>crash</c>: the thread ends here, with its transaction rolled back and its locks released.</summary>
 public sealed record Crash : Statement;
 
-/// <summary><c>skip</c>: nothing.</summary>
+/// <summary><c>skip</c>: does nothing.</summary>
 public sealed record Skip : Statement;
 
-/// <summary>What a compare-and-set does that finds another value.</summary>
+/// <summary>The action to take when a compare-and-set fails.</summary>
 public enum Loss
 {
     /// <summary>The thread ends.</summary>
     Stop,
 
     /// <summary>
-    /// It goes back to the read of the expected value. Where schedules are counted it does all that within its own
-    /// step; where executions are counted every repeated step is a step again.
+    /// Retries from the read of the expected value: within the same step when counting schedules, or as separate steps
+    /// when counting executions.
     /// </summary>
     Retry,
 }

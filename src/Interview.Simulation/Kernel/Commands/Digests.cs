@@ -3,7 +3,7 @@ namespace Interview.Simulation.Kernel.Commands;
 /// <summary>Adds the parts of a state to its digest.</summary>
 internal static class Digests
 {
-    /// <summary>Adds a row of numbers, with its length.</summary>
+    /// <summary>Adds a sequence's length and items to a digest.</summary>
     public static Fingerprint AddAll(this Fingerprint digest, Sequence<int> numbers) =>
         numbers.Aggregate(digest.Add(numbers.Count), (sum, number) => sum.Add(number));
 }

@@ -1,17 +1,19 @@
 namespace Interview.Simulation.Kernel.Commands;
 
-/// <summary>Something that a reader can expect to happen in one state: what it leads to, or why it cannot be.</summary>
-/// <typeparam name="TState">A state.</typeparam>
-/// <param name="Name">What it is, in a few words, such as "B acquires the lock with token 34".</param>
-/// <param name="Refusal">Why it cannot happen in this state, as a sentence; null where it can.</param>
-/// <param name="Next">The state after it; the same state where it cannot happen.</param>
-/// <param name="Tell">Tells it; nothing where it cannot happen.</param>
+/// <summary>
+/// A candidate action in one state, with either its successor state or the reason that it is disabled.
+/// </summary>
+/// <typeparam name="TState">The state type.</typeparam>
+/// <param name="Name">A short label, such as "B acquires the lock with token 34".</param>
+/// <param name="Refusal">A sentence that explains why the command is disabled, or null if it is enabled.</param>
+/// <param name="Next">The successor state, or the current state if the command is disabled.</param>
+/// <param name="Tell">Writes the command's trace events. Does nothing if the command is disabled.</param>
 /// <remarks>
-/// E. W. Dijkstra, "Guarded Commands, Nondeterminacy and Formal Derivation of Programs", CACM 18(8), 1975. Guard,
-/// effect and words stand together, so that what a reader is told and what a search goes through are one thing.
+/// E. W. Dijkstra, "Guarded Commands, Nondeterminacy and Formal Derivation of Programs", CACM 18(8), 1975. The guard,
+/// effect, and description are defined together, so traces always match what a search explores.
 /// </remarks>
 internal sealed record GuardedCommand<TState>(string Name, string? Refusal, TState Next, Action<Telling> Tell)
 {
-    /// <summary>Whether a search can skip it: whatever breaks a promise with it does so sooner without it.</summary>
+    /// <summary>Whether a search can skip this command, because any violation is reachable sooner without it.</summary>
     public bool IsNeedless { get; init; }
 }

@@ -3,7 +3,7 @@ using Debug = System.Diagnostics.Debug;
 
 namespace Interview.Simulation.Kernel.Commands;
 
-/// <summary>Tells a run of a <see cref="GuardedSystem{TState}"/>, and marks where it breaks a promise.</summary>
+/// <summary>Builds the trace of a <see cref="GuardedSystem{TState}"/> run and marks invariant violations.</summary>
 internal sealed class GuardedNarrator<TState> : INarrator<TState, GuardedCommand<TState>>
     where TState : IEquatable<TState>, IDigested
 {

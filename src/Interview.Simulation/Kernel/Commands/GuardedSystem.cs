@@ -4,20 +4,20 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Kernel.Commands;
 
-/// <summary>A small system that is written as the commands of each state; everything else follows from them.</summary>
-/// <typeparam name="TState">A state.</typeparam>
-/// <param name="lanes">The processes of its traces.</param>
+/// <summary>The base class for small transition systems defined by each state's guarded commands.</summary>
+/// <typeparam name="TState">The state type.</typeparam>
+/// <param name="lanes">The processes shown in traces.</param>
 internal abstract class GuardedSystem<TState>(params ImmutableArray<Lane> lanes)
     : ISystem<TState, GuardedCommand<TState>>, INarrated<TState, GuardedCommand<TState>>
     where TState : IEquatable<TState>, IDigested
 {
-    /// <summary>The processes of its traces.</summary>
+    /// <summary>The processes shown in traces.</summary>
     public ImmutableArray<Lane> Lanes { get; } = lanes;
 
     /// <inheritdoc/>
     public abstract TState Initial { get; }
 
-    /// <summary>What its runs are judged by, in the order of the scenario's invariants.</summary>
+    /// <summary>The invariants to check, in the scenario's order.</summary>
     public abstract ImmutableArray<Promise<TState>> Promises { get; }
 
     /// <inheritdoc/>
@@ -62,46 +62,43 @@ internal abstract class GuardedSystem<TState>(params ImmutableArray<Lane> lanes)
     /// <inheritdoc/>
     public INarrator<TState, GuardedCommand<TState>> Narrate() => new GuardedNarrator<TState>(this);
 
-    /// <summary>The system as one that can be steered and searched.</summary>
+    /// <summary>Wraps the system as a model for interactive playback and search.</summary>
     public IModel ToModel() => new Model<TState, GuardedCommand<TState>>(
         this, this, [.. Promises.Select(promise => promise.Property)])
     {
         Needless = command => command.IsNeedless,
     };
 
-    /// <summary>What can be expected to happen in a state, in a fixed order; also what cannot, and why.</summary>
-    /// <param name="state">The state.</param>
+    /// <summary>Returns a state's commands in a fixed order, including disabled ones with their reasons.</summary>
     public abstract IEnumerable<GuardedCommand<TState>> Commands(TState state);
 
-    /// <summary>The variables of a process that a reader sees, always the same ones in the same order.</summary>
-    /// <param name="state">The state.</param>
-    /// <param name="lane">The number of the process.</param>
+    /// <summary>Returns the process variables to display: always the same variables, in the same order.</summary>
+    /// <param name="lane">The process index.</param>
     public abstract IEnumerable<StateChange> Shown(TState state, int lane);
 
-    /// <summary>The virtual time of a step, in microseconds; null in a system without time.</summary>
+    /// <summary>Returns a step's virtual time in microseconds, or null for an untimed system.</summary>
     /// <param name="before">The state before it.</param>
     /// <param name="after">The state after it.</param>
     public virtual long? TimeOf(TState before, TState after) => null;
 
-    /// <summary>Tells what has happened before the first step.</summary>
-    /// <param name="telling">Takes it.</param>
+    /// <summary>Records any events that precede the first step.</summary>
     public virtual void Begin(Telling telling)
     {
     }
 
-    /// <summary>A command that is possible.</summary>
+    /// <summary>Creates an enabled command.</summary>
     protected static GuardedCommand<TState> Can(string name, TState next, Action<Telling> tell) =>
         new(name, Refusal: null, next, tell);
 
-    /// <summary>A command that is possible and is told by its name, as one event of a process.</summary>
+    /// <summary>Creates an enabled command that is traced as one event, with its name as the text.</summary>
     protected static GuardedCommand<TState> Can(string name, TState next, int lane, TraceEventKind kind) =>
         Can(name, next, telling => telling.Say(lane, kind, Sentence(name)));
 
-    /// <summary>The loss of a message that its sender makes up for; a run has one such loss.</summary>
+    /// <summary>Creates a command that drops a message and resends it. A run allows one such loss.</summary>
     /// <param name="what">The message, such as "the delete".</param>
     /// <param name="state">The state.</param>
-    /// <param name="next">The state after the loss; null where the run has had its loss.</param>
-    /// <param name="way">Who sends it to whom, and under which name.</param>
+    /// <param name="next">The state after the loss, or null if the run has already lost a message.</param>
+    /// <param name="way">The sender, the receiver, and the message's name.</param>
     protected static GuardedCommand<TState> Resent(
         string what, TState state, TState? next, (int From, int To, string Message) way)
     {
@@ -115,14 +112,14 @@ internal abstract class GuardedSystem<TState>(params ImmutableArray<Lane> lanes)
             }));
     }
 
-    /// <summary>The same command, which a search skips.</summary>
+    /// <summary>Marks a command as skippable by searches.</summary>
     protected static GuardedCommand<TState> Needless(GuardedCommand<TState> command) =>
         command with { IsNeedless = true };
 
-    /// <summary>The name of a command as a sentence.</summary>
+    /// <summary>Capitalizes a command's name and appends a period.</summary>
     protected static string Sentence(string name) => $"{char.ToUpperInvariant(name[0])}{name[1..]}.";
 
-    /// <summary>A command that is not possible in this state.</summary>
+    /// <summary>Creates a disabled command with a reason.</summary>
     protected static GuardedCommand<TState> Cannot(string name, TState state, string reason) =>
         new(name, reason, state, _ => { });
 }

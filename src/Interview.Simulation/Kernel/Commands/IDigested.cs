@@ -1,9 +1,8 @@
 namespace Interview.Simulation.Kernel.Commands;
 
-/// <summary>A state that can be told from every other one by a digest.</summary>
+/// <summary>A state that can add itself to a fingerprint.</summary>
 internal interface IDigested
 {
-    /// <summary>Adds all that makes this state different from others, always in the same order.</summary>
-    /// <param name="digest">The digest to add to.</param>
+    /// <summary>Adds every field that distinguishes this state, in a fixed order.</summary>
     void AddTo(Fingerprint digest);
 }

@@ -3,9 +3,9 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Kernel.Commands;
 
-/// <summary>Writes the trace of a run: finds sendings by the name of the message, and says what has changed.</summary>
+/// <summary>Writes a run's trace, matching receives to sends by message name and tracking state changes.</summary>
 /// <param name="lanes">The processes.</param>
-/// <remarks>An event carries every variable of its process that has another value than was last said.</remarks>
+/// <remarks>Each event includes the variables of its process that changed since they were last recorded.</remarks>
 internal sealed class Telling(ImmutableArray<Lane> lanes)
 {
     private readonly TraceBuilder _trace = new(lanes);
@@ -15,9 +15,8 @@ internal sealed class Telling(ImmutableArray<Lane> lanes)
     private Func<int, IEnumerable<StateChange>> _shown = _ => [];
     private int _lane;
 
-    /// <summary>Adds an event that no message causes.</summary>
-    /// <param name="lane">The number of the process.</param>
-    /// <param name="kind">What sort of event it is.</param>
+    /// <summary>Adds an event other than a receive or drop.</summary>
+    /// <param name="lane">The process index.</param>
     /// <param name="text">What happened, as a sentence.</param>
     public void Say(int lane, TraceEventKind kind, string text)
     {
@@ -25,14 +24,16 @@ internal sealed class Telling(ImmutableArray<Lane> lanes)
         _lane = lane;
     }
 
-    /// <summary>Adds a step within one process.</summary>
-    /// <param name="lane">The number of the process.</param>
+    /// <summary>Adds a local event.</summary>
+    /// <param name="lane">The process index.</param>
     /// <param name="text">What happened, as a sentence.</param>
     public void Say(int lane, string text) => Say(lane, TraceEventKind.Local, text);
 
-    /// <summary>Adds the sending of a message.</summary>
-    /// <param name="lane">The number of the sender.</param>
-    /// <param name="message">A name by which to find it again; a later message of that name takes its place.</param>
+    /// <summary>Adds a send event.</summary>
+    /// <param name="lane">The sender's process index.</param>
+    /// <param name="message">
+    /// The name that identifies the message. A later message with the same name replaces it.
+    /// </param>
     /// <param name="text">What happened, as a sentence.</param>
     public void Send(int lane, string message, string text)
     {
@@ -40,8 +41,8 @@ internal sealed class Telling(ImmutableArray<Lane> lanes)
         _lane = lane;
     }
 
-    /// <summary>Adds the receipt of a message.</summary>
-    /// <param name="lane">The number of the receiver.</param>
+    /// <summary>Adds a receive event.</summary>
+    /// <param name="lane">The recipient's process index.</param>
     /// <param name="message">The name of the message.</param>
     /// <param name="text">What happened, as a sentence.</param>
     public void Receive(int lane, string message, string text)
@@ -50,8 +51,8 @@ internal sealed class Telling(ImmutableArray<Lane> lanes)
         _lane = lane;
     }
 
-    /// <summary>Adds the loss of a message.</summary>
-    /// <param name="lane">The number of the process that will not get it.</param>
+    /// <summary>Adds a drop event.</summary>
+    /// <param name="lane">The recipient's process index.</param>
     /// <param name="message">The name of the message.</param>
     /// <param name="text">What happened, as a sentence.</param>
     public void Drop(int lane, string message, string text)
@@ -60,21 +61,21 @@ internal sealed class Telling(ImmutableArray<Lane> lanes)
         _lane = lane;
     }
 
-    /// <summary>Adds the sending of a message and its receipt at once.</summary>
-    /// <param name="from">The number of the sender.</param>
-    /// <param name="to">The number of the receiver.</param>
-    /// <param name="sends">The sending, as a sentence.</param>
-    /// <param name="receives">The receipt, as a sentence.</param>
+    /// <summary>Adds a send event followed immediately by its receive event.</summary>
+    /// <param name="from">The sender's process index.</param>
+    /// <param name="to">The recipient's process index.</param>
+    /// <param name="sends">The text of the send event.</param>
+    /// <param name="receives">The text of the receive event.</param>
     public void Exchange(int from, int to, string sends, string receives)
     {
         Send(from, string.Empty, sends);
         Receive(to, string.Empty, receives);
     }
 
-    /// <summary>Adds a request and its answer; what changes at the caller is told with the answer.</summary>
-    /// <param name="from">The number of the caller.</param>
-    /// <param name="to">The number of the one who answers.</param>
-    /// <param name="texts">The asking, its arrival, the answering and its arrival, as sentences.</param>
+    /// <summary>Adds a request and its response. The caller's state changes are recorded with the response.</summary>
+    /// <param name="from">The sender's process index.</param>
+    /// <param name="to">The recipient's process index.</param>
+    /// <param name="texts">The texts for sending and receiving the request, and then the response.</param>
     public void Call(int from, int to, (string Asks, string Gets, string Answers, string Learns) texts)
     {
         var request = _trace.Add(from, TraceEventKind.Send, texts.Asks);
@@ -84,19 +85,17 @@ internal sealed class Telling(ImmutableArray<Lane> lanes)
         _lane = from;
     }
 
-    /// <summary>The trace of all that was told.</summary>
+    /// <summary>Returns the trace recorded so far.</summary>
     public Trace Build() => _trace.Build();
 
-    /// <summary>Says which state the events to come lead to.</summary>
+    /// <summary>Sets the time and resulting state for subsequent events.</summary>
     internal void Reach(long? atMicroseconds, Func<int, IEnumerable<StateChange>> shown) =>
         (_trace.AtMicroseconds, _shown) = (atMicroseconds, shown);
 
-    /// <summary>Marks a broken promise on the process of the last event.</summary>
+    /// <summary>Adds a violation on the last event's lane.</summary>
     internal void Break(string breach) => _trace.Add(_lane, TraceEventKind.Violation, breach);
 
-    /// <summary>
-    /// Whether every process that has spoken has said all that has changed: a step must tell what it does.
-    /// </summary>
+    /// <summary>Whether every process that has events has also recorded all of its state changes.</summary>
     internal bool IsComplete() =>
         Enumerable.Range(0, lanes.Length).All(lane => !_hasSpoken[lane] || !Unsaid(lane).Any());
 

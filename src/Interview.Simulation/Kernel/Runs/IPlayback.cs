@@ -3,89 +3,93 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Kernel.Runs;
 
-/// <summary>One run under way: it can be steered, taken back and forked.</summary>
+/// <summary>An interactive run that can be stepped, rewound, and forked.</summary>
 /// <remarks>
-/// A run is its list of choices. Going back forgets nothing: the steps ahead stay until another choice is made in the
-/// past, and the run as it was before that is still there to compare.
+/// A run is a list of choices. Rewinding keeps the later steps until a different choice is made, and even then the
+/// previous run remains available for comparison.
 /// </remarks>
 public interface IPlayback
 {
-    /// <summary>How many steps were taken up to the present.</summary>
+    /// <summary>The current position: the number of steps taken.</summary>
     int Step { get; }
 
-    /// <summary>How many steps are known: those taken, and those ahead after going back.</summary>
+    /// <summary>The total number of recorded steps, including any after the current position.</summary>
     int Length { get; }
 
-    /// <summary>The choice of each known step; the first <see cref="Step"/> of them led to the present.</summary>
+    /// <summary>
+    /// The choice at each recorded step. The first <see cref="Step"/> choices lead to the current state.
+    /// </summary>
     ImmutableArray<ushort> Choices { get; }
 
-    /// <summary>All choices of the run from which this one departed last; empty if from none.</summary>
+    /// <summary>The choices of the run that this run last branched from, or empty if it never branched.</summary>
     ImmutableArray<ushort> DepartedFrom { get; }
 
-    /// <summary>What can happen now; empty at the end of a run.</summary>
+    /// <summary>The currently enabled actions; empty at the end of a run.</summary>
     ImmutableArray<PlayOption> Options { get; }
 
-    /// <summary>What a reader would expect and cannot happen now, and why.</summary>
+    /// <summary>The actions that a user might expect but that are currently disabled, with reasons.</summary>
     ImmutableArray<DisabledAction> Disabled { get; }
 
-    /// <summary>How each property of the model stands at present, in the model's order.</summary>
+    /// <summary>The current status of each property, in the model's order.</summary>
     ImmutableArray<PropertyStatus> Properties { get; }
 
-    /// <summary>What happened up to the present.</summary>
+    /// <summary>The trace up to the current step.</summary>
     Trace Trace { get; }
 
-    /// <summary>The digest of the present state: equal states have equal digests.</summary>
+    /// <summary>The hash of the current state.</summary>
     ulong StateFingerprint { get; }
 
-    /// <summary>Takes one of the options; in the past, another one than before replaces the steps ahead.</summary>
+    /// <summary>Takes an enabled action. After rewinding, a different choice discards the later steps.</summary>
     /// <param name="choice">The <see cref="PlayOption.Choice"/> of the option.</param>
     /// <exception cref="ArgumentOutOfRangeException">It is not one of the <see cref="Options"/>.</exception>
     void Choose(int choice);
 
-    /// <summary>Goes to the moment after a known step.</summary>
+    /// <summary>Moves to the state after a recorded step.</summary>
     /// <param name="step">From 0, before the first step, to <see cref="Length"/>.</param>
-    /// <exception cref="ArgumentOutOfRangeException">Outside that range.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The value is out of range.</exception>
     void GoTo(int step);
 
-    /// <summary>Goes one step back; false at the start.</summary>
+    /// <summary>Moves back one step, or returns false at the start.</summary>
     bool Back();
 
-    /// <summary>Takes the next known step again; false if none is ahead.</summary>
+    /// <summary>Replays the next recorded step, or returns false if there is none.</summary>
     bool Forward();
 
-    /// <summary>Starts another run that has the same first steps; this one does not change.</summary>
+    /// <summary>Creates an independent run that shares this run's first steps.</summary>
     /// <param name="step">How many steps to keep, from 0 to <see cref="Length"/>.</param>
-    /// <returns>The other run; it remembers this one as the run <see cref="DepartedFrom"/>.</returns>
-    /// <exception cref="ArgumentOutOfRangeException">Outside that range.</exception>
+    /// <returns>The new run, whose <see cref="DepartedFrom"/> holds this run's choices.</returns>
+    /// <exception cref="ArgumentOutOfRangeException">The value is out of range.</exception>
     IPlayback Fork(int step);
 }
 
-/// <summary>Something that can happen next.</summary>
-/// <param name="Choice">Its index among the enabled actions of the state, as links store it.</param>
-/// <param name="Name">What it is, in a few words.</param>
+/// <summary>An action that can be chosen next in an interactive run.</summary>
+/// <param name="Choice">The action's index among the state's enabled actions, as stored in links.</param>
+/// <param name="Name">A short label for the action.</param>
 /// <param name="Event">
-/// The first event that it would add to the trace; null where it adds none. Its cause says which message it delivers
-/// or loses, its kind whether it is a fault, its lane whom it concerns.
+/// The first trace event that the action would add, or null. Its cause, kind, and lane identify the message, fault, and
+/// process involved.
 /// </param>
 public sealed record PlayOption(ushort Choice, string Name, TraceEvent? Event);
 
-/// <summary>How a property stands at one moment of a run.</summary>
+/// <summary>The status of a property at one point in a run.</summary>
 /// <param name="Property">The property.</param>
-/// <param name="Standing">How it stands.</param>
-/// <param name="Step">The step after which it was first broken or met, from 0; null while it is open.</param>
+/// <param name="Standing">Whether a property is undecided, satisfied, or violated.</param>
+/// <param name="Step">
+/// The step at which the property was first violated or satisfied, from 0; null if undecided.
+/// </param>
 public sealed record PropertyStatus(ModelProperty Property, PropertyStanding Standing, int? Step);
 
-/// <summary>How a property can stand.</summary>
+/// <summary>Whether a property is undecided, satisfied, or violated.</summary>
 public enum PropertyStanding
 {
-    /// <summary>Not broken and not met so far.</summary>
+    /// <summary>The property has been neither violated nor satisfied so far.</summary>
     Open,
 
-    /// <summary>A state of the kind asked for (Reachable, Eventually) was reached.</summary>
+    /// <summary>The run reached a state that satisfies a Reachable or Eventually property.</summary>
     Met,
 
     /// <summary>
-    /// A state broke it (Always, Never), or the run is over without the state that had to come (Eventually).
+    /// A state violated an Always or Never property, or the run ended without satisfying an Eventually property.
     /// </summary>
     Broken,
 }

@@ -1,9 +1,9 @@
 namespace Interview.Simulation.Kernel.Runs;
 
-/// <summary>Says that a step was asked for that cannot be taken.</summary>
+/// <summary>Creates exceptions for choices that aren't enabled.</summary>
 internal static class ImpossibleChoice
 {
-    /// <summary>The error for one step.</summary>
+    /// <summary>Creates the exception for an invalid choice at a step.</summary>
     /// <param name="step">The step, from 1.</param>
     /// <param name="choice">The choice asked for.</param>
     /// <param name="possible">The choices that are possible there.</param>

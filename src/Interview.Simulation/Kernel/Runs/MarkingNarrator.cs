@@ -2,7 +2,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Kernel.Runs;
 
-/// <summary>Tells a run, and marks each step that breaks a property where the words of the model do not.</summary>
+/// <summary>Builds a run's trace, adding violation events that the model's own narrator omits.</summary>
 internal sealed class MarkingNarrator<TState, TAction>
     where TState : IEquatable<TState>
 {
@@ -12,8 +12,8 @@ internal sealed class MarkingNarrator<TState, TAction>
     private int _step;
 
     /// <summary>Starts the trace of a run.</summary>
-    /// <param name="narrator">Tells the steps; nothing was told to it yet.</param>
-    /// <param name="breaches">The properties that are broken after a step, as sentences.</param>
+    /// <param name="narrator">The model's narrator, with no steps recorded yet.</param>
+    /// <param name="breaches">The violation messages, by step.</param>
     public MarkingNarrator(INarrator<TState, TAction> narrator, ILookup<int, string> breaches)
     {
         (_narrator, _breaches) = (narrator, breaches);
@@ -32,7 +32,7 @@ internal sealed class MarkingNarrator<TState, TAction>
     {
         var trace = _narrator.Build();
 
-        // The last first, so that the places of the others stay.
+        // Insert in reverse order, so that earlier indexes stay valid.
         foreach (var (index, text) in Enumerable.Reverse(_marks))
         {
             trace = trace.WithViolation(index, text);
@@ -41,7 +41,7 @@ internal sealed class MarkingNarrator<TState, TAction>
         return trace;
     }
 
-    /// <summary>Marks what the last step broke, unless one of its events says so.</summary>
+    /// <summary>Records the last step's violations, unless it already has a violation event.</summary>
     private void Mark(int told)
     {
         if (!_breaches.Contains(_step))

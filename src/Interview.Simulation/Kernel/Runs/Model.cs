@@ -3,12 +3,11 @@ using Interview.Simulation.Kernel.Search;
 
 namespace Interview.Simulation.Kernel.Runs;
 
-/// <summary>Makes a model of a system, its words and its properties.</summary>
-/// <typeparam name="TState">A state of the system.</typeparam>
-/// <typeparam name="TAction">One thing that can happen in it.</typeparam>
-/// <param name="system">The system.</param>
-/// <param name="narrated">Its words; mostly the same object.</param>
-/// <param name="properties">What its runs are judged by; no two of the same name.</param>
+/// <summary>Combines a system, its descriptions, and its properties into an <see cref="IModel"/>.</summary>
+/// <typeparam name="TState">The state type.</typeparam>
+/// <typeparam name="TAction">The action type.</typeparam>
+/// <param name="narrated">The source of action names and traces; usually the system itself.</param>
+/// <param name="properties">The properties to check, with unique names.</param>
 public sealed class Model<TState, TAction>(
     ISystem<TState, TAction> system,
     INarrated<TState, TAction> narrated,
@@ -20,8 +19,8 @@ public sealed class Model<TState, TAction>(
         [.. properties.Select(property => new ModelProperty(property.Name, property.Kind))];
 
     /// <summary>
-    /// Actions that a search for a state need not take, as every run with them reaches nothing that the same run
-    /// without them does not; null for none. They can still be chosen, and runs with them are counted.
+    /// Identifies actions that a search can skip because they reach nothing new; null for none. They can still be
+    /// chosen, and are included in run counts.
     /// </summary>
     public Func<TAction, bool>? Needless { get; init; }
 

@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Kernel.Runs;
 
 /// <summary>A run of a model; see <see cref="IPlayback"/>.</summary>
-/// <remarks>A state in the past is rebuilt from the last one kept before it, at most 31 steps away.</remarks>
+/// <remarks>Earlier states are rebuilt by replaying at most 31 steps from a checkpoint.</remarks>
 internal sealed class Playback<TState, TAction> : IPlayback
     where TState : IEquatable<TState>
 {
@@ -71,7 +71,7 @@ internal sealed class Playback<TState, TAction> : IPlayback
 
     public ulong StateFingerprint => _model.System.Fingerprint(State);
 
-    /// <summary>The actions that are steps now.</summary>
+    /// <summary>The enabled actions that have an effect.</summary>
     private List<Step<TState, TAction>> Possible => _steps.From(State).FindAll(step => step.HasEffect);
 
     public void Choose(int choice)
@@ -166,7 +166,7 @@ internal sealed class Playback<TState, TAction> : IPlayback
         return narrator.Build().Events.ElementAtOrDefault(happened);
     }
 
-    /// <summary>Forgets the steps ahead, after noting the run as it was.</summary>
+    /// <summary>Saves the current choices for comparison, then discards the later steps.</summary>
     private void Depart(int step)
     {
         if (step == Length)

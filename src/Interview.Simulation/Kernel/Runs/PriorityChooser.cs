@@ -2,7 +2,10 @@ using System.Globalization;
 
 namespace Interview.Simulation.Kernel.Runs;
 
-/// <summary>Lets the process of highest priority act, and lowers a priority at a few steps drawn beforehand.</summary>
+/// <summary>
+/// A randomized priority scheduler (PCT): runs the highest-priority process, lowering its priority at a few random
+/// steps.
+/// </summary>
 /// <remarks>
 /// S. Burckhardt, P. Kothari, M. Musuvathi, S. Nagarakatte, "A Randomized Scheduler with Probabilistic Guarantees of
 /// Finding Bugs", ASPLOS 2010. With n processes and k steps, a bug that needs d orderings of steps is found by one run
@@ -16,11 +19,11 @@ public sealed class PriorityChooser : IChooser
     private readonly int[] _changes;
     private int _step;
 
-    /// <summary>Draws the priorities and the steps at which they change.</summary>
-    /// <param name="seed">Equal seeds choose alike.</param>
+    /// <summary>Creates a scheduler with random priorities and priority change points.</summary>
+    /// <param name="seed">The random seed.</param>
     /// <param name="processes">How many processes there are, at least 1; they are numbered from 0.</param>
-    /// <param name="steps">How many steps a run has at most, at least 1.</param>
-    /// <param name="depth">The depth of the bugs to look for, at least 1: one less than it priorities change.</param>
+    /// <param name="steps">The maximum steps per run; at least 1.</param>
+    /// <param name="depth">The target bug depth d; at least 1. Priorities change d - 1 times.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is under 1.</exception>
     public PriorityChooser(ulong seed, int processes, int steps, int depth)
     {
@@ -34,7 +37,7 @@ public sealed class PriorityChooser : IChooser
     }
 
     /// <inheritdoc/>
-    /// <exception cref="ArgumentException">A candidate is of a process that was not announced.</exception>
+    /// <exception cref="ArgumentException">A candidate's process index is out of range.</exception>
     public int Choose(ReadOnlySpan<Candidate> candidates)
     {
         _step++;
@@ -47,7 +50,7 @@ public sealed class PriorityChooser : IChooser
             }
         }
 
-        // A priority given at a change is lower than all at the start, and another one at each change.
+        // Each change assigns a distinct priority below all of the initial ones.
         for (var change = 0; change < _changes.Length; change++)
         {
             if (_changes[change] == _step)

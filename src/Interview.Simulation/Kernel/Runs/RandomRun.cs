@@ -2,18 +2,17 @@ using Interview.Simulation.Kernel.Search;
 
 namespace Interview.Simulation.Kernel.Runs;
 
-/// <summary>Runs a system once, with someone else choosing.</summary>
+/// <summary>Runs a system once, with a chooser picking each action.</summary>
 public static class RandomRun
 {
-    /// <summary>Runs a system to its end, or so many steps.</summary>
-    /// <typeparam name="TState">A state.</typeparam>
-    /// <typeparam name="TAction">One thing that can happen.</typeparam>
+    /// <summary>Runs a system until it ends or reaches a step limit.</summary>
+    /// <typeparam name="TState">The state type.</typeparam>
+    /// <typeparam name="TAction">The action type.</typeparam>
     /// <param name="system">
-    /// The system. If it says whose its actions are (<see cref="IProcesses{TAction}"/>), the chooser hears it;
-    /// otherwise all are of process 0.
+    /// The system. Unless it implements <see cref="IProcesses{TAction}"/>, all actions belong to process 0.
     /// </param>
-    /// <param name="chooser">Who chooses among the actions that have an effect.</param>
-    /// <param name="maxSteps">The most steps, at least 0.</param>
+    /// <param name="chooser">The strategy that picks each action, among those that have an effect.</param>
+    /// <param name="maxSteps">The maximum number of steps; at least 0.</param>
     /// <returns>The run; shorter than <paramref name="maxSteps"/> if it came to an end.</returns>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="maxSteps"/> is negative.</exception>
     public static Path<TState, TAction> Of<TState, TAction>(

@@ -3,9 +3,9 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Kernel.Runs;
 
-/// <summary>A finished run to walk through: each step is an event, and nothing else can be chosen.</summary>
-/// <param name="trace">What happened.</param>
-/// <param name="properties">How each property stands at the end, with the step that decided it.</param>
+/// <summary>Plays back a finished trace one event per step, with no alternative choices.</summary>
+/// <param name="trace">The trace to play back.</param>
+/// <param name="properties">Each property's final status, with the step that decided it.</param>
 public sealed class RecordedPlayback(Trace trace, params ImmutableArray<PropertyStatus> properties) : IPlayback
 {
     /// <inheritdoc/>

@@ -3,25 +3,24 @@ using Interview.Simulation.Kernel.Search;
 
 namespace Interview.Simulation.Kernel.Runs;
 
-/// <summary>Makes a run that breaks a property, or shows it, as short as it can be.</summary>
+/// <summary>Shrinks a counterexample or witness to as few actions as possible.</summary>
 /// <remarks>
-/// A. Zeller, R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE TSE 28(2), 2002, section 3:
-/// the algorithm ddmin, over the actions of the run. An action that cannot be taken in its turn is skipped. What it
-/// leaves can lose no single action; whether another, shorter run does the same, a search then says.
+/// Applies ddmin to the run's actions (A. Zeller, R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input",
+/// IEEE TSE 28(2), 2002, section 3), skipping actions that become disabled. No single action can be removed from the
+/// result. A search then checks for a shorter run.
 /// </remarks>
 public static class Reduction
 {
-    /// <summary>Reduces a run.</summary>
-    /// <typeparam name="TState">A state.</typeparam>
-    /// <typeparam name="TAction">One thing that can happen, with equality by value.</typeparam>
-    /// <param name="system">The system.</param>
+    /// <summary>Shrinks a run while preserving its violation or witness of a property.</summary>
+    /// <typeparam name="TState">The state type.</typeparam>
+    /// <typeparam name="TAction">The action type, which must have value equality.</typeparam>
     /// <param name="actions">The actions of the run, in order.</param>
-    /// <param name="property">What the run breaks or shows; of any kind but Eventually.</param>
-    /// <param name="options">Limits of the search that certifies the result; its depth is set here.</param>
-    /// <param name="cancel">Ends the search early; the run is then reduced and not certified.</param>
-    /// <returns>A run that ends in the first state that breaks or shows the property.</returns>
+    /// <param name="property">The property that the run violates or witnesses; any kind except Eventually.</param>
+    /// <param name="options">The limits of the search that proves minimality. Its depth limit is overridden.</param>
+    /// <param name="cancel">Ends the search early, leaving the run reduced but not proven shortest.</param>
+    /// <returns>A run that ends at the first state that violates or witnesses the property.</returns>
     /// <exception cref="ArgumentException">
-    /// The run neither breaks nor shows the property, or the property is of kind Eventually.
+    /// The run doesn't violate or witness the property, or its kind is Eventually.
     /// </exception>
     public static ReducedRun<TState, TAction> Of<TState, TAction>(
         ISystem<TState, TAction> system,
@@ -80,7 +79,9 @@ public static class Reduction
         return failing;
     }
 
-    /// <summary>Takes those actions that can be taken, up to a state that decides the property; or null.</summary>
+    /// <summary>
+    /// Replays the actions that are enabled until the property is decided, or returns null if it never is.
+    /// </summary>
     private static Path<TState, TAction>? Attempt<TState, TAction>(
         ISystem<TState, TAction> system, IReadOnlyList<TAction> actions, Property<TState> property)
         where TState : IEquatable<TState>
@@ -121,9 +122,9 @@ public static class Reduction
     }
 }
 
-/// <summary>A run that was made shorter.</summary>
-/// <typeparam name="TState">A state.</typeparam>
-/// <typeparam name="TAction">One thing that can happen.</typeparam>
+/// <summary>The result of shrinking a counterexample or witness.</summary>
+/// <typeparam name="TState">The state type.</typeparam>
+/// <typeparam name="TAction">The action type.</typeparam>
 /// <param name="Path">The run.</param>
 /// <param name="IsShortest">
 /// Whether a search proved that no run of fewer actions does the same; false if it ended before it could tell.

@@ -8,7 +8,7 @@ public sealed class ReplayChooser(IReadOnlyList<ushort> choices) : IChooser
 
     /// <inheritdoc/>
     /// <exception cref="ArgumentOutOfRangeException">
-    /// The choice is not among the candidates; the message says at which step, counted from 1, and what is.
+    /// A choice isn't enabled. The message gives the one-based step and the valid choices.
     /// </exception>
     /// <exception cref="InvalidOperationException">The choices are used up.</exception>
     public int Choose(ReadOnlySpan<Candidate> candidates)

@@ -2,24 +2,24 @@ using System.Numerics;
 
 namespace Interview.Simulation.Kernel.Runs;
 
-/// <summary>How many runs a model has, or why that is unknown.</summary>
+/// <summary>The result of counting a model's runs.</summary>
 /// <param name="Totals">The numbers, or null where the count is not <see cref="CountEnd.Complete"/>.</param>
 /// <param name="End">Why the count ended.</param>
 /// <param name="States">
-/// How many states were visited. One that is reached by right beginnings and by wrong ones counts twice.
+/// The number of states visited. A state reached by both passing and failing prefixes counts twice.
 /// </param>
 public sealed record RunCount(RunTotals? Totals, CountEnd End, long States);
 
-/// <summary>The number of all runs and of the wrong ones.</summary>
-/// <param name="Total">How many runs there are; at least 1.</param>
-/// <param name="Wrong">How many of them are wrong.</param>
+/// <summary>The total number of runs, and the number that violate a property.</summary>
+/// <param name="Total">The total number of runs; at least 1.</param>
+/// <param name="Wrong">The number of runs that violate the property.</param>
 public sealed record RunTotals(BigInteger Total, BigInteger Wrong)
 {
-    /// <summary>How many runs are right.</summary>
+    /// <summary>The number of runs that satisfy the property.</summary>
     public BigInteger Right => Total - Wrong;
 
-    /// <summary>The wrong runs among all.</summary>
-    /// <remarks>Each run counts once. It is no chance: a system need not choose all runs equally often.</remarks>
+    /// <summary>The fraction of runs that violate the property.</summary>
+    /// <remarks>This isn't a probability: each run counts once, but runs needn't be equally likely.</remarks>
     public Fraction WrongShare => Fraction.Of(Wrong, Total);
 }
 
@@ -29,12 +29,12 @@ public enum CountEnd
     /// <summary>Every run was counted.</summary>
     Complete,
 
-    /// <summary>Some run comes back to one of its states, so there is no number of runs.</summary>
+    /// <summary>A run revisits a state, so there is no finite count.</summary>
     Endless,
 
-    /// <summary>The budget of states was spent.</summary>
+    /// <summary>The state limit was reached.</summary>
     Budget,
 
-    /// <summary>It was cancelled.</summary>
+    /// <summary>The count was canceled.</summary>
     Cancelled,
 }

@@ -3,10 +3,10 @@ using Interview.Simulation.Kernel.Search;
 
 namespace Interview.Simulation.Kernel.Runs;
 
-/// <summary>Counts the runs of a system by the ways that lead to each of its states.</summary>
+/// <summary>Counts a system's runs by summing the paths to each state.</summary>
 /// <remarks>
-/// Runs that meet in a state with the same past verdict have the same futures, so the ways to it are added up. A state
-/// passes its number on when all states before it have: where none is left that can, the rest lie on or after a cycle.
+/// Runs that reach the same state with the same verdict have the same continuations, so their counts add up. States are
+/// processed in topological order, and any left over are on or after a cycle.
 /// </remarks>
 internal sealed class RunCounter<TState, TAction>(
     ISystem<TState, TAction> system, Property<TState> property, int mostStates, CancellationToken cancel)
@@ -38,7 +38,7 @@ internal sealed class RunCounter<TState, TAction>(
         var ways = new BigInteger[Seen.Count];
         var open = StepsInto();
 
-        // Every state can be reached from the first, so no other one can be without steps into it.
+        // Every state is reachable from the initial state, so only that one can have no incoming edges.
         var ready = new Stack<int>(open[0] == 0 ? [0] : []);
         ways[0] = BigInteger.One;
         var (total, wrong, passed) = (BigInteger.Zero, BigInteger.Zero, 0);

@@ -2,14 +2,14 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Kernel.Runs;
 
-/// <summary>Finds where two runs part.</summary>
+/// <summary>Finds where two runs diverge.</summary>
 public static class RunDifference
 {
-    /// <summary>The index, from 0, of the first step in which two runs chose differently; null if in none.</summary>
+    /// <summary>Returns the zero-based index of the first differing choice, or null if the runs are equal.</summary>
     /// <param name="one">The choices of a run.</param>
     /// <param name="other">The choices of another.</param>
     /// <remarks>
-    /// Where one run goes on and the other ends, the first step after the end is the difference. Traces are compared by
+    /// If one run is a prefix of the other, the result is its length. To compare traces, use
     /// <see cref="TraceQueries.FirstDifference"/>.
     /// </remarks>
     public static int? Between(IReadOnlyList<ushort> one, IReadOnlyList<ushort> other)

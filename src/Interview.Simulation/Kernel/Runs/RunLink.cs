@@ -3,17 +3,17 @@ using System.Text;
 
 namespace Interview.Simulation.Kernel.Runs;
 
-/// <summary>Writes a run as a short text that can stand in an address, and reads it back.</summary>
+/// <summary>Encodes and decodes run IDs as short URL-safe strings.</summary>
 /// <remarks>
-/// Six parts with dots between them: the version of this format, the scenario, the version of its rules, the seed, the
-/// settings, the choices. Only letters, digits and <c>- . _ ~</c> occur (RFC 3986, section 2.3: unreserved). In the
-/// scenario and the settings <c>=</c> is written <c>_</c>, <c>&amp;</c> is <c>~~</c>, and any other character is
-/// <c>~</c> with its four hexadecimal digits in UTF-16. A choice under 32 is one character of base64url (RFC 4648,
-/// section 5); a larger one has five bits in each, the lowest first, and all but the last count 32 more.
+/// A link has six dot-separated parts: format version, scenario, rules version, seed, settings, and choices. It uses
+/// only letters, digits, and <c>- . _ ~</c> (unreserved in RFC 3986, section 2.3). In the scenario and settings,
+/// <c>=</c> becomes <c>_</c>, <c>&amp;</c> becomes <c>~~</c>, and other special characters become <c>~</c> plus four
+/// hex digits of UTF-16. Each choice is a varint in base64url (RFC 4648, section 5): five bits per character, lowest
+/// first, with 32 added to all but the last.
 /// </remarks>
 public static class RunLink
 {
-    /// <summary>The longest text that is read, in characters: a link may come from anybody.</summary>
+    /// <summary>The maximum link length in characters, because links are untrusted input.</summary>
     public const int MostLength = 2_000;
 
     internal const int Format = 1;
@@ -21,9 +21,8 @@ public static class RunLink
     internal const int BitsEach = 5;
     internal const int GoesOn = 1 << BitsEach;
 
-    /// <summary>Writes a run.</summary>
-    /// <param name="run">The run.</param>
-    /// <returns>The one text that reads as this run.</returns>
+    /// <summary>Encodes a run ID as a URL-safe string.</summary>
+    /// <returns>The run's canonical encoding.</returns>
     public static string Write(RunId run)
     {
         var text = new StringBuilder();
@@ -46,11 +45,11 @@ public static class RunLink
         return text.ToString();
     }
 
-    /// <summary>Reads a run.</summary>
-    /// <param name="text">A text that <see cref="Write"/> wrote.</param>
+    /// <summary>Decodes a run ID from a link.</summary>
+    /// <param name="text">A string produced by <see cref="Write"/>.</param>
     /// <exception cref="FormatException">
-    /// It is no such text, or longer than <see cref="MostLength"/>; the message says at which character, counted from
-    /// 1, and what was expected. A text of another version of the format is refused at character 1.
+    /// The link is malformed or longer than <see cref="MostLength"/>. The message gives the one-based position and what
+    /// was expected. An unknown format version fails at position 1.
     /// </exception>
     public static RunId Read(string text)
     {
@@ -61,7 +60,7 @@ public static class RunLink
 
         var run = new RunLinkReader(text).Read();
 
-        // A number or a character can be written in several ways; only one of them is a link.
+        // Numbers and characters have several possible encodings. Accept only the canonical one.
         var written = Write(run);
         for (var i = 0; i < text.Length; i++)
         {

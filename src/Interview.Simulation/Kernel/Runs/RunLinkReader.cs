@@ -13,7 +13,7 @@ internal sealed class RunLinkReader(string text)
 
     private int _at;
 
-    /// <summary>A fault at a character, given by its index from 0.</summary>
+    /// <summary>Creates a parse exception for a zero-based position.</summary>
     public static FormatException Fault(int at, string expected) =>
         new(string.Create(CultureInfo.InvariantCulture, $"Character {at + 1}: {expected}."));
 

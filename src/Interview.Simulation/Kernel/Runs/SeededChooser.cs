@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Kernel.Runs;
 
 /// <summary>Chooses each candidate with the same probability.</summary>
-/// <param name="seed">Equal seeds choose alike.</param>
+/// <param name="seed">The random seed.</param>
 public sealed class SeededChooser(ulong seed) : IChooser
 {
     private readonly Xoshiro256 _random = new(seed);

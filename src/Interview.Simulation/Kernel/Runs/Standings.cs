@@ -9,7 +9,7 @@ internal sealed class Standings<TState, TAction>(Model<TState, TAction> model)
     private readonly (PropertyStanding Standing, int Step)?[] _decided =
         new (PropertyStanding Standing, int Step)?[model.Properties.Length];
 
-    /// <summary>Judges the state after another step.</summary>
+    /// <summary>Evaluates the properties in the state after a step.</summary>
     public void Reached(TState state, int step, bool isEnd)
     {
         for (var i = 0; i < _decided.Length; i++)
@@ -21,7 +21,7 @@ internal sealed class Standings<TState, TAction>(Model<TState, TAction> model)
         }
     }
 
-    /// <summary>Forgets what was found after a step.</summary>
+    /// <summary>Discards verdicts reached after a step.</summary>
     public void Forget(int step)
     {
         for (var i = 0; i < _decided.Length; i++)
@@ -40,7 +40,7 @@ internal sealed class Standings<TState, TAction>(Model<TState, TAction> model)
             : new PropertyStatus(property, PropertyStanding.Open, Step: null)),
     ];
 
-    /// <summary>By step, up to one: the properties first broken there, as sentences.</summary>
+    /// <summary>Returns the violation messages up to a step, grouped by the step that caused them.</summary>
     public ILookup<int, string> Breaches(int step) => model.Judged.Zip(_decided)
         .Where(one => one.Second is { Standing: PropertyStanding.Broken } broken && broken.Step <= step)
         .ToLookup(one => one.Second!.Value.Step, one => $"Broken: {one.First.Text.TrimEnd('.')}.");

@@ -19,8 +19,7 @@ internal sealed class Steps<TState, TAction>(ISystem<TState, TAction> system)
         return steps;
     }
 
-    /// <summary>What one action leads to; the others are listed only.</summary>
-    /// <param name="state">The state.</param>
+    /// <summary>Applies one enabled action without evaluating the others.</summary>
     /// <param name="choice">The index of the action among those enabled.</param>
     public Step<TState, TAction> At(in TState state, ushort choice)
     {
@@ -33,7 +32,6 @@ internal sealed class Steps<TState, TAction>(ISystem<TState, TAction> system)
 
 /// <summary>An action enabled in a state.</summary>
 /// <param name="Choice">Its index among the enabled actions.</param>
-/// <param name="Action">The action.</param>
-/// <param name="HasEffect">Whether it is a step at all.</param>
+/// <param name="HasEffect">Whether the action counts as a step.</param>
 /// <param name="Next">The state after it.</param>
 internal sealed record Step<TState, TAction>(ushort Choice, TAction Action, bool HasEffect, TState Next);

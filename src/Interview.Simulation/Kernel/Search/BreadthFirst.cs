@@ -2,7 +2,7 @@ using Interview.Simulation.Kernel.Shapes;
 
 namespace Interview.Simulation.Kernel.Search;
 
-/// <summary>Visits the states of a system level by level; only the two levels at hand hold states.</summary>
+/// <summary>A breadth-first search that stores full states only for the current and next levels.</summary>
 internal abstract class BreadthFirst<TState, TAction>(
     StateSpace<TState, TAction> space, ExploreOptions options, CancellationToken cancel)
     where TState : IEquatable<TState>
@@ -19,17 +19,17 @@ internal abstract class BreadthFirst<TState, TAction>(
 
     public SeenStates Seen { get; } = new();
 
-    /// <summary>The first state in which nothing can happen although the system may not end there, or none.</summary>
+    /// <summary>The index of the first deadlocked state, or None.</summary>
     public int Deadlock { get; private set; } = SeenStates.None;
 
-    /// <summary>The state whose steps were taken last, or none.</summary>
+    /// <summary>The index of the state being expanded, or None.</summary>
     public int Expanding { get; private set; } = SeenStates.None;
 
     public long Generated { get; private set; }
 
     public int Depth { get; private set; }
 
-    /// <summary>How far the search went.</summary>
+    /// <summary>Returns the search's statistics.</summary>
     public SearchExtent Extent(SearchEnd end) => new(Seen.Count, Generated, Depth, end);
 
     protected StateSpace<TState, TAction> Space => space;
@@ -38,10 +38,10 @@ internal abstract class BreadthFirst<TState, TAction>(
 
     protected SleepSets<TState, TAction>? Sleep { get; init; }
 
-    /// <summary>What expands large levels, if single steps needn't be reported.</summary>
+    /// <summary>The parallel expander for large levels, used when individual edges aren't needed.</summary>
     protected LevelCrew<TState, TAction>? Crew { get; init; }
 
-    /// <summary>Runs to one of the ends.</summary>
+    /// <summary>Runs the search and returns why it ended.</summary>
     public SearchEnd Run()
     {
         Generated = 1;
@@ -60,27 +60,27 @@ internal abstract class BreadthFirst<TState, TAction>(
         return _end ?? SearchEnd.Exhausted;
     }
 
-    /// <summary>Whether to end now.</summary>
+    /// <summary>Whether the search has its answer and can stop.</summary>
     protected abstract bool IsDecided { get; }
 
-    /// <summary>The bytes that the search holds beside the states.</summary>
+    /// <summary>The memory used in addition to the states, in bytes.</summary>
     protected virtual long OtherBytes => 0;
 
     private long Bytes =>
         Seen.BytesToAdd + _levelBytes + _nextBytes + _level.SharedBytes + _next.SharedBytes + Kept.Bytes + OtherBytes;
 
-    /// <summary>Whether a state belongs to the search at all.</summary>
+    /// <summary>Whether to include a state in the search.</summary>
     protected virtual bool Admits(in TState state) => true;
 
-    /// <summary>A state was found for the first time.</summary>
+    /// <summary>Called when a new state is discovered.</summary>
     protected abstract void Found(in TState state, int index);
 
-    /// <summary>An action led from a state to another one, or to none of the search.</summary>
+    /// <summary>Called for each transition. The target is None if it is outside the search.</summary>
     protected virtual void Edge(int from, int to, in TAction action)
     {
     }
 
-    /// <summary>A state was expanded.</summary>
+    /// <summary>Called after a state is expanded.</summary>
     /// <param name="index">The state.</param>
     /// <param name="steps">How many actions could be taken in it.</param>
     protected virtual void Expanded(int index, int steps)
@@ -110,7 +110,7 @@ internal abstract class BreadthFirst<TState, TAction>(
         }
     }
 
-    /// <summary>Goes through what a part found as if this thread had; false if the search ends.</summary>
+    /// <summary>Merges a worker's results as if this thread had found them. Returns false if the search ends.</summary>
     private bool TakeIn(LevelPart<TState, TAction> part)
     {
         var before = Generated;
@@ -167,10 +167,10 @@ internal abstract class BreadthFirst<TState, TAction>(
         }
     }
 
-    /// <summary>Whether a state in which no step was taken is a deadlock; its steps may only be asleep.</summary>
+    /// <summary>Whether a state with no steps taken is really deadlocked, rather than pruned by sleep sets.</summary>
     private bool IsDeadlock(in TState state) => Sleep is null ? !space.System.MayEnd(state) : space.IsDeadlock(state);
 
-    /// <summary>The index of a state, new or not; none if it is not of the search or beyond the budget.</summary>
+    /// <summary>Finds or adds a state and returns its index, or None if it is excluded or over budget.</summary>
     private int Discover(in TState state, int parent) =>
         Admits(state) ? Discover(state, space.System.Fingerprint(state), parent) : SeenStates.None;
 

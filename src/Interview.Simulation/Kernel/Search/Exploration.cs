@@ -3,14 +3,16 @@ using System.Runtime.ExceptionServices;
 
 namespace Interview.Simulation.Kernel.Search;
 
-/// <summary>What a search found out.</summary>
-/// <typeparam name="TState">A state of the system.</typeparam>
-/// <typeparam name="TAction">One thing that can happen in it.</typeparam>
-/// <param name="Distinct">How many different states were found; under symmetry, how many orbits.</param>
-/// <param name="Generated">How often a state was reached.</param>
+/// <summary>The statistics and property verdicts of a model checking search.</summary>
+/// <typeparam name="TState">The state type.</typeparam>
+/// <typeparam name="TAction">The action type.</typeparam>
+/// <param name="Distinct">The number of distinct states, or of orbits with symmetry reduction.</param>
+/// <param name="Generated">
+/// The number of states generated, including duplicates: 1 for the initial state, plus 1 per action taken.
+/// </param>
 /// <param name="Depth">The number of states on the longest of the shortest paths.</param>
 /// <param name="End">Why the search ended.</param>
-/// <param name="TableBytes">The bytes held by the table of states found when the search ended.</param>
+/// <param name="TableBytes">The final size of the visited-state table, in bytes.</param>
 /// <param name="Verdicts">One for each property, in the same order.</param>
 public sealed record Exploration<TState, TAction>(
     long Distinct,
@@ -21,26 +23,26 @@ public sealed record Exploration<TState, TAction>(
     ImmutableArray<Verdict<TState, TAction>> Verdicts)
     : SearchExtent(Distinct, Generated, Depth, End)
 {
-    /// <summary>The exception that ended the search, with the way to it; null if no step threw.</summary>
+    /// <summary>The exception that ended the search and the path to it, or null if no step threw.</summary>
     public Failure<TState, TAction>? Failure { get; init; }
 
     /// <summary>
-    /// Whether the budget that ended the search was <see cref="ExploreOptions.MaxBytes"/>, and not that of states.
+    /// Whether the search stopped at <see cref="ExploreOptions.MaxBytes"/> rather than the state limit.
     /// </summary>
     public bool IsOutOfMemory { get; init; }
 
     /// <summary>
-    /// The verdict on deadlocks, which every search gives without being asked: a shortest path to a state in which
-    /// nothing can happen, unless <see cref="ISystem{TState, TAction}.MayEnd"/> allows that state.
+    /// Returns the result of the automatic deadlock check. A violation has a shortest path to a state with no possible
+    /// step that <see cref="ISystem{TState, TAction}.MayEnd"/> doesn't allow.
     /// </summary>
     /// <exception cref="InvalidOperationException">This isn't the result of a search.</exception>
-    /// <remarks>The first call takes the steps of that path again.</remarks>
+    /// <remarks>The first call replays the path.</remarks>
     public Verdict<TState, TAction> Deadlocks() =>
         OnDeadlocks?.Value ?? throw new InvalidOperationException("Deadlocks are only available on a search result.");
 
     internal Lazy<Verdict<TState, TAction>>? OnDeadlocks { get; init; }
 
-    /// <summary>This result or, if a step threw, its exception, for callers that can't show it.</summary>
+    /// <summary>Returns this result, or rethrows a step's exception for callers that can't display it.</summary>
     internal Exploration<TState, TAction> OrThrow()
     {
         if ((Failure ?? Verdicts.Select(one => one.Failure).FirstOrDefault(one => one is not null)) is { } failure)
@@ -52,10 +54,10 @@ public sealed record Exploration<TState, TAction>(
     }
 }
 
-/// <summary>How far a search went.</summary>
-/// <param name="Distinct">How many different states were found; under symmetry, how many orbits.</param>
+/// <summary>The number of states that a search explored, its depth, and why it ended.</summary>
+/// <param name="Distinct">The number of distinct states, or of orbits with symmetry reduction.</param>
 /// <param name="Generated">
-/// How often a state was reached: 1 for the initial state, and 1 for each action taken, wherever it leads.
+/// The number of states generated, including duplicates: 1 for the initial state, plus 1 per action taken.
 /// </param>
 /// <param name="Depth">
 /// The number of states on the longest of the shortest paths, the initial state included; 1 if nothing can happen.
@@ -83,13 +85,13 @@ public enum SearchEnd
     /// <summary>Every property had its verdict, or the search was to end at the first violation.</summary>
     Decided,
 
-    /// <summary>The budget of states or of bytes was spent; the result's <c>IsOutOfMemory</c> says which.</summary>
+    /// <summary>The state or memory limit was reached. The result's <c>IsOutOfMemory</c> says which.</summary>
     Budget,
 
-    /// <summary>Every path of the permitted length was followed; longer ones were not tried.</summary>
+    /// <summary>The depth limit was reached, so longer paths weren't explored.</summary>
     DepthBound,
 
-    /// <summary>It was cancelled.</summary>
+    /// <summary>The search was canceled.</summary>
     Cancelled,
 
     /// <summary>A step threw an exception.</summary>

@@ -2,17 +2,19 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Kernel.Search;
 
-/// <summary>The limits of a search, and what it may leave out.</summary>
+/// <summary>The limits and pruning options for a search.</summary>
 public sealed record ExploreOptions
 {
-    /// <summary>The largest budget of states.</summary>
+    /// <summary>The largest allowed value of <see cref="MaxStates"/>.</summary>
     public const int LargestBudget = 500_000_000;
 
     private const int MostThreads = 1_024;
 
-    /// <summary>The most distinct states, from 1 to <see cref="LargestBudget"/>; a million by default.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">Outside that range.</exception>
-    /// <remarks>A space that has exactly so many states is still covered.</remarks>
+    /// <summary>
+    /// The maximum number of distinct states, from 1 to <see cref="LargestBudget"/>; one million by default.
+    /// </summary>
+    /// <exception cref="ArgumentOutOfRangeException">The value is out of range.</exception>
+    /// <remarks>A state space of exactly this size is still fully explored.</remarks>
     public int MaxStates
     {
         get;
@@ -22,10 +24,9 @@ public sealed record ExploreOptions
     = 1_000_000;
 
     /// <summary>
-    /// The most bytes for the states found and those that wait, at least 1; half of what the process may use if
-    /// nothing is said.
+    /// The memory limit for visited and queued states, in bytes; at least 1. Defaults to half the available memory.
     /// </summary>
-    /// <exception cref="ArgumentOutOfRangeException">Under 1.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The value is less than 1.</exception>
     /// <remarks>
     /// Counted by <see cref="ISystem{TState, TAction}.BytesOf"/>, so that a search ends after the same state on every
     /// machine that has the same limit.
@@ -38,11 +39,12 @@ public sealed record ExploreOptions
 
     = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 2;
 
-    /// <summary>The most threads, from 1 to 1,024; one for each processor if nothing is said.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">Outside that range.</exception>
+    /// <summary>The maximum number of threads, from 1 to 1,024. Defaults to the processor count.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The value is out of range.</exception>
     /// <remarks>
-    /// No result depends on it. More than one work where levels have hundreds of states and the system says how, see
-    /// <see cref="ISystem{TState, TAction}.ForAnotherThread"/>. Properties are judged on the thread of the caller.
+    /// Results don't depend on the thread count. Extra threads are used only for levels with hundreds of states, if the
+    /// system supports <see cref="ISystem{TState, TAction}.ForAnotherThread"/>. Properties are evaluated on the calling
+    /// thread.
     /// </remarks>
     public int Threads
     {
@@ -52,15 +54,15 @@ public sealed record ExploreOptions
 
     = Math.Min(Environment.ProcessorCount, MostThreads);
 
-    /// <summary>The most states on a path, at least 1; null for paths of any length.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">Under 1.</exception>
+    /// <summary>The maximum number of states on a path (at least 1), or null for no limit.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The value is less than 1.</exception>
     public int? MaxDepth
     {
         get;
         init => field = value is { } depth ? Required.Within(depth, 1, int.MaxValue, nameof(MaxDepth)) : null;
     }
 
-    /// <summary>What the search may leave out without changing a verdict.</summary>
+    /// <summary>The technique for reducing a search without changing its verdicts.</summary>
     public Pruning Pruning { get; init; }
 
     /// <summary>
@@ -79,9 +81,9 @@ public sealed record ExploreOptions
     public Action<SearchProgress>? Progress { get; init; }
 }
 
-/// <summary>How far a search has come.</summary>
+/// <summary>A progress report from a running search.</summary>
 /// <param name="States">How many distinct states were found so far.</param>
-/// <param name="Depth">How many states there are on a shortest path to those found now.</param>
+/// <param name="Depth">The current depth, as the number of states on a shortest path.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct SearchProgress(long States, int Depth);
 
@@ -89,41 +91,41 @@ public readonly record struct SearchProgress(long States, int Depth);
 public enum DigestCheck
 {
     /// <summary>
-    /// It keeps up to 4,096 states, spread over the search, in up to 4 MB or a sixteenth of
+    /// Checks up to 4,096 states spread over the search, using at most 4 MB or a sixteenth of
     /// <see cref="ExploreOptions.MaxBytes"/>. A search that fits is checked completely.
     /// </summary>
     Sample,
 
-    /// <summary>It keeps every state, and counts them toward <see cref="ExploreOptions.MaxBytes"/>.</summary>
+    /// <summary>Keeps and checks every state, counting them toward <see cref="ExploreOptions.MaxBytes"/>.</summary>
     All,
 
-    /// <summary>It doesn't, for a fingerprint that leaves out fields on purpose.</summary>
+    /// <summary>Skips the check, for fingerprints that omit fields on purpose.</summary>
     None,
 }
 
-/// <summary>What a search may leave out.</summary>
+/// <summary>The technique for reducing a search without changing its verdicts.</summary>
 /// <remarks>
-/// Not both at once: a sleep set names processes, and a smallest state of an orbit has renamed them.
+/// The techniques can't be combined: sleep sets refer to processes, which symmetry reduction renames.
 /// </remarks>
 public enum Pruning
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>Explores every state and transition.</summary>
     None,
 
     /// <summary>
-    /// States that differ from another only in the names of interchangeable processes; the system must be an
-    /// <see cref="ICanonical{TState}"/>, or a cluster of an <see cref="Clusters.ISymmetricNode{TState, TMessage}"/>.
-    /// Distinct states are then orbits. Sound for every kind of property whose predicate does not tell these processes
-    /// apart; a path found is one of real states. A property with <see cref="Fairness"/> is judged without it.
+    /// Merges states that differ only by a permutation of interchangeable processes, so state counts are orbit counts.
+    /// Requires an <see cref="ICanonical{TState}"/> or a cluster of an
+    /// <see cref="Clusters.ISymmetricNode{TState, TMessage}"/>. Sound for any symmetric property, and paths consist of
+    /// real states. Not applied to properties with <see cref="Fairness"/>.
     /// </summary>
     Symmetry,
 
     /// <summary>
-    /// Steps that only swap independent actions; the system must be an <see cref="IIndependence{TAction}"/>, or a
-    /// cluster. Every state is still found, and at the same depth, so that deadlocks and the kinds Always, Never and
-    /// Reachable keep their verdicts and their shortest paths; only <see cref="SearchExtent.Generated"/> shrinks.
-    /// It pays where taking an action costs more than comparing two. A property of kind Eventually is judged without
-    /// it, and so is a whole search that has one of kind AlwaysReachable.
+    /// Skips transitions that only reorder independent actions. Requires an <see cref="IIndependence{TAction}"/> or a
+    /// cluster. Every state is still found at the same depth, so deadlock, Always, Never, and Reachable verdicts and
+    /// their shortest paths are unchanged; only <see cref="SearchExtent.Generated"/> shrinks. Useful if applying an
+    /// action costs more than comparing two. Not applied to Eventually properties, or to any search with an
+    /// AlwaysReachable property.
     /// </summary>
     SleepSets,
 }

@@ -1,23 +1,24 @@
 namespace Interview.Simulation.Kernel.Search;
 
-/// <summary>Visits every reachable state of a system, nearest first.</summary>
+/// <summary>A model checker that explores a system's reachable states breadth-first.</summary>
 /// <remarks>
 /// Explicit-state model checking with one fingerprint for each state, as in L. Lamport, "Specifying Systems", 2002,
 /// chapter 14. States are kept only while they wait to be expanded; a path is found again by taking its steps.
 /// </remarks>
 public static class Explorer
 {
-    /// <summary>Judges properties by visiting the states of a system breadth-first.</summary>
-    /// <typeparam name="TState">A state.</typeparam>
-    /// <typeparam name="TAction">One thing that can happen.</typeparam>
-    /// <param name="system">The system.</param>
-    /// <param name="properties">What to find out; may be empty, to count the states.</param>
+    /// <summary>Checks properties by exploring a system's reachable states breadth-first.</summary>
+    /// <typeparam name="TState">The state type.</typeparam>
+    /// <typeparam name="TAction">The action type.</typeparam>
+    /// <param name="properties">The properties to check, or empty to only count states.</param>
     /// <param name="options">Limits and pruning.</param>
     /// <param name="cancel">
-    /// Ends the search early; what was found by then counts, and the rest is <see cref="Outcome.Unknown"/>.
+    /// Ends the search early. Undecided properties are reported as <see cref="Outcome.Unknown"/>.
     /// </param>
-    /// <returns>Counts and verdicts; a search that did not cover the space says Holds of nothing.</returns>
-    /// <exception cref="ArgumentException">The system does not say what pruning or fairness needs.</exception>
+    /// <returns>The statistics and verdicts. An incomplete search never reports Holds.</returns>
+    /// <exception cref="ArgumentException">
+    /// The system doesn't implement an interface that pruning or fairness requires.
+    /// </exception>
     /// <exception cref="InvalidOperationException">Different states have the same fingerprint.</exception>
     /// <remarks>Each property of kind Eventually is searched for on its own, with the same limits.</remarks>
     public static Exploration<TState, TAction> Search<TState, TAction>(
@@ -27,18 +28,19 @@ public static class Explorer
         CancellationToken cancel)
         where TState : IEquatable<TState> => SearchFrom(system, system.Initial, properties, options, cancel);
 
-    /// <summary>Judges properties by visiting, breadth-first, the states that can follow on a given one.</summary>
-    /// <typeparam name="TState">A state.</typeparam>
-    /// <typeparam name="TAction">One thing that can happen.</typeparam>
-    /// <param name="system">The system.</param>
-    /// <param name="begin">A state of it; here the initial one of every path.</param>
-    /// <param name="properties">What to find out; may be empty, to count the states.</param>
+    /// <summary>Checks properties by exploring the states reachable from a given state, breadth-first.</summary>
+    /// <typeparam name="TState">The state type.</typeparam>
+    /// <typeparam name="TAction">The action type.</typeparam>
+    /// <param name="begin">The state to start from.</param>
+    /// <param name="properties">The properties to check, or empty to only count states.</param>
     /// <param name="options">Limits and pruning.</param>
     /// <param name="cancel">
-    /// Ends the search early; what was found by then counts, and the rest is <see cref="Outcome.Unknown"/>.
+    /// Ends the search early. Undecided properties are reported as <see cref="Outcome.Unknown"/>.
     /// </param>
-    /// <returns>Counts and verdicts of these states alone.</returns>
-    /// <exception cref="ArgumentException">The system does not say what pruning or fairness needs.</exception>
+    /// <returns>The statistics and verdicts for the states reachable from there.</returns>
+    /// <exception cref="ArgumentException">
+    /// The system doesn't implement an interface that pruning or fairness requires.
+    /// </exception>
     /// <exception cref="InvalidOperationException">Different states have the same fingerprint.</exception>
     public static Exploration<TState, TAction> SearchFrom<TState, TAction>(
         ISystem<TState, TAction> system,
@@ -78,7 +80,7 @@ public static class Explorer
         CancellationToken cancel)
         where TState : IEquatable<TState>
     {
-        // Fairness tells processes apart, which symmetry doesn't.
+        // Fairness distinguishes processes, so it can't be combined with symmetry reduction.
         space = property.Fairness == Fairness.None ? space : space.Unpruned;
         var search = new LassoSearch<TState, TAction>(space, property, options, cancel);
         var ended = SearchResult<TState, TAction>.Of(space, search);

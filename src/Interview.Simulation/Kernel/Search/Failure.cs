@@ -1,9 +1,9 @@
 namespace Interview.Simulation.Kernel.Search;
 
 /// <summary>An exception that a system threw in a step.</summary>
-/// <typeparam name="TState">A state of the system.</typeparam>
-/// <typeparam name="TAction">One thing that can happen in it.</typeparam>
-/// <param name="Exception">What it threw.</param>
+/// <typeparam name="TState">The state type.</typeparam>
+/// <typeparam name="TAction">The action type.</typeparam>
+/// <param name="Exception">The exception that was thrown.</param>
 /// <param name="Path">A shortest path to a state in which it throws.</param>
 /// <param name="Choice">
 /// The index of the action that throws among those enabled there; null if listing the actions throws.

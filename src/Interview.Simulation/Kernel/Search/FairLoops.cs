@@ -15,14 +15,14 @@ internal sealed class FairLoops
 
     /// <summary>Finds the loops.</summary>
     /// <param name="graph">The steps.</param>
-    /// <param name="within">For each state, whether a loop may pass it; afterward, whether one does.</param>
+    /// <param name="within">On input, the states that a loop can include. On output, the states on a fair loop.</param>
     /// <param name="fairness">Which loops count.</param>
     public FairLoops(StateGraph graph, bool[] within, Fairness fairness)
     {
         (_graph, _within, _fairness) = (graph, within, fairness);
         while (DropUnfairStates() && fairness == Fairness.Strong)
         {
-            // What's left of a component may have fallen apart.
+            // Removing states can split a component, so repeat.
         }
     }
 
@@ -31,7 +31,9 @@ internal sealed class FairLoops
     /// <summary>Whether a fair loop passes a state.</summary>
     public bool Contains(int state) => _within[state];
 
-    /// <summary>The steps of a fair loop from a state back to it: always to the nearest one that's missing.</summary>
+    /// <summary>
+    /// Builds a fair loop through a state by repeatedly heading to the nearest step that fairness requires.
+    /// </summary>
     public List<Step> Through(int start)
     {
         var loop = new List<Step>();
@@ -51,7 +53,9 @@ internal sealed class FairLoops
         }
     }
 
-    /// <summary>Leaves out the states on no loop, and those that make theirs unfair; true if one did that.</summary>
+    /// <summary>
+    /// Removes states that are on no loop or make their loop unfair. Returns whether any were unfair.
+    /// </summary>
     private bool DropUnfairStates()
     {
         _components = _graph.Components(_within);
@@ -81,7 +85,7 @@ internal sealed class FairLoops
     private IEnumerable<Step> StepsWithin(int state) => _graph.Steps(state)
         .Where(step => step.Target != SeenStates.None && _components[step.Target] == _components[state]);
 
-    /// <summary>The processes that are owed a turn in a loop, and get none.</summary>
+    /// <summary>Returns the processes that a loop unfairly starves.</summary>
     private HashSet<int> Ignored(int[] states, IEnumerable<Step> steps)
     {
         HashSet<int> owed = _fairness == Fairness.None ? [] : [.. _graph.Movers(states[0])];
@@ -101,7 +105,7 @@ internal sealed class FairLoops
         return owed;
     }
 
-    /// <summary>Whether a step gives one of some processes its turn or, for weak fairness, blocks it.</summary>
+    /// <summary>Whether a step runs a starved process or, under weak fairness, disables it.</summary>
     private bool Settles(Step step, HashSet<int> ignored) => ignored.Contains(step.Process)
         || (_fairness == Fairness.Weak && !ignored.IsSubsetOf(_graph.Movers(step.Target)));
 }

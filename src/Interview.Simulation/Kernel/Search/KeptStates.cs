@@ -1,9 +1,9 @@
 namespace Interview.Simulation.Kernel.Search;
 
-/// <summary>The states that a search keeps whole, to compare them with others that have the same fingerprint.</summary>
+/// <summary>Full copies of states, kept to detect different states with the same fingerprint.</summary>
 /// <remarks>
-/// A sample is every state at first. Each time it's full, every other one is dropped, so it stays spread over the whole
-/// search, and depends only on the order in which states are found.
+/// The sample starts with every state and drops every other one whenever it fills up. It stays evenly spread over the
+/// search, and depends only on discovery order.
 /// </remarks>
 internal sealed class KeptStates<TState>(ExploreOptions options)
     where TState : IEquatable<TState>
@@ -18,10 +18,10 @@ internal sealed class KeptStates<TState>(ExploreOptions options)
     /// <summary>States are kept if this many low bits of their index are zero.</summary>
     private int _shift;
 
-    /// <summary>The bytes that count toward the budget: a sample has a small one of its own.</summary>
+    /// <summary>The bytes charged to the search's memory limit. A sample has its own small limit.</summary>
     public long Bytes => options.DigestCheck == DigestCheck.All ? _bytes : 0;
 
-    /// <summary>Offers the next state.</summary>
+    /// <summary>Keeps a newly found state if it belongs to the sample.</summary>
     public void Add(in TState state, int index, int bytes)
     {
         if (options.DigestCheck == DigestCheck.None || (long)_kept.Count << _shift != index)
@@ -49,10 +49,10 @@ internal sealed class KeptStates<TState>(ExploreOptions options)
         _shift++;
     }
 
-    /// <summary>The states that were kept at one moment; a list only grows, or is replaced.</summary>
+    /// <summary>A snapshot of the kept states. It needs no copy, because the list only grows or is replaced.</summary>
     internal readonly struct Snapshot(List<(TState State, int Bytes)> kept, int count, int shift)
     {
-        /// <summary>Whether the state with an index is kept, and isn't equal to another one.</summary>
+        /// <summary>Whether the state at an index is kept and differs from the given state.</summary>
         public bool Differs(int index, in TState state) =>
             (index & ((1 << shift) - 1)) == 0 && index >> shift < count && !kept[index >> shift].State.Equals(state);
     }

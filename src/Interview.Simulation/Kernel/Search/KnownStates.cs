@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Kernel.Search;
 
-/// <summary>The states that a search had found at one moment; other threads can ask while it finds more.</summary>
+/// <summary>A snapshot of the visited states that other threads can query while the search continues.</summary>
 /// <param name="Seen">Their fingerprints.</param>
 /// <param name="Kept">Those that were kept whole.</param>
 internal sealed record KnownStates<TState>(SeenStates.Snapshot Seen, KeptStates<TState>.Snapshot Kept)

@@ -2,7 +2,7 @@ namespace Interview.Simulation.Kernel.Search;
 
 /// <summary>Finds a run on which a property of the kind Eventually stays false: one that ends, or one that loops.
 /// </summary>
-/// <remarks>Where it has to become true only once, no state after that is visited.</remarks>
+/// <remarks>Without a trigger, the search doesn't continue past a state that satisfies the property.</remarks>
 internal sealed class LassoSearch<TState, TAction>(
     StateSpace<TState, TAction> space, Property<TState> property, ExploreOptions options, CancellationToken cancel)
     : BreadthFirst<TState, TAction>(space, options, cancel)
@@ -20,10 +20,10 @@ internal sealed class LassoSearch<TState, TAction>(
     /// <summary>For each state, whether the property is false in it.</summary>
     private readonly List<bool> _isUnmet = [];
 
-    /// <summary>The states without the property after which it's owed.</summary>
+    /// <summary>The trigger states where the property is false and must eventually become true.</summary>
     private readonly List<int> _owing = [];
 
-    /// <summary>The states without the property in which a run can end.</summary>
+    /// <summary>The states where a run can end with the property still false.</summary>
     private readonly HashSet<int> _ends = [];
     private int _expanded;
 
@@ -82,7 +82,7 @@ internal sealed class LassoSearch<TState, TAction>(
     private int ProcessOf(in TAction action) =>
         _processes!.IsOptional(action) ? Step.Unforced : _processes.ProcessOf(action);
 
-    /// <summary>The initial state and the steps to a goal; the property stays false from where it's owed.</summary>
+    /// <summary>Returns a path to a goal on which the property stays false after its trigger, or null.</summary>
     private List<Step>? WayTo(Func<int, bool> isGoal)
     {
         var owed = _owing.FindIndex(state => isGoal(state)) is >= 0 and var place

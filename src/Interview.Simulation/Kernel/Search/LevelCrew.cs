@@ -1,18 +1,18 @@
 namespace Interview.Simulation.Kernel.Search;
 
-/// <summary>Expands a large level in parts, on several threads if the system serves them.</summary>
+/// <summary>Expands a large search level in chunks, in parallel if the system supports it.</summary>
 /// <param name="space">The states.</param>
-/// <param name="known">Those found so far; only the thread of the search asks.</param>
-/// <param name="threads">The most threads, that of the search included.</param>
+/// <param name="known">Returns the visited states. Called only on the search thread.</param>
+/// <param name="threads">The maximum number of threads, including the search thread.</param>
 /// <remarks>
-/// The search takes in one batch of parts while the other threads expand the next, and joins them when it's done. It
-/// takes the parts in order, so it finds what one thread alone would.
+/// The search thread merges one batch while workers expand the next, then joins them. Chunks are merged in order, so
+/// results match a single-threaded search.
 /// </remarks>
 internal sealed class LevelCrew<TState, TAction>(
     StateSpace<TState, TAction> space, Func<KnownStates<TState>> known, int threads)
     where TState : IEquatable<TState>
 {
-    /// <summary>Few, so that threads end a batch at about the same time.</summary>
+    /// <summary>Kept small, so that threads finish a batch at about the same time.</summary>
     private const int StatesOfPart = 128;
 
     private const int PartsOfThread = 8;
@@ -21,17 +21,15 @@ internal sealed class LevelCrew<TState, TAction>(
     private StateSpace<TState, TAction>[]? _spaces;
     private LevelPart<TState, TAction>[] _parts = [];
 
-    /// <summary>Once a part is full, no later one is begun or taken in.</summary>
+    /// <summary>Set when a chunk exceeds its memory limit, after which no later chunk is started or merged.</summary>
     private volatile bool _isRetired;
 
-    /// <summary>Expands the first states of a level: all, none, or until what they lead to takes too much room.
-    /// </summary>
-    /// <param name="level">The level.</param>
+    /// <summary>Expands a prefix of a level, stopping early if the successors use too much memory.</summary>
     /// <param name="index">The index of its first state.</param>
-    /// <param name="room">The bytes that are left now.</param>
-    /// <param name="takeIn">Gets each part in turn, on this thread; false ends the work.</param>
+    /// <param name="room">Returns the remaining memory budget, in bytes.</param>
+    /// <param name="takeIn">Merges each chunk in order on this thread, and returns false to stop.</param>
     /// <param name="cancel">Cuts the parts short.</param>
-    /// <returns>How many states were expanded and taken in.</returns>
+    /// <returns>The number of states expanded and merged.</returns>
     public int Expand(
         WaitingStates<TState> level,
         int index,
@@ -100,7 +98,7 @@ internal sealed class LevelCrew<TState, TAction>(
         return [.. spaces];
     }
 
-    /// <summary>Some parts of a level, each with room for so many bytes; threads claim them in order.</summary>
+    /// <summary>A range of chunks that threads claim in order, each with a memory limit.</summary>
     private sealed record Batch(WaitingStates<TState> Level, int Index, int First, int End, long Room)
     {
         private int _claimed;

@@ -3,11 +3,8 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Kernel.Search;
 
-/// <summary>Expands neighboring states of a level, and notes what it finds, in order.</summary>
-/// <remarks>
-/// Most of a large search is waiting for memory. So successors are looked up several at a time, which lets the
-/// processor fetch their places in the table at once.
-/// </remarks>
+/// <summary>Expands a contiguous chunk of a level and records its successors in order.</summary>
+/// <remarks>Large searches are bound by memory latency, so lookups are batched to overlap their cache misses.</remarks>
 internal sealed class LevelPart<TState, TAction>
     where TState : IEquatable<TState>
 {
@@ -18,37 +15,37 @@ internal sealed class LevelPart<TState, TAction>
     private readonly Reached<TState>[] _waiting = new Reached<TState>[MostAtOnce];
     private readonly ulong[] _fingerprints = new ulong[MostAtOnce];
 
-    /// <summary>The new ones among those found; their place in that list stands where a parent would.</summary>
+    /// <summary>The new states in this chunk. The parent field stores each one's index in the found list.</summary>
     private readonly SeenStates _foundHere = new();
     private StateSpace<TState, TAction> _space = null!;
     private KnownStates<TState> _known = null!;
     private int _waitingCount;
 
     /// <summary>
-    /// How many may wait to be looked up: they aren't measured yet, so it grows only while they're small.
+    /// The lookup batch size. Pending states aren't measured yet, so it grows only while states are small.
     /// </summary>
     private int _atOnce;
     private long _room;
 
-    /// <summary>How often a state was reached.</summary>
+    /// <summary>The number of states generated, including duplicates.</summary>
     public int Generated { get; private set; }
 
     /// <summary>The states that weren't known before, or differ from a known one with the same fingerprint.</summary>
     public ReadOnlySpan<Reached<TState>> Found => CollectionsMarshal.AsSpan(_found);
 
-    /// <summary>The index of the first deadlock, or none.</summary>
+    /// <summary>The index of the first deadlocked state, or None.</summary>
     public int Deadlock { get; private set; }
 
     /// <summary>What the system threw, and the index of the state in which it did.</summary>
     public (ExceptionDispatchInfo Thrown, int Index)? Fault { get; private set; }
 
-    /// <summary>Whether it stopped because what it found took too many bytes.</summary>
+    /// <summary>Whether the chunk exceeded its memory limit.</summary>
     public bool IsFull => _room < 0;
 
-    /// <summary>Forgets what it found.</summary>
-    /// <param name="space">The states, for this thread alone.</param>
-    /// <param name="known">Those that needn't be noted.</param>
-    /// <param name="room">The most bytes for the others.</param>
+    /// <summary>Resets the chunk for reuse.</summary>
+    /// <param name="space">This thread's own state space.</param>
+    /// <param name="known">The states already visited.</param>
+    /// <param name="room">The memory limit for new states, in bytes.</param>
     public void Start(StateSpace<TState, TAction> space, KnownStates<TState> known, long room)
     {
         _found.Clear();
@@ -58,10 +55,9 @@ internal sealed class LevelPart<TState, TAction>
     }
 
     /// <summary>Expands some states of a level.</summary>
-    /// <param name="level">The level.</param>
-    /// <param name="states">Their places in it.</param>
+    /// <param name="states">The range of the level to expand.</param>
     /// <param name="index">The index of the level's first state.</param>
-    /// <param name="cancel">Leaves the rest of them out.</param>
+    /// <param name="cancel">Skips the remaining states.</param>
     public void Expand(WaitingStates<TState> level, Range states, int index, CancellationToken cancel)
     {
         var at = states.Start.Value;
@@ -81,7 +77,7 @@ internal sealed class LevelPart<TState, TAction>
         }
         catch (Exception fault)
         {
-            // One thread alone might have ended before it came here.
+            // Defer the exception, because a single-threaded search might have ended before this state.
             Fault = (ExceptionDispatchInfo.Capture(fault), index + Math.Min(at, states.End.Value - 1));
         }
     }
@@ -144,11 +140,9 @@ internal sealed class LevelPart<TState, TAction>
 }
 
 /// <summary>A state that a thread reached.</summary>
-/// <param name="State">The state.</param>
-/// <param name="Fingerprint">Its fingerprint.</param>
 /// <param name="Parent">The index of the state before it.</param>
-/// <param name="Generated">How often that thread had reached a state by then.</param>
-/// <param name="Bytes">What it takes, once that's measured.</param>
+/// <param name="Generated">The chunk's generated-state count when this state was reached.</param>
+/// <param name="Bytes">The state's size, once measured.</param>
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct Reached<TState>(
     TState State, ulong Fingerprint, int Parent, int Generated, int Bytes = 0);

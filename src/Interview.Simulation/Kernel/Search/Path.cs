@@ -3,13 +3,15 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Kernel.Search;
 
 /// <summary>A run of a system from its initial state.</summary>
-/// <typeparam name="TState">A state of the system.</typeparam>
-/// <typeparam name="TAction">One thing that can happen in it.</typeparam>
-/// <param name="States">The states, the initial one first: one more than actions.</param>
+/// <typeparam name="TState">The state type.</typeparam>
+/// <typeparam name="TAction">The action type.</typeparam>
+/// <param name="States">
+/// The states, starting with the initial state. There is one more state than there are actions.
+/// </param>
 /// <param name="Actions">The actions taken.</param>
 /// <param name="Choices">For each action its index among those enabled in the state before it.</param>
 /// <param name="LoopStart">
-/// The index of the state that equals the last one, if the run goes round from there for ever; otherwise null.
+/// The index of the earlier state that equals the last state if the run loops; otherwise null.
 /// </param>
 public sealed record Path<TState, TAction>(
     ImmutableArray<TState> States,

@@ -2,8 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Simulation.Kernel.Search;
 
-/// <summary>Follows a run of a system and notes what was taken.</summary>
-/// <param name="system">The system.</param>
+/// <summary>Builds a path by applying and recording actions.</summary>
 /// <param name="begin">The state in which the run begins.</param>
 internal sealed class PathBuilder<TState, TAction>(ISystem<TState, TAction> system, TState begin)
     where TState : IEquatable<TState>
@@ -18,7 +17,7 @@ internal sealed class PathBuilder<TState, TAction>(ISystem<TState, TAction> syst
     /// <summary>How many actions were taken.</summary>
     public int Length => _actions.Count;
 
-    /// <summary>Takes the first action that leads to a state asked for; false if none does.</summary>
+    /// <summary>Takes the first step that matches a predicate, or returns false if none does.</summary>
     public bool TryStep(Func<TAction, TState, bool> isWanted)
     {
         _enabled.Clear();

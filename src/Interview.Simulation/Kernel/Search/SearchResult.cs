@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Kernel.Search;
 
-/// <summary>A search that has ended, and the verdicts that stand on it.</summary>
+/// <summary>A finished search, from which verdicts are derived.</summary>
 internal sealed class SearchResult<TState, TAction>
     where TState : IEquatable<TState>
 {
@@ -17,7 +17,7 @@ internal sealed class SearchResult<TState, TAction>
         catch (Exception thrown)
             when (thrown is not (OperationCanceledException or OutOfMemoryException) && search.Expanding >= 0)
         {
-            // Steps are pure, so taking them again tells whether one threw, or rather a property or the progress.
+            // Steps are pure, so replaying shows whether a step threw, rather than a property or progress callback.
             Failure = space.Blame(space.Follow(WayTo(search.Expanding)!, loopStart: null), thrown);
             if (Failure is null)
             {
@@ -36,15 +36,15 @@ internal sealed class SearchResult<TState, TAction>
     public static SearchResult<TState, TAction> Of(
         StateSpace<TState, TAction> space, BreadthFirst<TState, TAction> search) => new(space, search);
 
-    /// <summary>The fingerprints on a shortest way to a state; null for none.</summary>
+    /// <summary>Returns the fingerprints on a shortest path to a state, or null for None.</summary>
     public ulong[]? WayTo(int index) =>
         index == SeenStates.None ? null : [.. _search.Seen.WayTo(index).Select(_search.Seen.FingerprintOf)];
 
-    /// <summary>The verdict on a property, given the way to a state that decides it, or null.</summary>
+    /// <summary>Creates a property's verdict from the path to its deciding state, if any.</summary>
     public Verdict<TState, TAction> Verdict(Property<TState> property, ulong[]? way) =>
         Verdict(_space, property, way, Extent, Failure);
 
-    /// <summary>The verdict on deadlocks, which doesn't hold on to the tables of the search.</summary>
+    /// <summary>Returns a lazy deadlock verdict that doesn't keep the search's tables alive.</summary>
     public Lazy<Verdict<TState, TAction>> Deadlocks()
     {
         var (space, way, extent, failure) = (_space, WayTo(_search.Deadlock), Extent, Failure);

@@ -2,9 +2,8 @@ namespace Interview.Simulation.Kernel.Search;
 
 /// <summary>The states found so far, each as its fingerprint and the index of the state before it.</summary>
 /// <remarks>
-/// States are numbered in the order of discovery; a table of numbers with linear probing finds them again. Table and
-/// lists grow together, so that a state takes from 17 1/3 to 34 2/3 bytes once there are some hundreds: 4 a slot and
-/// 12 an entry, with at most three entries to four slots, and half of that after growing.
+/// States are indexed in discovery order, with a linear-probing hash table of indexes. Slots take 4 bytes and entries
+/// 12, at a load factor of 3/4 (3/8 after growing), so beyond a few hundred states each takes 17 1/3 to 34 2/3 bytes.
 /// </remarks>
 internal sealed class SeenStates
 {
@@ -21,7 +20,7 @@ internal sealed class SeenStates
 
     public long Bytes => ((long)_slots.Length * sizeof(int)) + (_parents.LongLength * (sizeof(ulong) + sizeof(int)));
 
-    /// <summary>The most bytes held while the next state is added; tables that grow exist twice for a moment.</summary>
+    /// <summary>The peak memory needed to add a state. The old and new tables coexist during a resize.</summary>
     public long BytesToAdd => Count == _parents.Length ? 3 * Bytes : Bytes;
 
     public Snapshot Now => new(this);
@@ -30,7 +29,7 @@ internal sealed class SeenStates
 
     public int ParentOf(int index) => _parents[index];
 
-    /// <summary>The index of a state found before, or <see cref="None"/>; then <see cref="Add"/> adds it.</summary>
+    /// <summary>Returns the index of a visited state, or <see cref="None"/> if it is new.</summary>
     public int Find(ulong fingerprint) => _slots[SlotOf(fingerprint)] - 1;
 
     public int Add(ulong fingerprint, int parent)
@@ -101,8 +100,8 @@ internal sealed class SeenStates
         }
     }
 
-    /// <summary>The states found up to one moment.</summary>
-    /// <remarks>Later ones only fill slots that were empty, or go to new arrays, so it needs no copy.</remarks>
+    /// <summary>A read-only view of the states found so far.</summary>
+    /// <remarks>Later states only fill empty slots or go to new arrays, so no copy is needed.</remarks>
     internal sealed class Snapshot(SeenStates seen)
     {
         private readonly int _count = seen.Count;
@@ -110,10 +109,10 @@ internal sealed class SeenStates
         private readonly int[] _slots = seen._slots;
         private readonly ulong[] _fingerprints = seen._fingerprints;
 
-        /// <summary>Fills in the index of each of the first fingerprints, or <see cref="None"/>.</summary>
+        /// <summary>Looks up a batch of fingerprints, writing each one's index or <see cref="None"/>.</summary>
         public void Find(ReadOnlySpan<ulong> fingerprints, Span<int> indexes)
         {
-            // No branch depends on what these two loops read, so all of their reads are under way together.
+            // No branch depends on these two loops' reads, so the CPU can overlap them all.
             Span<ulong> firsts = stackalloc ulong[indexes.Length];
             for (var i = 0; i < indexes.Length; i++)
             {

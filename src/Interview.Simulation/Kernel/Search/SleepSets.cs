@@ -1,14 +1,13 @@
 namespace Interview.Simulation.Kernel.Search;
 
-/// <summary>For each state of the next level the actions that need not be tried in it.</summary>
+/// <summary>Partial-order reduction: tracks the actions that can be skipped in each frontier state.</summary>
 /// <remarks>
-/// P. Godefroid, "Partial-Order Methods for the Verification of Concurrent Systems", 1996, chapter 5. After action a,
-/// an action b that was tried before a in the same state need not be tried again while only actions independent of b
-/// follow: b first and then those leads to the same state.
-/// Why a search level by level still finds every state, at its depth: order the shortest runs to a state by their
-/// choices, the first difference deciding. The search reaches a state first by the least of them, whose beginnings
-/// are the least runs to the states on the way. Were its next action asleep, taking that action earlier would give an
-/// equally long and lesser run. So the set of the first arrival is enough, and other ways to a state need no attention.
+/// P. Godefroid, "Partial-Order Methods for the Verification of Concurrent Systems", 1996, chapter 5. If b was tried
+/// before a in a state, then b can be skipped after a for as long as the actions taken are independent of b: taking b
+/// first reaches the same state. Breadth-first search still finds every state at its depth. Order the shortest runs to
+/// a state lexicographically by choice. The search arrives first by the smallest, whose prefixes are also smallest. If
+/// its next action were asleep, taking that action earlier would give a smaller run of the same length. So only the
+/// first arrival's sleep set is needed.
 /// </remarks>
 internal sealed class SleepSets<TState, TAction>
 {
@@ -29,7 +28,7 @@ internal sealed class SleepSets<TState, TAction>
         };
     }
 
-    /// <summary>Starts a level: what was the next one is now expanded.</summary>
+    /// <summary>Advances to the next level.</summary>
     public void NextLevel()
     {
         (_level, _next) = (_next, _level);
@@ -48,7 +47,6 @@ internal sealed class SleepSets<TState, TAction>
 
     /// <summary>Notes that an action was taken.</summary>
     /// <param name="state">The state before it.</param>
-    /// <param name="action">The action.</param>
     /// <param name="isNew">Whether it led to a state that was not found before.</param>
     public void Took(TState state, TAction action, bool isNew)
     {
@@ -61,10 +59,10 @@ internal sealed class SleepSets<TState, TAction>
     }
 }
 
-/// <summary>Says which actions may be swapped in one state.</summary>
+/// <summary>Identifies actions that commute in a particular state.</summary>
 /// <remarks>Conditional independence: S. Katz, D. Peled, Theoretical Computer Science 101(2), 1992.</remarks>
 internal interface IIndependenceIn<TState, TAction>
 {
-    /// <summary>True only if each of two steps is still one after the other, and both orders end alike.</summary>
+    /// <summary>Returns true only if neither action disables the other and both orders give the same state.</summary>
     bool AreIndependent(TState state, TAction one, TAction other);
 }

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Simulation.Kernel.Search;
 
-/// <summary>The steps between numbered states, and the cycles that they make.</summary>
+/// <summary>A transition graph over state indexes, with cycle detection.</summary>
 internal sealed class StateGraph
 {
     private readonly List<int> _targets = [];
@@ -13,10 +13,10 @@ internal sealed class StateGraph
     /// <summary>Where the targets of each state start.</summary>
     private readonly List<int> _starts = [];
 
-    /// <summary>The bytes held, and those that it takes to look for cycles: five numbers for each state.</summary>
+    /// <summary>The graph's size in bytes, plus five integers per state for cycle detection.</summary>
     public long Bytes => sizeof(int) * ((long)_targets.Capacity + _processes.Capacity + (6L * _starts.Capacity));
 
-    /// <summary>Adds a step; the states from which steps lead come in ascending order.</summary>
+    /// <summary>Adds an edge. Edges must be added in ascending order of source state.</summary>
     public void Add(int from, int to)
     {
         while (_starts.Count <= from)
@@ -27,14 +27,14 @@ internal sealed class StateGraph
         _targets.Add(to);
     }
 
-    /// <summary>Adds a step with its process; a graph has that for all steps or for none.</summary>
+    /// <summary>Adds an edge with its process. Either all edges have a process or none do.</summary>
     public void Add(int from, Step step)
     {
         Add(from, step.Target);
         _processes.Add(step.Process);
     }
 
-    /// <summary>The states to which steps lead from a state.</summary>
+    /// <summary>Returns a state's successors.</summary>
     public ReadOnlySpan<int> Targets(int state) =>
         CollectionsMarshal.AsSpan(_targets)[StartOf(state)..StartOf(state + 1)];
 
@@ -55,14 +55,14 @@ internal sealed class StateGraph
     /// <param name="states">How many states there are.</param>
     public int[] Components(int states) => Components([.. Enumerable.Repeat(true, states)]);
 
-    /// <summary>The same among some states; 0 for the others.</summary>
+    /// <summary>Numbers the strongly connected components of a subgraph, with 0 for excluded states.</summary>
     /// <param name="within">For each state, whether it counts.</param>
     public int[] Components(bool[] within) => new StrongComponents(this, within).Numbers();
 
-    /// <summary>The lowest state of a component that no step leaves and that holds no goal, or none.</summary>
+    /// <summary>Returns the lowest state in a terminal component that has no goal, or None.</summary>
     /// <param name="states">How many states there are.</param>
     /// <param name="goals">The states to reach.</param>
-    /// <remarks>Every run can end up in a component that no step leaves, so the others needn't be looked at.</remarks>
+    /// <remarks>Every state can reach a terminal component, so the others needn't be checked.</remarks>
     public int FirstTrapped(int states, HashSet<int> goals)
     {
         var components = Components(states);
@@ -79,7 +79,7 @@ internal sealed class StateGraph
         return Array.FindIndex(components, component => !isOpen[component]);
     }
 
-    /// <summary>A shortest way of at least one step from one of some states, or null.</summary>
+    /// <summary>Returns a shortest non-empty path from any source state, or null.</summary>
     /// <param name="sources">Where it may begin.</param>
     /// <param name="isWithin">Which states it may pass.</param>
     /// <param name="isLast">Which steps may end it.</param>
@@ -123,6 +123,6 @@ internal sealed class StateGraph
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct Step(int Target, int Process)
 {
-    /// <summary>For a step that doesn't count for fairness.</summary>
+    /// <summary>The process value for a step that fairness ignores.</summary>
     public const int Unforced = -1;
 }

@@ -8,7 +8,7 @@ internal sealed class StateSearch<TState, TAction> : BreadthFirst<TState, TActio
     private readonly int[] _deciding;
     private readonly ExploreOptions _options;
 
-    /// <summary>For each property of kind AlwaysReachable, the states that have it.</summary>
+    /// <summary>For each AlwaysReachable property, the states that satisfy it.</summary>
     private readonly HashSet<int>?[] _goals;
     private readonly StateGraph? _graph;
     private int _open;
@@ -28,7 +28,7 @@ internal sealed class StateSearch<TState, TAction> : BreadthFirst<TState, TActio
         Array.Fill(_deciding, SeenStates.None);
         if (_goals.Any(goal => goal is not null))
         {
-            // It needs every step, which neither sleep sets nor several threads report.
+            // AlwaysReachable needs every edge, which sleep sets and parallel expansion don't report.
             _graph = new StateGraph();
         }
         else if (options.Pruning == Pruning.SleepSets)
@@ -46,7 +46,7 @@ internal sealed class StateSearch<TState, TAction> : BreadthFirst<TState, TActio
 
     protected override long OtherBytes => _graph?.Bytes ?? 0;
 
-    /// <summary>The state that decides a property after the search has ended, or none.</summary>
+    /// <summary>Returns the index of the state that decided a property, or None.</summary>
     public int Deciding(Property<TState> property, SearchEnd end)
     {
         var i = Array.IndexOf(_properties, property);

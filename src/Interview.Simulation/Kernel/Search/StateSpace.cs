@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Kernel.Search;
 
-/// <summary>The states that a search tells apart: those of a system, or its orbits.</summary>
+/// <summary>The states that a search distinguishes: a system's states, or their orbits under symmetry.</summary>
 internal sealed class StateSpace<TState, TAction>
     where TState : IEquatable<TState>
 {
@@ -27,14 +27,14 @@ internal sealed class StateSpace<TState, TAction>
     /// <summary>The state in which its runs begin.</summary>
     public TState Begin { get; }
 
-    /// <summary>The same states for another thread; null where the system serves only one.</summary>
+    /// <summary>Returns an instance for another thread, or null if the system doesn't support that.</summary>
     public StateSpace<TState, TAction>? ForAnotherThread() =>
         System.ForAnotherThread() is { } system ? new(system, Begin, _pruning) : null;
 
-    /// <summary>The same system, with all of its states told apart.</summary>
+    /// <summary>This state space without pruning.</summary>
     public StateSpace<TState, TAction> Unpruned => new(System, Begin, Pruning.None);
 
-    /// <summary>The state that stands for a state in the search.</summary>
+    /// <summary>Returns a state's canonical representative.</summary>
     public TState Of(in TState state) => _symmetry is null ? state : _symmetry.Canonical(state);
 
     /// <summary>Whether nothing can happen in a state, although the system may not end there.</summary>
@@ -68,12 +68,12 @@ internal sealed class StateSpace<TState, TAction>
     }
 
     /// <summary>Finds a run of real states through the states or orbits with the given fingerprints.</summary>
-    /// <param name="fingerprints">Those of the states.</param>
-    /// <param name="loopStart">The place of the one that comes back in the end, or null.</param>
-    /// <param name="isMeant">Which actions may follow a number of others, where several lead to one state.</param>
+    /// <param name="fingerprints">The fingerprints along the path.</param>
+    /// <param name="loopStart">The index of the state that the path loops back to, or null.</param>
+    /// <param name="isMeant">Selects the action for a step index when several lead to the same state.</param>
     /// <remarks>
-    /// The first one is that in which runs begin. Where the way of an orbit closes a circle, the real states may be
-    /// renamed after one round: the rounds go on until a real state comes back.
+    /// The first fingerprint is the initial state's. Under symmetry, one pass around a loop can end in a permuted
+    /// state, so the loop repeats until a real state recurs.
     /// </remarks>
     public Path<TState, TAction> Follow(
         IReadOnlyList<ulong> fingerprints, int? loopStart, Func<int, TAction, bool>? isMeant = null)

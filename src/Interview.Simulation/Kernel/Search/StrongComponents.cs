@@ -1,9 +1,9 @@
 namespace Interview.Simulation.Kernel.Search;
 
-/// <summary>Splits a graph into its strongly connected components: two nodes of one are on a common cycle.</summary>
+/// <summary>Finds a graph's strongly connected components.</summary>
 /// <remarks>
-/// R. Tarjan, "Depth-First Search and Linear Graph Algorithms", SIAM J. Comput. 1(2), 1972; with a stack of its own,
-/// because a path of states can be longer than the stack of calls.
+/// R. Tarjan, "Depth-First Search and Linear Graph Algorithms", SIAM J. Comput. 1(2), 1972. Uses an explicit stack,
+/// because long paths would overflow the call stack.
 /// </remarks>
 internal sealed class StrongComponents
 {
@@ -63,7 +63,7 @@ internal sealed class StrongComponents
 
             if (_order[target] == 0)
             {
-                // The same target is looked at again after the return, when its low number is known.
+                // Revisit this target after returning, when its low-link value is known.
                 _path.Push((state, next));
                 Enter(target);
                 return;

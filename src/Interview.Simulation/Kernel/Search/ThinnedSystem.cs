@@ -1,7 +1,6 @@
 namespace Interview.Simulation.Kernel.Search;
 
-/// <summary>A system some of whose actions are not taken; the others keep their places among those enabled.</summary>
-/// <param name="system">The system.</param>
+/// <summary>Wraps a system to skip some actions without changing the indexes of the others.</summary>
 /// <param name="isNeedless">Which actions to leave out.</param>
 internal sealed class ThinnedSystem<TState, TAction>(ISystem<TState, TAction> system, Func<TAction, bool> isNeedless)
     : ISystem<TState, TAction>

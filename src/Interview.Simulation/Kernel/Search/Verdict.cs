@@ -1,26 +1,25 @@
 namespace Interview.Simulation.Kernel.Search;
 
-/// <summary>What a search says about one property.</summary>
-/// <typeparam name="TState">A state of the system.</typeparam>
-/// <typeparam name="TAction">One thing that can happen in it.</typeparam>
+/// <summary>A search's result for one property.</summary>
+/// <typeparam name="TState">The state type.</typeparam>
+/// <typeparam name="TAction">The action type.</typeparam>
 /// <param name="Property">The property.</param>
 /// <param name="Outcome">The verdict.</param>
 /// <param name="Path">
-/// The counterexample of <see cref="Outcome.Violated"/> or the witness of <see cref="Outcome.Witness"/>, or the way to
-/// the step that <see cref="Outcome.Failed"/>; otherwise null, and also where a complete search found no state of the
-/// kind <see cref="PropertyKind.Reachable"/>.
+/// The counterexample for <see cref="Outcome.Violated"/>, the witness for <see cref="Outcome.Witness"/>, or the path to
+/// the throwing step for <see cref="Outcome.Failed"/>. Null otherwise, and for a violated
+/// <see cref="PropertyKind.Reachable"/> property.
 /// </param>
-/// <param name="Extent">How far the search went on which the verdict stands.</param>
+/// <param name="Extent">The size of the search behind the verdict, and why it ended.</param>
 /// <remarks>
-/// No path to a state breaks or shows a property of the kinds Always, Never and Reachable in fewer actions. A
-/// counterexample to Eventually is the shortest path that ends or, if none ends, one with the shortest way to a state
-/// that can come back to itself and then the shortest way back; with fairness, that way gives each process
-/// the turn that it's owed.
+/// Paths for Always, Never, and Reachable are as short as possible. A counterexample to Eventually is the shortest
+/// terminating path or, if there is none, the shortest path to a cycle followed by the shortest loop. With fairness,
+/// the loop includes each step that fairness requires.
 /// </remarks>
 public sealed record Verdict<TState, TAction>(
     Property<TState> Property, Outcome Outcome, Path<TState, TAction>? Path, SearchExtent Extent)
 {
-    /// <summary>How many distinct states the verdict stands on.</summary>
+    /// <summary>The number of distinct states explored to reach the verdict.</summary>
     public long States => Extent.Distinct;
 
     /// <summary>The exception of <see cref="Outcome.Failed"/>; otherwise null.</summary>
@@ -29,12 +28,11 @@ public sealed record Verdict<TState, TAction>(
     /// <summary>Whether the property is proved, by a complete search or by a witness.</summary>
     public bool IsProved => Outcome is Outcome.Holds or Outcome.Witness;
 
-    /// <summary>Whether the property doesn't hold; if it isn't proved either, the search couldn't tell.</summary>
+    /// <summary>Whether the property is definitely violated. False if the search was inconclusive.</summary>
     public bool IsViolated => Outcome == Outcome.Violated;
 
-    /// <summary>The verdict and the steps of its path, with a loop marked as one; each line ends in a line feed.
-    /// </summary>
-    /// <param name="words">The names of the steps; without it, each action's <c>ToString</c>.</param>
+    /// <summary>Formats the verdict and its numbered steps as LF-terminated lines, marking any loop.</summary>
+    /// <param name="words">The source of step names, or null to use each action's <c>ToString</c>.</param>
     public string Explain(INarrated<TState, TAction>? words = null) =>
         string.Concat(VerdictText.Lines(this, words).Select(line => $"{line}\n"));
 }

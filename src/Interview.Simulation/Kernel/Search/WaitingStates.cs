@@ -1,19 +1,18 @@
 namespace Interview.Simulation.Kernel.Search;
 
-/// <summary>The states of a level, in the order in which they were found, until they are expanded.</summary>
+/// <summary>One level of the search frontier, in discovery order.</summary>
 internal abstract class WaitingStates<TState>
     where TState : IEquatable<TState>
 {
-    /// <summary>How many there are.</summary>
     public abstract int Count { get; }
 
-    /// <summary>The bytes of what its states have in common, which their system doesn't count for each.</summary>
+    /// <summary>The size of data shared between states, which per-state sizes exclude.</summary>
     public long SharedBytes { get; protected set; }
 
-    /// <summary>A state; several threads may ask while nobody adds any.</summary>
+    /// <summary>Gets a state. Concurrent reads are safe while no states are being added.</summary>
     public abstract TState this[int index] { get; }
 
-    /// <summary>An empty level as the system keeps it, or a plain list.</summary>
+    /// <summary>Creates an empty level, using the system's compact storage if it has any.</summary>
     public static WaitingStates<TState> Of(object system) =>
         (system as ICompactStates<TState>)?.NewLevel() ?? new WaitingList<TState>();
 
@@ -22,19 +21,19 @@ internal abstract class WaitingStates<TState>
     public abstract void Clear();
 }
 
-/// <summary>A system whose states take less room together than each alone.</summary>
+/// <summary>A system that can store frontier states compactly by sharing their data.</summary>
 internal interface ICompactStates<TState>
     where TState : IEquatable<TState>
 {
-    /// <summary>Room for the states of a level.</summary>
+    /// <summary>Creates compact storage for one level.</summary>
     WaitingStates<TState> NewLevel();
 }
 
-/// <summary>States as they are.</summary>
+/// <summary>A frontier that stores states in a plain list.</summary>
 internal sealed class WaitingList<TState> : WaitingStates<TState>
     where TState : IEquatable<TState>
 {
-    /// <summary>About what the objects of a state take that its own system would keep more compactly.</summary>
+    /// <summary>The approximate extra bytes per state without compact storage.</summary>
     private const int Unpacked = 256;
 
     private readonly List<TState> _states = [];
@@ -43,7 +42,7 @@ internal sealed class WaitingList<TState> : WaitingStates<TState>
 
     public override TState this[int index] => _states[index];
 
-    /// <summary>The bytes that a state of a system takes here.</summary>
+    /// <summary>Returns a state's size in this list, in bytes.</summary>
     public static int BytesOf<TAction>(ISystem<TState, TAction> system, in TState state) =>
         system.BytesOf(state) + (system is ICompactStates<TState> ? Unpacked : 0);
 

@@ -3,27 +3,31 @@ using System.Collections;
 namespace Interview.Simulation.Kernel.Shapes;
 
 /// <summary>Finds a field in which two values differ.</summary>
-/// <remarks>It goes by contents, so two records with equal arrays don't differ, although C# says they do.
-/// Fields that are marked as not serialized are bookkeeping.</remarks>
+/// <remarks>
+/// The comparison is structural, so arrays are compared by content rather than by reference. Fields marked
+/// NonSerialized are ignored.
+/// </remarks>
 internal sealed class Difference
 {
     private const int MostDepth = 64;
 
-    /// <summary>The objects that are being compared, which a cycle leads back to.</summary>
+    /// <summary>The objects currently being compared, to detect cycles.</summary>
     private readonly HashSet<object> _open = new(ReferenceEqualityComparer.Instance);
 
     private Difference()
     {
     }
 
-    /// <summary>The way to a field and its two values, such as <c>.Nodes[1].Term (1 and 2)</c>, or null.</summary>
+    /// <summary>
+    /// Returns the path and values of a differing field, such as <c>.Nodes[1].Term (1 and 2)</c>, or null.
+    /// </summary>
     public static string? Between(object? one, object? other) => new Difference().Find(one, other);
 
     private static bool IsUnordered(Type type) => type.GetInterfaces().Any(each => each.IsGenericType
         && each.GetGenericTypeDefinition() is var open
         && (open == typeof(IReadOnlySet<>) || open == typeof(IReadOnlyDictionary<,>)));
 
-    /// <summary>The name of a field as it's written: the compiler wraps those of properties in brackets.</summary>
+    /// <summary>Returns a field's source name, unwrapping compiler-generated backing field names.</summary>
     private static string Plain(string name) =>
         name.StartsWith('<') ? name[1..name.IndexOf('>', StringComparison.Ordinal)] : name;
 
@@ -44,7 +48,7 @@ internal sealed class Difference
             return null;
         }
 
-        // A structure such as ImmutableArray may not be enumerable by default, and only wraps its items anyway.
+        // A default struct such as ImmutableArray may not be enumerable, and only wraps its items anyway.
         var isCollection = type.IsArray || (!type.IsValueType && type.Namespace?.Split('.')[0] == nameof(System));
         var found = isCollection && one is IEnumerable items
             ? InItems([.. items.Cast<object?>()], [.. ((IEnumerable)other).Cast<object?>()], type)

@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 
 namespace Interview.Simulation.Kernel.Shapes;
 
-/// <summary>The fields of a type, and the bytes that they take by a rule that is the same on every machine.</summary>
+/// <summary>A type's fields and its machine-independent size estimate.</summary>
 internal sealed class Shape
 {
     private const int Reference = 8;
@@ -29,7 +29,7 @@ internal sealed class Shape
 
     public bool IsValue { get; }
 
-    /// <summary>Whether it's a function or a type, which is no data of a state.</summary>
+    /// <summary>Whether the type is a delegate, pointer, or reflection object rather than state data.</summary>
     public bool IsCode { get; }
 
     public FieldInfo[] Fields { get; }

@@ -15,10 +15,9 @@ internal static class Weight
     /// <summary>For each system or node, the objects that all its states may share.</summary>
     private static readonly ConditionalWeakTable<object, HashSet<object>> Constants = [];
 
-    /// <summary>The bytes of a value's objects.</summary>
-    /// <param name="value">The value.</param>
-    /// <param name="owner">What made it.</param>
-    /// <param name="constant">Leads from the owner to what exists only once, and so isn't counted.</param>
+    /// <summary>Estimates the total size of the objects that a value references, in bytes.</summary>
+    /// <param name="owner">The system or node that created the value.</param>
+    /// <param name="constant">Returns the root of the owner's shared objects, which aren't counted.</param>
     public static int Of<T, TOwner>(in T value, TOwner owner, Func<TOwner, object?> constant)
         where TOwner : class
     {
@@ -101,7 +100,7 @@ internal static class Weight
         return bytes;
     }
 
-    /// <summary>The bytes of one object; a structure is counted with what it lies in.</summary>
+    /// <summary>Returns an object's shallow size, or 0 for a struct, which is counted with its container.</summary>
     private static long Alone(object value, Shape shape) => shape.IsValue ? 0 : Rounded(value switch
     {
         string text => Header + 6 + (2L * text.Length),
