@@ -9,7 +9,7 @@ public sealed record MeanEstimate(double Mean, double StandardError, long Trials
     /// <summary>Runs a trial repeatedly and returns the mean and standard error of its outcomes.</summary>
     /// <param name="trials">The number of trials; at least 2.</param>
     /// <param name="trial">Returns one outcome, using the caller's seeded generator.</param>
-    /// <exception cref="ArgumentOutOfRangeException"><paramref name="trials"/> is under 2.</exception>
+    /// <exception cref="ArgumentOutOfRangeException"><paramref name="trials"/> is less than 2.</exception>
     /// <remarks>B. P. Welford, "Note on a Method for Calculating Corrected Sums", Technometrics 4(3), 1962.</remarks>
     public static MeanEstimate Of(long trials, Func<double> trial)
     {

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Clocks;
 /// <remarks>
 /// script = process { ";" process }; process = name [ "from" stamp ] ":" event { "," event };
 /// event = name [ "@" number ] [ "(" ( "send" name | "receive" ( name | stamp ) ) ")" ];
-/// stamp = "(" number "," number ")". Blanks may stand anywhere between these.
+/// stamp = "(" number "," number ")". White space is allowed between tokens.
 /// </remarks>
 internal sealed class EventScriptReader(string text)
 {

@@ -8,18 +8,13 @@ namespace Interview.Simulation.DataTypes;
 /// neighbor.
 /// </summary>
 /// <remarks>
-/// <para>
-/// H.-G. Roh et al., "Replicated Abstract Data Types", JPDC 71(3), 2011 (RGA), written as a set of
-/// insertions and a set of removals in the way of H. Attiya et al., "Specification and Complexity of Collaborative Text
-/// Editing", PODC 2016 (timestamped insertion trees), where its convergence is proved: both sets only grow,
-/// so merging is their union, and the text is a function of the two.
-/// </para>
-/// <para>
-/// Of characters inserted after the same neighbour the newest comes first, by Lamport time and then by replica. Two
-/// runs that are typed forwards at one place never mix. Runs typed backwards (each character before the one typed last)
-/// can mix: "ab" and "xy" may give "xayb". M. Weidner, M. Kleppmann, "The Art of the Fugue", 2023.
-/// </para>
-/// <para>Removed characters are kept for ever: later insertions may name them as their neighbour.</para>
+/// <para>H.-G. Roh et al., "Replicated Abstract Data Types", JPDC 71(3), 2011 (RGA), stored as sets of insertions and
+/// removals as in H. Attiya et al., "Specification and Complexity of Collaborative Text Editing", PODC 2016
+/// (timestamped insertion trees), which proves convergence: both sets only grow, merging is their union, and the text
+/// is a function of the two.</para> <para>Characters with the same left neighbor are ordered newest first, by Lamport
+/// time and then by replica. Concurrent runs typed forward at one position never interleave, but runs typed backward
+/// can: "ab" and "xy" may give "xayb". M. Weidner, M. Kleppmann, "The Art of the Fugue", 2023.</para> <para>Removed
+/// characters remain as tombstones, because later insertions can refer to them.</para>
 /// </remarks>
 public sealed record RgaText : IMergeable<RgaText>
 {

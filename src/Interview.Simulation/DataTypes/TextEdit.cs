@@ -6,8 +6,7 @@ namespace Interview.Simulation.DataTypes;
 /// <remarks>
 /// Operational transformation: C. Ellis, S. Gibbs, "Concurrency Control in Groupware Systems", SIGMOD 1989, with ties
 /// broken by site as in M. Ressel et al., "An Integrating, Transformation-Oriented Approach", CSCW 1996. Two concurrent
-/// edits lead to one text in either order (property TP1). Three do not, in every order (TP2 fails), so a server has to
-/// put the edits in one order.
+/// edits converge in either order (TP1). Three may not (TP2 fails), so a server must totally order the edits.
 /// </remarks>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct TextEdit

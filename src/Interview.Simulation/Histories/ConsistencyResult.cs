@@ -25,7 +25,7 @@ public sealed record ConsistencyResult(
     private readonly Lazy<IllegalCore>? _core = Core is null ? null : new(Core);
 
     /// <summary>A minimal set of conflicting operations if the history is illegal; otherwise null.</summary>
-    /// <exception cref="OperationCanceledException">The check was cancelled.</exception>
+    /// <exception cref="OperationCanceledException">The check was canceled.</exception>
     /// <remarks>Computed on first access, because minimizing takes longer than the check.</remarks>
     public IllegalCore? Core
     {

@@ -8,7 +8,8 @@ namespace Interview.Simulation.Histories;
 
 /// <summary>Reads and writes histories in JSON Lines format.</summary>
 /// <remarks>
-/// One operation a line; empty lines count for nothing. What the keys mean is said at <see cref="HistoryText"/>.
+/// Each line holds one operation, and blank lines are ignored. See <see cref="HistoryText"/> for the meaning of each
+/// field.
 /// <code>
 /// {"client": "A", "call": 0, "return": 100, "do": "write", "key": "x", "value": 100}
 /// {"client": "B", "call": 25, "return": 75, "do": "read", "key": "x", "result": 100}
@@ -16,8 +17,8 @@ namespace Interview.Simulation.Histories;
 /// {"client": "D", "call": 40, "return": 50, "do": "read", "key": "x", "failed": true}
 /// {"client": "E", "call": 60, "return": 90, "do": "cas", "key": "x", "expected": 100, "value": 5, "result": "no"}
 /// </code>
-/// Times are whole numbers of any unit, or ISO 8601. Names and values are texts, numbers, true, false or null, and a
-/// list of these stands for the list that was read; 100 and "100" are the same value.
+/// Times are integers in any unit, or ISO 8601. Names and values are strings, numbers, true, false, or null, and an
+/// array of these represents a list that was read. 100 and "100" are the same value.
 /// </remarks>
 public static class HistoryJson
 {

@@ -4,9 +4,9 @@ namespace Interview.Simulation.Histories;
 
 /// <summary>Reads and writes histories in a compact text format.</summary>
 /// <remarks>
-/// One operation a line, or several with semicolons between them: client, time of the call, two dots, time of the
-/// return, request, answer. Without a time of return the outcome is unknown; <c>failed</c> in place of the answer says
-/// that it had no effect. An empty line and what follows <c>#</c> counts for nothing.
+/// Operations are separated by line breaks or semicolons. Each has a client, call time, two dots, return time, request,
+/// and result. Omit the return time if the outcome is unknown, and write <c>failed</c> instead of a result if the
+/// operation had no effect. Blank lines are ignored, and <c>#</c> starts a comment.
 /// <code>
 /// A  0..100  write x 100
 /// B 25..75   read x -> 100
@@ -146,7 +146,7 @@ public static class HistoryText
         throw cursor.FaultAt(place, KnownVerbs);
     }
 
-    /// <summary>The answer; null where the operation failed or its outcome is unknown.</summary>
+    /// <summary>The answer; null if the operation failed or its outcome is unknown.</summary>
     private static string? ReadAnswer(TextCursor cursor, Request request, long? end)
     {
         cursor.SkipBlanks();

@@ -23,6 +23,7 @@ internal sealed class SequentialSearch<TState, TOperation, TResult>
     /// <summary>The cached minimum of those times over unplaced operations, or null if stale.</summary>
     private long? _latestHere;
 
+    /// <summary>Initializes a search that limits how far updates can deviate from real time.</summary>
     /// <param name="model">The sequential specification of one object.</param>
     /// <param name="budget">The limit on states explored.</param>
     /// <param name="lag">

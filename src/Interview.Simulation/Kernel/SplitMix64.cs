@@ -3,7 +3,7 @@ namespace Interview.Simulation.Kernel;
 /// <summary>The SplitMix64 generator, used to turn one seed into the state of a larger generator.</summary>
 /// <remarks>
 /// G. Steele, D. Lea, C. Flood, "Fast Splittable Pseudorandom Number Generators", OOPSLA 2014, section 3.
-/// Neighbouring seeds give unrelated outputs, so seeds may be counted 0, 1, 2.
+/// Neighboring seeds give unrelated outputs, so seeds may be counted 0, 1, 2.
 /// </remarks>
 public sealed class SplitMix64
 {

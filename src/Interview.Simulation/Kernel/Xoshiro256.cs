@@ -34,7 +34,7 @@ public sealed class Xoshiro256
     /// <param name="s1">Second word.</param>
     /// <param name="s2">Third word.</param>
     /// <param name="s3">Fourth word.</param>
-    /// <exception cref="ArgumentException">All four words are 0: the sequence would be 0 for ever.</exception>
+    /// <exception cref="ArgumentException">All four words are 0, which would produce only zeros.</exception>
     public static Xoshiro256 FromState(ulong s0, ulong s1, ulong s2, ulong s3) => (s0 | s1 | s2 | s3) == 0
         ? throw new ArgumentException("At least one of the four words must be nonzero.", nameof(s0))
         : new(s0, s1, s2, s3);
@@ -55,7 +55,7 @@ public sealed class Xoshiro256
 
     /// <summary>Returns a uniformly random integer from 0 to <paramref name="bound"/> - 1.</summary>
     /// <param name="bound">The exclusive upper bound; at least 1.</param>
-    /// <exception cref="ArgumentOutOfRangeException"><paramref name="bound"/> is under 1.</exception>
+    /// <exception cref="ArgumentOutOfRangeException"><paramref name="bound"/> is less than 1.</exception>
     /// <remarks>D. Lemire, "Fast Random Integer Generation in an Interval", ACM TOMACS 29(1), 2019.</remarks>
     public int Below(int bound)
     {

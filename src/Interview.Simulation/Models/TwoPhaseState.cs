@@ -24,10 +24,10 @@ public readonly record struct TwoPhaseState
     /// <summary>The transaction manager's status in two-phase commit.</summary>
     public CoordinatorStatus Coordinator => (CoordinatorStatus)((_bits >> CoordinatorShift) & 0b11);
 
-    /// <summary>Whether the message Commit was ever sent; it stays in the network for ever.</summary>
+    /// <summary>Whether Commit has been sent. Once sent, it stays deliverable forever.</summary>
     public bool IsCommitSent => (_bits & (Sent << CoordinatorShift)) != 0;
 
-    /// <summary>Whether the message Abort was ever sent; it stays in the network for ever.</summary>
+    /// <summary>Whether Abort has been sent. Once sent, it stays deliverable forever.</summary>
     public bool IsAbortSent => (_bits & (Received << CoordinatorShift)) != 0;
 
     /// <summary>Returns a resource manager's status.</summary>
@@ -61,7 +61,7 @@ public readonly record struct TwoPhaseState
     /// <summary>The same state with the resource managers in ascending order of their four bits.</summary>
     internal TwoPhaseState Sorted(int managers)
     {
-        // Counting sort: how many managers there are of each of the 16 kinds is all that an orbit keeps.
+        // Counting sort: an orbit depends only on the number of managers in each of the 16 states.
         Span<byte> counts = stackalloc byte[16];
         for (var manager = 0; manager < managers; manager++)
         {

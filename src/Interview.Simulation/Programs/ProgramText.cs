@@ -5,8 +5,8 @@ namespace Interview.Simulation.Programs;
 
 /// <summary>Parses and formats the source text of concurrent programs.</summary>
 /// <remarks>
-/// One declaration or step a line; the statements of a step stand between semicolons; a line that begins with # is a
-/// remark. For example:
+/// Each line holds one declaration or step, with semicolons between a step's statements. A line that starts with # is a
+/// comment. For example:
 /// <code>
 /// shared x = 0
 /// counter acknowledged

@@ -58,7 +58,7 @@ internal static class Rows
             : state;
     }
 
-    /// <summary>Writes a row that is locked by this thread or by nobody.</summary>
+    /// <summary>Writes a row that no other thread has locked.</summary>
     public static ProgramState Put(ProgramState state, int thread, int row, long value)
     {
         var own = state.Threads[thread];

@@ -5,7 +5,7 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Programs;
 
 /// <summary>The result of counting a program's runs, which can be incomplete.</summary>
-/// <param name="Space">The counts, or null where the count ended before every state was visited.</param>
+/// <param name="Space">The counts, or null if the count ended before every state was visited.</param>
 /// <param name="States">How many states were visited.</param>
 public sealed record ScheduleCount(ScheduleSpace? Space, int States);
 

@@ -2,7 +2,7 @@ namespace Interview.Simulation.Programs;
 
 /// <summary>Serializable snapshot isolation: finds the conflicts that a snapshot alone lets through.</summary>
 /// <remarks>
-/// Every cycle of dependencies among transactions on snapshots has two neighbouring read-write conflicts between
+/// Every cycle of dependencies among transactions on snapshots has two neighboring read-write conflicts between
 /// transactions that overlap: T1 read a row that T2 then wrote, and T2 read a row that T3 then wrote, with T3 the first
 /// of them to commit (A. Fekete et al., "Making Snapshot Isolation Serializable", TODS 30, 2005). T2 is refused, or T1
 /// where T2 has committed (D. Ports, K. Grittner, "Serializable Snapshot Isolation in PostgreSQL", VLDB 2012, section

@@ -16,7 +16,7 @@ public sealed class TimedCheckpoints<TState, TMessage>
 
     /// <summary>Creates checkpoints that start from a copy of a run.</summary>
     /// <param name="every">The number of events between checkpoints; at least 1.</param>
-    /// <exception cref="ArgumentOutOfRangeException"><paramref name="every"/> is under 1.</exception>
+    /// <exception cref="ArgumentOutOfRangeException"><paramref name="every"/> is less than 1.</exception>
     public TimedCheckpoints(TimedRun<TState, TMessage> run, int every)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(every, 1);

@@ -43,7 +43,7 @@ public static class PhiAccrual
     }
 
     /// <summary>Computes phi for exponentially distributed heartbeat intervals, as Cassandra does.</summary>
-    /// <param name="elapsed">The time since the last heartbeat, in any unit; from 0.</param>
+    /// <param name="elapsed">The time since the last heartbeat, in any unit; at least 0.</param>
     /// <param name="mean">The mean interval, in the same unit; more than 0.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<double> Exponential(double elapsed, double mean)
@@ -62,7 +62,7 @@ public static class PhiAccrual
     /// Returns the time without a heartbeat at which phi reaches a threshold, assuming exponentially distributed
     /// intervals.
     /// </summary>
-    /// <param name="threshold">Phi at which a node is suspected; from 0.</param>
+    /// <param name="threshold">The phi at which a node is suspected; at least 0.</param>
     /// <param name="mean">The mean interval; more than 0.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<double> SilenceUntil(double threshold, double mean)

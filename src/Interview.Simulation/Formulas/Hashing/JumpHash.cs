@@ -10,7 +10,7 @@ public static class JumpHash
     /// <summary>Returns a key's bucket, from 0 to <paramref name="buckets"/> - 1.</summary>
     /// <param name="key">The hash of a key; any value.</param>
     /// <param name="buckets">The number of buckets; at least 1.</param>
-    /// <exception cref="ArgumentOutOfRangeException"><paramref name="buckets"/> is under 1.</exception>
+    /// <exception cref="ArgumentOutOfRangeException"><paramref name="buckets"/> is less than 1.</exception>
     public static int BucketOf(ulong key, int buckets)
     {
         Required.Within(buckets, 1, int.MaxValue);

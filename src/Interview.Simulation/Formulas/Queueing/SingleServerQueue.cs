@@ -101,7 +101,7 @@ public sealed record SingleServerQueue
         Sample(batches, customers, time => time, random);
 
     /// <summary>Estimates by simulation the fraction of customers that finish within a given time.</summary>
-    /// <param name="time">The time, such as that of <see cref="TimeQuantile"/>; from 0.</param>
+    /// <param name="time">The time limit, such as a <see cref="TimeQuantile"/>; at least 0.</param>
     /// <param name="batches">How many independent runs to average; at least 2.</param>
     /// <param name="customers">The customers measured per run, after an equally long warm-up; from 1 to 10^9.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>

@@ -5,7 +5,7 @@ namespace Interview.Simulation.Formulas.Quorums;
 
 /// <summary>The WARS model: simulates the staleness and latency of partial quorums from message delays.</summary>
 /// <remarks>
-/// P. Bailis et al., VLDB 2012, section 4.1: a write goes to all N and returns at the W-th acknowledgement; a read that
+/// P. Bailis et al., VLDB 2012, section 4.1: a write goes to all N and returns at the W-th acknowledgment; a read that
 /// starts t later goes to all N and returns at the R-th response. It is stale if each of those R replicas got the read
 /// before the write. There is no closed form for real delays, so the model is sampled.
 /// </remarks>

@@ -5,7 +5,7 @@ namespace Interview.Simulation.Formulas.RateLimiting;
 public interface IRateLimiter
 {
     /// <summary>Tries to admit a batch of requests, all or nothing.</summary>
-    /// <param name="atMs">The time, in milliseconds; from 0.</param>
+    /// <param name="atMs">The time in milliseconds; at least 0.</param>
     /// <param name="requests">The batch size; at least 0. Pass 0 to inspect the state without using capacity.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is negative.</exception>
     Admission Ask(long atMs, int requests = 1);

@@ -2,9 +2,9 @@ namespace Interview.Simulation.Formulas.Resilience;
 
 /// <summary>A cap on retries as a share of the requests.</summary>
 /// <remarks>
-/// B. Beyer et al., "Site Reliability Engineering", 2016, chapter 21: 10 % and at most three attempts.
+/// B. Beyer et al., "Site Reliability Engineering", 2016, chapter 21: 10% and at most three attempts.
 /// </remarks>
-/// <param name="Ratio">Retries allowed for each request; from 0.</param>
+/// <param name="Ratio">The retries allowed per request; at least 0.</param>
 public sealed record RetryBudget(decimal Ratio)
 {
     /// <summary>Retries allowed for each request.</summary>
@@ -27,7 +27,7 @@ public sealed record RetryBudget(decimal Ratio)
     }
 
     /// <summary>Counts the total calls, including retries, that a client makes when every call fails.</summary>
-    /// <param name="requests">How many requests; from 0.</param>
+    /// <param name="requests">The number of requests; at least 0.</param>
     /// <param name="attempts">The maximum attempts per request, including the first; from 1 to 1000.</param>
     public long CallsWhenAllFail(int requests, int attempts)
     {

@@ -31,7 +31,7 @@ public sealed class ZipfLaw
     /// <summary>The skew exponent s. At 0, all keys are equally popular.</summary>
     public double Exponent { get; }
 
-    /// <summary>The generalised harmonic number: the sum of 1 / i^s over all keys.</summary>
+    /// <summary>The generalized harmonic number: the sum of 1 / i^s over all keys.</summary>
     public double Sum { get; }
 
     /// <summary>Returns the fraction of requests for the key with a given popularity rank.</summary>

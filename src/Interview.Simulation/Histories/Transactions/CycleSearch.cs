@@ -10,6 +10,7 @@ internal sealed class CycleSearch
     private readonly Dependency[] _edges;
     private readonly IReadOnlyList<Transaction> _transactions;
 
+    /// <summary>Builds the dependency graph, keeping only edges that can be on a cycle.</summary>
     /// <param name="edges">The dependencies, sorted by source transaction.</param>
     public CycleSearch(IReadOnlyList<Transaction> transactions, ImmutableArray<Dependency> edges)
     {

@@ -5,9 +5,9 @@ namespace Interview.Simulation.Histories.Transactions;
 
 /// <summary>Parses a compact text notation for list-append transactions.</summary>
 /// <remarks>
-/// Slashes stand between transactions, which are called T1, T2 and so on. <c>ax1</c> appends 1 to x; <c>rx12</c> reads
-/// x as [1 2]; <c>rx</c> reads it empty. A list has a name of one letter, a value is a digit. <c>!</c> before a
-/// transaction says that it aborted, <c>?</c> that nobody knows. Blanks count for nothing.
+/// Slashes separate transactions, which are named T1, T2, and so on. <c>ax1</c> appends 1 to x, <c>rx12</c> reads x as
+/// [1 2], and <c>rx</c> reads it as empty. List names are single letters, and values are single digits. A leading
+/// <c>!</c> marks an aborted transaction, and <c>?</c> an unknown outcome. White space between steps is ignored.
 /// <code>ax1 ry / ay1 rx</code>
 /// </remarks>
 public static class TransactionText

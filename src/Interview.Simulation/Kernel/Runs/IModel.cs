@@ -71,7 +71,7 @@ public sealed record ModelProperty(string Name, PropertyKind Kind);
 /// <summary>The result of checking one property of a model.</summary>
 /// <param name="Outcome">The verdict.</param>
 /// <param name="Choices">
-/// The counterexample or witness as choices to replay; null where the verdict has none.
+/// The counterexample or witness as choices to replay; null if the verdict has none.
 /// </param>
 /// <param name="LoopStart">The step after which the run loops forever, or null if it doesn't loop.</param>
 /// <param name="Extent">The size of the search behind the verdict, and why it ended.</param>

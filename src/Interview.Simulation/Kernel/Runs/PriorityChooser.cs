@@ -21,10 +21,10 @@ public sealed class PriorityChooser : IChooser
 
     /// <summary>Creates a scheduler with random priorities and priority change points.</summary>
     /// <param name="seed">The random seed.</param>
-    /// <param name="processes">How many processes there are, at least 1; they are numbered from 0.</param>
+    /// <param name="processes">The number of processes, indexed from 0; at least 1.</param>
     /// <param name="steps">The maximum steps per run; at least 1.</param>
     /// <param name="depth">The target bug depth d; at least 1. Priorities change d - 1 times.</param>
-    /// <exception cref="ArgumentOutOfRangeException">A number is under 1.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">A count is less than 1.</exception>
     public PriorityChooser(ulong seed, int processes, int steps, int depth)
     {
         CheckPositive(processes, nameof(processes));

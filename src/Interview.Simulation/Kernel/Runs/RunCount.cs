@@ -3,7 +3,7 @@ using System.Numerics;
 namespace Interview.Simulation.Kernel.Runs;
 
 /// <summary>The result of counting a model's runs.</summary>
-/// <param name="Totals">The numbers, or null where the count is not <see cref="CountEnd.Complete"/>.</param>
+/// <param name="Totals">The numbers, or null if the count is not <see cref="CountEnd.Complete"/>.</param>
 /// <param name="End">Why the count ended.</param>
 /// <param name="States">
 /// The number of states visited. A state reached by both passing and failing prefixes counts twice.

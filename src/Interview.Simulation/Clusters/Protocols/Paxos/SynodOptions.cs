@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Clusters.Protocols.Paxos;
 
 /// <summary>The starting state and proposer rules of a Paxos synod run.</summary>
-/// <param name="Acceptors">How many acceptors there are; from 1 to 62.</param>
+/// <param name="Acceptors">The number of acceptors; from 1 to 62.</param>
 /// <param name="AcceptedBy">The number of acceptors, starting at index 0, that have accepted X in round 1.</param>
 /// <param name="Answering">
 /// A bitmask of the acceptors that have promised round 2. If they form a majority, proposers use them in later rounds

@@ -23,7 +23,7 @@ public sealed class PushGossipNode : INode<GossipMember, int>, INarratedNode<Gos
     private readonly ulong _seed;
 
     /// <summary>Creates a group in which only member 0 knows the rumor.</summary>
-    /// <param name="members">How many members there are; from 2 to 64.</param>
+    /// <param name="members">The number of members; from 2 to 64.</param>
     /// <param name="periodMicroseconds">The time between two rounds, in microseconds; at least 1.</param>
     /// <param name="seed">The random seed for peer selection.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>

@@ -7,16 +7,11 @@ namespace Interview.Simulation.Clusters.Protocols.Raft;
 /// The Raft consensus protocol: servers that replicate a log under an elected leader, and their clients.
 /// </summary>
 /// <remarks>
-/// <para>
-/// D. Ongaro, J. Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX ATC 2014, and its extended
-/// version: elections (section 5.2), replication (5.3), the rules of safety (5.4) and clients (8). From D. Ongaro's
-/// thesis, 2014: PreVote (9.6), reads by index and by lease (6.4), and that followers who hear a leader do not help
-/// another to power (4.2.3).
-/// </para>
-/// <para>
-/// Left out: snapshots (a log only grows), changes of membership, the transfer of leadership, and leaders that step
-/// down by themselves when they hear from no majority.
-/// </para>
+/// <para>D. Ongaro, J. Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX ATC 2014, and its
+/// extended version: elections (section 5.2), replication (5.3), safety (5.4), and clients (8). From D. Ongaro's
+/// thesis, 2014: PreVote (9.6), read index and lease reads (6.4), and leader stickiness (4.2.3).</para> <para>Not
+/// modeled: snapshots, membership changes, leadership transfer, and leaders that step down after losing contact with a
+/// majority.</para>
 /// </remarks>
 public sealed class RaftNode : INode<RaftProcess, RaftMessage>, INarratedNode<RaftProcess, RaftMessage>
 {

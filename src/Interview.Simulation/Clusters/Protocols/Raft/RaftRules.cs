@@ -11,7 +11,7 @@ public static class RaftRules
 
     /// <summary>Returns the smallest number of servers that is more than half.</summary>
     /// <param name="servers">The number of servers; at least 1.</param>
-    /// <exception cref="ArgumentOutOfRangeException"><paramref name="servers"/> is under 1.</exception>
+    /// <exception cref="ArgumentOutOfRangeException"><paramref name="servers"/> is less than 1.</exception>
     public static int Majority(int servers)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(servers, 1);

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 
 /// <summary>The process counts, timeouts, and termination protocol for two-phase commit.</summary>
-/// <param name="Participants">How many participants there are; from 1 to 31.</param>
+/// <param name="Participants">The number of participants, excluding coordinators; from 1 to 31.</param>
 /// <remarks>Coordinators are indexed before participants.</remarks>
 public sealed record CommitOptions(int Participants)
 {

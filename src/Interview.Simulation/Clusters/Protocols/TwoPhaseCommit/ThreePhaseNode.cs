@@ -5,7 +5,7 @@ namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 /// <summary>
 /// Three-phase commit: a round between the votes and the decision lets the participants decide without the coordinator.
 /// </summary>
-/// <param name="participants">How many participants there are, after the coordinator; from 1 to 31.</param>
+/// <param name="participants">The number of participants, excluding coordinators; from 1 to 31.</param>
 /// <remarks>
 /// D. Skeen, "Nonblocking Commit Protocols", SIGMOD 1981; Bernstein, Hadzilacos and Goodman 1987, section 7.5. It is
 /// safe only if delays are bounded and silence means a crash: the two sides of a partition can decide differently.
