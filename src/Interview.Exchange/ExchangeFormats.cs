@@ -9,7 +9,7 @@ using Interview.Exchange.Qti;
 
 namespace Interview.Exchange;
 
-/// <summary>The formats there are.</summary>
+/// <summary>The supported import and export formats.</summary>
 public static class ExchangeFormats
 {
     private static readonly ImmutableArray<IExchangeFormat> All =
@@ -18,15 +18,15 @@ public static class ExchangeFormats
         new AnkiFormat(TimeProvider.System), new MarkdownFormat(),
     ];
 
-    /// <summary>Their names.</summary>
+    /// <summary>The names of all formats.</summary>
     public static ImmutableArray<string> Names { get; } = [.. All.Select(format => format.Name)];
 
-    /// <summary>The name of the format that a file has by its ending, or null where several have it.</summary>
+    /// <summary>Returns the format for a file's extension, or null if it's unknown or ambiguous.</summary>
     public static string? OfFile(string path) =>
         All.FirstOrDefault(format => format.Ending is { } ending
             && path.EndsWith(ending, StringComparison.OrdinalIgnoreCase))?.Name;
 
-    /// <summary>The same for a file to read, which may have another ending that only one format has.</summary>
+    /// <summary>Like <see cref="OfFile"/>, but also recognizes import-only extensions, such as .tsv.</summary>
     /// <param name="path">The path of the file.</param>
     public static string? OfFileToRead(string path) => OfFile(path) ?? Path.GetExtension(path).ToUpperInvariant() switch
     {
@@ -37,7 +37,7 @@ public static class ExchangeFormats
     };
 
     /// <summary>The format with a name.</summary>
-    /// <exception cref="ArgumentException">There is none.</exception>
+    /// <exception cref="ArgumentException">The format is unknown.</exception>
     internal static IExchangeFormat Find(string name) => All.FirstOrDefault(format => format.Name == name)
         ?? throw new ArgumentException($"There is no format \"{name}\".", nameof(name));
 }

@@ -9,18 +9,18 @@ public static class Exporting
 {
     /// <summary>Writes questions.</summary>
     /// <param name="format">One of <see cref="ExchangeFormats.Names"/>.</param>
-    /// <param name="questions">The questions; of a family, the variant that stands for it.</param>
-    /// <param name="output">Where to; it stays open.</param>
-    /// <returns>How many were written, and what the format could not hold.</returns>
+    /// <param name="questions">The questions. For a family, pass its representative variant.</param>
+    /// <param name="output">The destination stream, which is left open.</param>
+    /// <returns>The number of questions written, and the content that the format doesn't support.</returns>
     public static Export Write(string format, IEnumerable<Question> questions, Stream output) =>
         Write(format, questions, output, _ => null);
 
-    /// <summary>The same with pictures.</summary>
+    /// <summary>Writes questions with their images.</summary>
     /// <param name="format">One of <see cref="ExchangeFormats.Names"/>.</param>
-    /// <param name="questions">The questions; of a family, the variant that stands for it.</param>
-    /// <param name="output">Where to; it stays open.</param>
+    /// <param name="questions">The questions. For a family, pass its representative variant.</param>
+    /// <param name="output">The destination stream, which is left open.</param>
     /// <param name="picture">Gives the file of a picture by its address, or null where there is none.</param>
-    /// <returns>How many were written, and what the format could not hold.</returns>
+    /// <returns>The number of questions written, and the content that the format doesn't support.</returns>
     public static Export Write(
         string format, IEnumerable<Question> questions, Stream output, Func<string, byte[]?> picture)
     {
@@ -47,13 +47,13 @@ public static class Exporting
     }
 }
 
-/// <summary>What came of an export.</summary>
-/// <param name="Format">The format's name for people.</param>
+/// <summary>The result of an export.</summary>
+/// <param name="Format">The format's display name.</param>
 /// <param name="Written">How many questions were written.</param>
-/// <param name="Losses">What the format could not hold, in the order of the questions.</param>
+/// <param name="Losses">The content that the format doesn't support, in question order.</param>
 public sealed record Export(string Format, int Written, ImmutableArray<Loss> Losses)
 {
-    /// <summary>The losses in sentences: one for each question that is missing, one for each sort of loss.</summary>
+    /// <summary>The warnings: one per skipped question, and one per unsupported feature.</summary>
     public IEnumerable<string> Sentences =>
         Losses.Where(loss => loss.IsLeftOut)
             .Select(loss => $"{Format}: {loss.Question} {loss.What} and was skipped.")

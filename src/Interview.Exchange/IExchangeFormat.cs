@@ -2,28 +2,28 @@ using Interview.Exchange.Items;
 
 namespace Interview.Exchange;
 
-/// <summary>A format in which other programs hold questions.</summary>
+/// <summary>A file format for exchanging questions with other programs.</summary>
 internal interface IExchangeFormat
 {
-    /// <summary>The name behind <c>--format</c>.</summary>
+    /// <summary>The value of the <c>--format</c> option.</summary>
     string Name { get; }
 
-    /// <summary>The name for people.</summary>
+    /// <summary>The display name.</summary>
     string Title { get; }
 
-    /// <summary>The name for people of all versions that can be read.</summary>
+    /// <summary>The display name that covers all readable versions.</summary>
     string Family => Title;
 
-    /// <summary>The ending of a file that can be of this format only, such as <c>.gift</c>, or null.</summary>
+    /// <summary>The file extension unique to this format, such as <c>.gift</c>, or null if there is none.</summary>
     string? Ending { get; }
 
-    /// <summary>What it can hold.</summary>
+    /// <summary>The features that the format supports.</summary>
     Holding Holding { get; }
 
-    /// <summary>Writes questions that were cut to <see cref="Holding"/>.</summary>
+    /// <summary>Writes questions that have been reduced to the features in <see cref="Holding"/>.</summary>
     void Write(IReadOnlyList<Item> items, Stream output);
 
-    /// <summary>Reads questions and notes what is no question or has no place in one.</summary>
+    /// <summary>Reads questions and reports any skipped content.</summary>
     /// <exception cref="UnreadableException">The file is not of this format.</exception>
     void Read(Stream input, Intake intake);
 }

@@ -7,55 +7,55 @@ using Interview.Questions;
 
 namespace Interview.Exchange;
 
-/// <summary>Reads a file of another program into files of the bank.</summary>
+/// <summary>Converts files from other programs to question bank files.</summary>
 public static class Importing
 {
-    /// <summary>Reads a file that anybody may have made.</summary>
+    /// <summary>Imports questions from an untrusted file.</summary>
     /// <param name="format">One of <see cref="ExchangeFormats.Names"/>.</param>
     /// <param name="input">The file.</param>
-    /// <param name="module">The module that the questions join, such as <c>replication</c>.</param>
-    /// <param name="defaults">What stands where a question says nothing.</param>
+    /// <param name="module">The name of the destination module.</param>
+    /// <param name="defaults">The values for fields that a question omits.</param>
     public static Import Read(string format, Stream input, string module, ImportDefaults defaults) =>
         Read(format, input, module, defaults, progress: null);
 
-    /// <summary>The same for large files.</summary>
+    /// <summary>Imports questions from an untrusted file, and reports progress.</summary>
     /// <param name="format">One of <see cref="ExchangeFormats.Names"/>.</param>
     /// <param name="input">The file.</param>
-    /// <param name="module">The module that the questions join, such as <c>replication</c>.</param>
-    /// <param name="defaults">What stands where a question says nothing.</param>
-    /// <param name="progress">Hears how many questions were read so far, after each of them.</param>
+    /// <param name="module">The name of the destination module.</param>
+    /// <param name="defaults">The values for fields that a question omits.</param>
+    /// <param name="progress">Receives the running count after each question.</param>
     public static Import Read(
         string format, Stream input, string module, ImportDefaults defaults, IProgress<int>? progress) =>
         new ImportReader(module, defaults, progress) { Format = ExchangeFormats.Find(format).Name }.Read(input, "");
 }
 
-/// <summary>What came of a file.</summary>
+/// <summary>The result of an import.</summary>
 /// <param name="Files">The questions; empty where none could be read.</param>
-/// <param name="Notes">Which questions were left out, and what was left out of the others.</param>
-/// <param name="Problem">Why there is no question, or null.</param>
+/// <param name="Notes">The warnings about skipped questions and content, in file order.</param>
+/// <param name="Problem">The reason that no questions were imported, or null on success.</param>
 public sealed record Import(ImmutableArray<ImportedFile> Files, ImmutableArray<Note> Notes, Note? Problem)
 {
-    /// <summary>The pictures that the questions show, by the names of their files; they lie beside them.</summary>
+    /// <summary>The images to save next to the questions, keyed by file name.</summary>
     public ImmutableSortedDictionary<string, ReadOnlyMemory<byte>> Pictures { get; init; } =
         ImmutableSortedDictionary<string, ReadOnlyMemory<byte>>.Empty;
 
-    /// <summary>The names of the files whose questions have an id that says which they are.</summary>
+    /// <summary>The names of the files whose questions have a stable ID.</summary>
     internal IReadOnlySet<string> Identified { get; init; } = ImmutableHashSet<string>.Empty;
 
     /// <summary>How the columns were read, if the file is a table with one row per question.</summary>
     internal SheetLayout? Layout { get; init; }
 
-    /// <summary>The same with names that fit a folder: only the same question has the name of a file.</summary>
-    /// <param name="module">The module that the questions join.</param>
-    /// <param name="there">The texts of the questions that it has, by the names of their files.</param>
+    /// <summary>Renames the files so that each reuses an existing name only if it's the same question.</summary>
+    /// <param name="module">The name of the destination module.</param>
+    /// <param name="there">The text of the existing questions, keyed by file name.</param>
     public Import Among(string module, IReadOnlyDictionary<string, string> there)
     {
         var namesakes = new Namesakes(there, Files.Select(file => file.Name), Identified);
         return this with { Files = [.. Files.Select(file => file.WithId($"{module}/{namesakes.NameOf(file)}"))] };
     }
 
-    /// <summary>The same without some of the pictures: words stand for them, and a note for each says why.</summary>
-    /// <param name="why">Says of a name and a file why it can't stay, as a sentence, or null where it can.</param>
+    /// <summary>Returns a copy with rejected images replaced by alt text, and a warning for each.</summary>
+    /// <param name="why">Returns the reason to reject an image, given its name and bytes, or null to keep it.</param>
     public Import WithoutPictures(Func<string, ReadOnlyMemory<byte>, string?> why)
     {
         var reasons = Pictures.Select(picture => KeyValuePair.Create(picture.Key, why(picture.Key, picture.Value)))
@@ -73,15 +73,15 @@ public sealed record Import(ImmutableArray<ImportedFile> Files, ImmutableArray<N
     }
 }
 
-/// <summary>A file for the bank.</summary>
-/// <param name="Name">Its name without the ending.</param>
-/// <param name="Text">Its text.</param>
+/// <summary>A question file produced by an import.</summary>
+/// <param name="Name">The file name without its extension.</param>
+/// <param name="Text">The file's Markdown source.</param>
 public sealed record ImportedFile(string Name, string Text)
 {
     // UTF-8 halves the memory that a large import takes.
     private readonly byte[] _text = Encoding.UTF8.GetBytes(Text);
 
-    /// <summary>Its text.</summary>
+    /// <summary>The file's Markdown source.</summary>
     public string Text
     {
         get => Encoding.UTF8.GetString(_text);
@@ -91,13 +91,13 @@ public sealed record ImportedFile(string Name, string Text)
     /// <summary>The line or row of the imported file where the question starts.</summary>
     internal int Line { get; init; } = 1;
 
-    /// <summary>A variant of a family as a question of its own: its numbers stand in the text.</summary>
+    /// <summary>Converts a family's variant to a standalone question with fixed numbers.</summary>
     /// <param name="variant">The question as it was drawn.</param>
     public static ImportedFile OfVariant(Question variant) => new(
         variant.Id[(variant.Id.LastIndexOf('/') + 1)..],
         BankText.Of(BankItem.Of(variant), variant.Id, new ImportDefaults()));
 
-    /// <summary>The same question under another id.</summary>
+    /// <summary>Returns the question with a new ID and a matching file name.</summary>
     /// <param name="id">The module and the name, such as <c>replication/quorum-overlap</c>.</param>
     public ImportedFile WithId(string id)
     {

@@ -3,9 +3,9 @@ using Interview.Exchange.Spreadsheets;
 
 namespace Interview.Exchange;
 
-/// <summary>What comes out of a file while it is read.</summary>
-/// <param name="progress">Hears how many questions were read so far.</param>
-/// <param name="module">The module that the questions join.</param>
+/// <summary>Collects the questions, images, and warnings during an import.</summary>
+/// <param name="progress">Receives the running count after each question.</param>
+/// <param name="module">The name of the destination module.</param>
 /// <param name="add">Receives each question as soon as it's read.</param>
 internal sealed class Intake(IProgress<int>? progress = null, string module = "module", Action<Item>? add = null)
 {
@@ -20,25 +20,24 @@ internal sealed class Intake(IProgress<int>? progress = null, string module = "m
     /// <summary>The user's choices, in case the file is a table with one row per question.</summary>
     public SheetOptions SheetOptions { get; init; } = new();
 
-    /// <summary>How such a table was read.</summary>
+    /// <summary>The column layout, if the file is a table with one row per question.</summary>
     public SheetLayout? Layout { get; set; }
 
     /// <summary>The number of questions read so far.</summary>
     public int Count { get; private set; }
 
-    /// <summary>What was left out, in the order of the file.</summary>
+    /// <summary>The warnings about skipped questions and content, in file order.</summary>
     public IReadOnlyList<Note> Notes => _notes;
 
     /// <summary>The pictures that the questions show.</summary>
     public Album Album { get; } = new(module);
 
-    /// <summary>The first note about a whole question, or null.</summary>
+    /// <summary>The warning for the first skipped question, or null if none was skipped.</summary>
     public Note? FirstLeftOut { get; private set; }
 
-    /// <summary>Reads a question and takes it, or leaves it out where the bank cannot hold it.</summary>
+    /// <summary>Reads and adds a question, or skips it with a warning if it's unsupported.</summary>
     /// <param name="line">The line on which it begins, from 1.</param>
-    /// <param name="name">What people know it by: its title, or how it begins.</param>
-    /// <param name="read">Reads it.</param>
+    /// <param name="name">The question's title or first words.</param>
     public void Take(int line, string name, Func<Item> read)
     {
         if (_attempts++ == MostItems)
@@ -55,7 +54,7 @@ internal sealed class Intake(IProgress<int>? progress = null, string module = "m
         progress?.Report(Count);
     }
 
-    /// <summary>Does something with a question; where that fails, notes that the question is left out.</summary>
+    /// <summary>Runs an action for a question, and reports the question as skipped if the action fails.</summary>
     public void Try(int line, string name, Action work)
     {
         try
@@ -72,13 +71,13 @@ internal sealed class Intake(IProgress<int>? progress = null, string module = "m
         }
     }
 
-    /// <summary>Notes that a whole question is left out.</summary>
+    /// <summary>Reports a skipped question.</summary>
     /// <param name="line">The line, from 1.</param>
-    /// <param name="name">What people know it by.</param>
+    /// <param name="name">The question's title or first words.</param>
     /// <param name="why">The reason, as a sentence.</param>
     public void LeaveOut(int line, string name, string why) => LeaveOut(line, $"{Known(name)} was skipped. {why}");
 
-    /// <summary>How a note begins that is about the question with a title or a text.</summary>
+    /// <summary>Quotes and truncates a question's title or text for use in a warning.</summary>
     public static string Known(string name)
     {
         var words = string.Join(' ', name.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
@@ -87,16 +86,16 @@ internal sealed class Intake(IProgress<int>? progress = null, string module = "m
             : $"\"{words[..LongestName].TrimEnd()}…\"";
     }
 
-    /// <summary>Notes that a whole question is left out, in words of its own.</summary>
+    /// <summary>Reports a skipped question with a custom message.</summary>
     public void LeaveOut(int line, string what)
     {
         Note(line, what);
         FirstLeftOut ??= new Note(line, what);
     }
 
-    /// <summary>Notes what is lost of a question, or has no place in one.</summary>
+    /// <summary>Adds a warning about skipped or changed content.</summary>
     /// <param name="line">The line, from 1.</param>
-    /// <param name="what">What it is, as a sentence.</param>
+    /// <param name="what">The message, as a sentence.</param>
     public void Note(int line, string what)
     {
         var note = new Note(line, _notes.Count < MaxNotes ? what : "From here on, there are too many notes to list.");
@@ -118,7 +117,7 @@ internal sealed class Intake(IProgress<int>? progress = null, string module = "m
     }
 }
 
-/// <summary>Something in a file that has no place in a question of the bank.</summary>
+/// <summary>An import warning or error, with its line number.</summary>
 /// <param name="Line">The line, from 1.</param>
-/// <param name="What">What it is, as a sentence.</param>
+/// <param name="What">The message, as a sentence.</param>
 public sealed record Note(int Line, string What);

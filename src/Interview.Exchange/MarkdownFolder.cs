@@ -22,10 +22,10 @@ public static class MarkdownFolder
         }
     }
 
-    /// <summary>Reads what anybody may have zipped, in whatever folder it lies; other files are left out.</summary>
+    /// <summary>Reads the Markdown files from a folder at any depth in an untrusted zip file.</summary>
     /// <param name="input">The zip file.</param>
-    /// <param name="first">The name of the file that stands at the top of the folder.</param>
-    /// <returns>The texts by their paths within the folder, or none and what is wrong, as a sentence.</returns>
+    /// <param name="first">The name of the file that identifies the root folder.</param>
+    /// <returns>The file contents keyed by relative path, or no files and an error message.</returns>
     public static (ImmutableSortedDictionary<string, string> Files, string? Problem) Read(Stream input, string first)
     {
         var texts = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.OrdinalIgnoreCase);
@@ -51,12 +51,12 @@ public static class MarkdownFolder
         }
     }
 
-    /// <summary>Systems leave hidden files of their own beside the others.</summary>
+    /// <summary>Determines whether a path is Markdown, excluding hidden files that the OS adds.</summary>
     private static bool IsMarkdown(string path) =>
         path.EndsWith(Ending, StringComparison.OrdinalIgnoreCase)
         && !path.Split('/').Any(part => part.StartsWith('.'));
 
-    /// <summary>The path of the folder, with a slash at its end; empty where the files lie in none.</summary>
+    /// <summary>Returns the root folder's path with a trailing slash, or empty for the archive root.</summary>
     private static string Top(ImmutableArray<string> paths, string first)
     {
         var found = paths

@@ -1,10 +1,10 @@
 namespace Interview.Exchange;
 
-/// <summary>Stops the reading of a file; <see cref="Importing"/> turns it into a value.</summary>
+/// <summary>The exception for unreadable input. <see cref="Importing"/> converts it to a result.</summary>
 /// <param name="reason">What is wrong, as a sentence.</param>
-/// <param name="line">The line, from 1; 0 where the place is not known yet.</param>
+/// <param name="line">The one-based line number, or 0 if it's unknown.</param>
 internal sealed class UnreadableException(string reason, int line = 0) : Exception(reason)
 {
-    /// <summary>The line, from 1; 0 where nothing names it.</summary>
+    /// <summary>The one-based line number, or 0 if it's unknown.</summary>
     public int Line { get; } = line;
 }

@@ -1,19 +1,19 @@
 namespace Interview.Practice;
 
-/// <summary>Whether a learner was right as often at one level of certainty as that level says.</summary>
+/// <summary>A learner's accuracy at one certainty level, compared with that level's expected range.</summary>
 /// <param name="Level">The level of certainty.</param>
 /// <param name="Count">How many answers were given at this level; at least 1.</param>
 /// <param name="Share">Their average plain score, from -1 to 1.</param>
-/// <param name="Verdict">How the share compares with the band of the level.</param>
+/// <param name="Verdict">How the accuracy compares with the level's expected range.</param>
 public sealed record CalibrationLevel(Certainty Level, int Count, double Share, CalibrationVerdict Verdict)
 {
-    /// <summary>A distance from the band counts fully when its square, times the answers, is over this.</summary>
+    /// <summary>A deviation is slight while its square times the answer count is at most this value.</summary>
     private const double SlightUpTo = 0.5;
 
-    /// <summary>Takes a share such as 0.8, summed up from rounded parts, for the limit that it is.</summary>
+    /// <summary>The rounding tolerance for accuracies at a range boundary, such as 0.8.</summary>
     private const double Rounding = 0.0000005;
 
-    /// <summary>Judges the answers of one level.</summary>
+    /// <summary>Evaluates the calibration of the answers at one certainty level.</summary>
     /// <param name="level">The level of certainty.</param>
     /// <param name="count">How many answers were given at this level; at least 1.</param>
     /// <param name="share">Their average plain score, from -1 to 1.</param>
@@ -26,7 +26,7 @@ public sealed record CalibrationLevel(Certainty Level, int Count, double Share, 
             throw new ArgumentOutOfRangeException(nameof(share), share, "Must be from -1 to 1.");
         }
 
-        // Where two levels pay the same on average: a = 2a - 2(1 - a) at 2/3, 2a - 2(1 - a) = 3a - 6(1 - a) at 4/5.
+        // Break-even points: a = 2a - 2(1 - a) at 2/3, and 2a - 2(1 - a) = 3a - 6(1 - a) at 4/5.
         var (low, high) = level switch
         {
             Certainty.Low => (0, 2.0 / 3),

@@ -1,20 +1,20 @@
 namespace Interview.Practice;
 
-/// <summary>How often a learner was right at a level of certainty, compared with what the level says.</summary>
+/// <summary>How a learner's accuracy compares with their stated certainty.</summary>
 public enum CalibrationVerdict
 {
-    /// <summary>Within the band of the level.</summary>
+    /// <summary>Accuracy is within the level's expected range.</summary>
     Calibrated,
 
-    /// <summary>Right less often, by so little that chance may be the cause.</summary>
+    /// <summary>Accuracy is below the expected range, possibly by chance.</summary>
     SlightlyOverconfident,
 
-    /// <summary>Right clearly less often.</summary>
+    /// <summary>Accuracy is well below the expected range.</summary>
     Overconfident,
 
-    /// <summary>Right more often, by so little that chance may be the cause.</summary>
+    /// <summary>Accuracy is above the expected range, possibly by chance.</summary>
     SlightlyUnderconfident,
 
-    /// <summary>Right clearly more often.</summary>
+    /// <summary>Accuracy is well above the expected range.</summary>
     Underconfident,
 }

@@ -2,14 +2,14 @@ using System.Collections.Immutable;
 
 namespace Interview.Practice;
 
-/// <summary>Certainty-based marking: a mark that is highest, on average, for saying how sure one really is.</summary>
+/// <summary>Certainty-based marking, where honestly reporting certainty maximizes the expected mark.</summary>
 /// <remarks>
 /// A. R. Gardner-Medwin, "Confidence assessment in the teaching of basic science", ALT-J 3(1), 1995; marks and
 /// summary as in Moodle's question engine. The plain score stays as it is: this is a second figure beside it.
 /// </remarks>
 public static class CertaintyMarking
 {
-    /// <summary>A score up to this one counts as wrong.</summary>
+    /// <summary>The maximum score that counts as wrong.</summary>
     private const double MostWrong = 0.0000005;
 
     private const double BonusWeight = 0.1;
@@ -35,7 +35,7 @@ public static class CertaintyMarking
         return fraction <= MostWrong ? wrong : right * fraction;
     }
 
-    /// <summary>The best average mark that one level for all answers can give, at most 3.</summary>
+    /// <summary>Returns the best average mark, at most 3, from using one certainty level throughout.</summary>
     /// <param name="accuracy">The average plain score, from -1 to 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">The accuracy is outside its range.</exception>
     public static double Expected(double accuracy)
@@ -46,7 +46,7 @@ public static class CertaintyMarking
         return Math.Max(accuracy, Math.Max((2 * accuracy) - (2 * wrong), (3 * accuracy) - (6 * wrong)));
     }
 
-    /// <summary>What is added to the accuracy for judging oneself well; negative for judging oneself badly.</summary>
+    /// <summary>Returns the accuracy bonus for good calibration, which is negative for poor calibration.</summary>
     /// <param name="average">The average mark, from -6 to 3.</param>
     /// <param name="accuracy">The average plain score, from -1 to 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">An argument is outside its range.</exception>
@@ -57,7 +57,7 @@ public static class CertaintyMarking
         return BonusWeight * (average - Expected(accuracy));
     }
 
-    /// <summary>The figures of several answers, each of the same weight; null if there are none.</summary>
+    /// <summary>Summarizes equally weighted answers, or returns null if there are none.</summary>
     /// <param name="answers">The plain score of each answer, from -1 to 1, and how sure the learner was.</param>
     /// <exception cref="ArgumentOutOfRangeException">A score is outside its range, or a level unknown.</exception>
     public static CertaintySummary? Summarize(IEnumerable<(double Fraction, Certainty Level)> answers)

@@ -1,13 +1,13 @@
 namespace Interview.Practice;
 
-/// <summary>Chance that is the same for the same seed, on every machine.</summary>
+/// <summary>Generates pseudorandom numbers that are the same for a seed on every machine.</summary>
 internal static class SeededChance
 {
     /// <summary>64 bits that look random: every bit of the seed and of the number changes about half of them.</summary>
-    /// <remarks>Scattered as at the end of MurmurHash3 (A. Appleby), which keeps different values apart.</remarks>
+    /// <remarks>Uses the MurmurHash3 finalizer (A. Appleby), which is a bijection.</remarks>
     public static ulong Bits(ulong seed, ulong number) => Scatter(Scatter(seed) ^ number);
 
-    /// <summary>A number from 0, and less than the count.</summary>
+    /// <summary>Returns a nonnegative pseudorandom integer less than the count.</summary>
     public static int Below(int count, ulong seed, ulong number) =>
         (int)Math.BigMul(Bits(seed, number), (ulong)count, out _);
 

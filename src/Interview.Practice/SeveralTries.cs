@@ -1,12 +1,12 @@
 namespace Interview.Practice;
 
-/// <summary>Scores an answer after wrong ones, where each try brought a hint.</summary>
+/// <summary>Scores an answer after earlier wrong attempts, each of which revealed a hint.</summary>
 public static class SeveralTries
 {
-    /// <summary>What a wrong try costs, unless a question says otherwise.</summary>
+    /// <summary>The default penalty per wrong attempt.</summary>
     public const double Penalty = 1.0 / 3;
 
-    /// <summary>The score that counts, from 0 to 1.</summary>
+    /// <summary>Returns the score after retry penalties, from 0 to 1.</summary>
     /// <param name="fraction">The plain score of the answer, from 0 to 1.</param>
     /// <param name="triesBefore">How many tries were used before it, from 0.</param>
     /// <param name="penalty">What each of them costs, from 0 to 1.</param>

@@ -2,18 +2,18 @@ using System.Collections.Immutable;
 
 namespace Interview.Practice;
 
-/// <summary>The plain scores of some answers, added up.</summary>
+/// <summary>The count and sum of a set of raw scores.</summary>
 /// <param name="Count">How many answers; an unanswered question counts with the score 0.</param>
 /// <param name="Sum">The sum of their scores, each from 0 to 1.</param>
 public sealed record Tally(int Count, double Sum)
 {
-    /// <summary>Four of five intervals of this width, in standard deviations, hold the true share.</summary>
+    /// <summary>The z-score for an 80% confidence interval.</summary>
     private const double IntervalWidth = 1.2816;
 
     /// <summary>The average score, from 0 to 1; null where nothing was counted.</summary>
     public double? Share => Count == 0 ? null : Sum / Count;
 
-    /// <summary>Where the share likely settles with more answers, from 0 to 1; null without answers.</summary>
+    /// <summary>The 80% confidence interval of the mean score, from 0 to 1, or null without answers.</summary>
     /// <remarks>
     /// The 80% interval of E. B. Wilson, "Probable inference, the law of succession, and statistical inference",
     /// Journal of the American Statistical Association 22, 1927. It is wide for few answers, and stays within 0 and 1.
@@ -58,8 +58,8 @@ public sealed record Tally(int Count, double Sum)
     /// <param name="items">What was scored, such as answers.</param>
     /// <param name="key">The group of an item, such as its section.</param>
     /// <param name="score">The plain score of an item, from 0 to 1.</param>
-    /// <typeparam name="TItem">What was scored.</typeparam>
-    /// <typeparam name="TKey">What tells the groups apart.</typeparam>
+    /// <typeparam name="TItem">The item type.</typeparam>
+    /// <typeparam name="TKey">The type of the group key.</typeparam>
     /// <exception cref="ArgumentOutOfRangeException">A score is outside its range.</exception>
     public static ImmutableArray<(TKey Key, Tally Tally)> By<TItem, TKey>(
         IEnumerable<TItem> items, Func<TItem, TKey> key, Func<TItem, double> score) =>

@@ -13,6 +13,6 @@ public sealed record Check(
     ImmutableSortedDictionary<string, string> Expect,
     int Line)
 {
-    /// <summary>The scenario: what is expected is the answer, and stays out of logs.</summary>
+    /// <summary>Returns only the scenario, to keep the expected answer out of logs.</summary>
     public override string ToString() => Scenario;
 }

@@ -9,7 +9,7 @@ namespace Interview.Exchange.Aiken;
 /// <summary>A question, its options with letters and the right letter (docs.moodle.org, "Aiken format").</summary>
 internal sealed class AikenFormat : IExchangeFormat
 {
-    /// <summary>Begins the line with the right letter.</summary>
+    /// <summary>The prefix of the line that gives the correct letter.</summary>
     public const string Answer = "ANSWER:";
 
     public string Name => "aiken";

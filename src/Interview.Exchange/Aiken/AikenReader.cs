@@ -5,14 +5,13 @@ using Interview.Exchange.Markup;
 
 namespace Interview.Exchange.Aiken;
 
-/// <summary>Reads Aiken: blanks around a line mean nothing, and the answer may name several options.</summary>
+/// <summary>Reads Aiken. Lines are trimmed, and the answer may name several options.</summary>
 internal sealed partial class AikenReader(Intake intake)
 {
     private readonly List<string> _prompt = [];
     private readonly List<(char Letter, string Text)> _options = [];
     private int _first;
 
-    /// <summary>Reads a file.</summary>
     public void Read(string text)
     {
         var lines = new TextLines(text) { IsTrimmed = true };
@@ -45,7 +44,7 @@ internal sealed partial class AikenReader(Intake intake)
     private bool IsAnswer(string line) =>
         _options.Count > 0 || line.StartsWith(AikenFormat.Answer, StringComparison.Ordinal);
 
-    // A name such as "U.S." begins no option, and a small letter may end a sentence, unless it is the letter's turn.
+    // "U.S." or a lowercase letter starts an option only if it's the next letter in sequence.
     private bool IsNext(Match option) =>
         (option.Groups["blank"].Length > 0 && char.IsUpper(option.Value[0]))
         || char.ToUpperInvariant(option.Value[0]) == AikenFormat.Letter(_options.Count);

@@ -4,12 +4,12 @@ using Interview.Exchange.Markup;
 
 namespace Interview.Exchange.Aiken;
 
-/// <summary>What programs and people write below an answer, such as <c>ANSWER_EXPLANATION:</c>.</summary>
+/// <summary>Parses the extra lines below an answer, such as <c>ANSWER_EXPLANATION:</c>.</summary>
 internal static partial class AikenRemarks
 {
     /// <summary>The lines after an answer that belong to it, and not to the next question.</summary>
-    /// <param name="lines">The lines of the file, without blanks around them.</param>
-    /// <param name="answer">The place of the answer among them.</param>
+    /// <param name="lines">The trimmed lines of the file.</param>
+    /// <param name="answer">The index of the answer line.</param>
     public static string[] After(TextLines lines, int answer)
     {
         var end = answer + 1;
@@ -32,10 +32,10 @@ internal static partial class AikenRemarks
         return lines[(answer + 1)..end];
     }
 
-    /// <summary>The explanation among some remarks. A score means nothing here, and anything else is noted.</summary>
+    /// <summary>Extracts the explanation, ignores scores, and reports other remarks as skipped.</summary>
     /// <param name="remarks">The lines.</param>
-    /// <param name="first">The number of the first.</param>
-    /// <param name="intake">Hears what is left out.</param>
+    /// <param name="first">The line number of the first remark.</param>
+    /// <param name="intake">Collects the warnings.</param>
     public static string Explanation(string[] remarks, int first, Intake intake)
     {
         var (words, isExplaining) = (new List<string>(), false);

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Exchange.Anki;
 
-/// <summary>Which fields the cards of a sort of note show (Anki manual, "Field Replacements").</summary>
+/// <summary>The fields that a note type's cards show (Anki manual, "Field Replacements").</summary>
 internal sealed partial class AnkiCards
 {
     private readonly HashSet<string> _asked;
@@ -22,9 +22,9 @@ internal sealed partial class AnkiCards
     public static AnkiCards? Of(IReadOnlyList<(string Front, string Back)> templates) =>
         templates.Count > 0 ? new AnkiCards(templates) : null;
 
-    /// <summary>What the first card of a note asks, and the other fields that any card shows.</summary>
+    /// <summary>Returns the front of a note's first card, and the other fields that any card shows.</summary>
     /// <param name="fields">The fields of the note as HTML, with their names.</param>
-    /// <param name="lose">Hears what is left out, as a sentence.</param>
+    /// <param name="lose">Receives a warning for each piece of skipped content.</param>
     public (string Front, IEnumerable<string> Back) Sides(
         IEnumerable<(string Name, string Html)> fields, Action<string> lose)
     {

@@ -5,7 +5,7 @@ using Interview.Exchange.Markup;
 
 namespace Interview.Exchange.Anki;
 
-/// <summary>Notes of add-ons for choices: a field for each option, and one that says which are right.</summary>
+/// <summary>Reads multiple-choice add-on notes, which have a field per option and an answer key.</summary>
 internal static partial class AnkiChoice
 {
     private const string Question = "Question";
@@ -13,13 +13,13 @@ internal static partial class AnkiChoice
     private const string Sort = "QType";
     private const int MostOptions = 26;
 
-    /// <summary>The fields of a type of note that a text names without them; empty where they aren't known.</summary>
+    /// <summary>Returns a note type's field names, which text exports omit, or none if unknown.</summary>
     public static ImmutableArray<string> NamesOf(string type) => type.StartsWith("AllInOne", StringComparison.Ordinal)
         ? [Question, Title, Sort, "Q_1", "Q_2", "Q_3", "Q_4", "Q_5", "Answers", "Sources", "Extra 1"]
         : [];
 
-    /// <summary>The question with its options, or null where the note is no choice.</summary>
-    /// <param name="item">What is known of it.</param>
+    /// <summary>Returns the question with its options, or null if the note isn't a choice question.</summary>
+    /// <param name="item">The question as parsed so far.</param>
     /// <param name="fields">The fields as HTML, with their names.</param>
     /// <param name="read">Turns HTML into Markdown.</param>
     public static Item? Read(Item item, IEnumerable<(string Name, string Html)> fields, Func<string, string> read)
@@ -52,7 +52,7 @@ internal static partial class AnkiChoice
     private static bool Is((string Name, string Html) field, string name) =>
         field.Name.Split(' ')[0].Equals(name, StringComparison.OrdinalIgnoreCase);
 
-    // "1 0 1", "A, C", "1, 3", or the words of an option. Empty where it is none of them, or could be two.
+    // Accepts "1 0 1", "A, C", "1, 3", or an option's text. Empty if unrecognized or ambiguous.
     private static HashSet<int> Right(string key, List<(string Name, string Html)> options)
     {
         var signs = key.Where(sign => !char.IsWhiteSpace(sign) && sign is not (',' or ';')).ToList();

@@ -5,7 +5,7 @@ using Interview.Exchange.Markup;
 
 namespace Interview.Exchange.Anki;
 
-/// <summary>What a note of the type Cloze hides: <c>{{c1::leader::a node}}</c> is number, answer, hint.</summary>
+/// <summary>Parses cloze deletions: <c>{{c1::leader::a node}}</c> is card number, answer, and hint.</summary>
 internal static partial class AnkiCloze
 {
     private const string Occlusion = "image-occlusion:";
@@ -23,7 +23,9 @@ internal static partial class AnkiCloze
         : Hidden().Matches(field).SelectMany(GetCards).Distinct(StringComparer.Ordinal).Take(MaxCards);
 
     /// <summary>Reads one card as HTML. If its gaps can't be typed, it has blanks and a model answer instead.</summary>
-    /// <exception cref="UnreadableException">It hides a part of a picture, or nothing.</exception>
+    /// <exception cref="UnreadableException">
+    /// The field has an image occlusion, nested deletions, or no deletions.
+    /// </exception>
     public static (string Prompt, string? ModelAnswer) Read(string field, string card, Action<string> lose)
     {
         if (field.Contains(Occlusion, StringComparison.Ordinal))
@@ -60,10 +62,10 @@ internal static partial class AnkiCloze
         string Hide(MatchEvaluator hide) => Hidden().Replace(field, gap => IsOnCard(gap) ? hide(gap) : GetAnswer(gap));
     }
 
-    /// <summary>Whether a field hides anything.</summary>
+    /// <summary>Determines whether a field has a cloze deletion.</summary>
     public static bool Hides(string field) => Hidden().IsMatch(field);
 
-    /// <summary>The field with what it hides.</summary>
+    /// <summary>Replaces each cloze deletion with an ellipsis.</summary>
     public static string Shown(string field) => Hidden().Replace(field, "…");
 
     private static string GetAnswer(Match gap) => gap.Groups["answer"].Value;

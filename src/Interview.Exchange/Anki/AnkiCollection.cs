@@ -35,8 +35,8 @@ internal static partial class AnkiCollection
         return File.ReadAllBytes(file);
     });
 
-    /// <summary>The notes of a database that anybody may have made.</summary>
-    /// <exception cref="UnreadableException">It is no database of Anki.</exception>
+    /// <summary>Reads the notes from an untrusted database.</summary>
+    /// <exception cref="UnreadableException">The data isn't an Anki database.</exception>
     public static ImmutableArray<AnkiNote> Read(byte[] bytes) => InFile<ImmutableArray<AnkiNote>>(bytes, file =>
     {
         try
@@ -44,7 +44,7 @@ internal static partial class AnkiCollection
             using var database = Open(file, SqliteOpenMode.ReadOnly);
             Run(database, "PRAGMA trusted_schema = OFF");
 
-            // A view could compute for ever.
+            // Accept only tables, because a view could run forever.
             var tables = Rows(database, "SELECT name FROM sqlite_master WHERE type = 'table'")
                 .Select(row => row[0])
                 .ToHashSet(StringComparer.Ordinal);
@@ -104,7 +104,7 @@ internal static partial class AnkiCollection
             ("$place", place + 1));
     }
 
-    /// <summary>The sorts of notes by their ids.</summary>
+    /// <summary>Parses the note types, keyed by ID.</summary>
     private static Dictionary<string, NoteType> Types(string models)
     {
         const int Cloze = 1;
@@ -122,7 +122,7 @@ internal static partial class AnkiCollection
         static string Text(JsonElement parent, string name) => parent.GetProperty(name).GetString() ?? "";
     }
 
-    // Since schema 15 each sort of note has rows of its own, and a message says the rest of it.
+    // Since schema 15, note types have their own tables, with settings in Protobuf messages.
     private static Dictionary<string, NoteType> TypesOfTables(SqliteConnection database, HashSet<string> tables)
     {
         const string Fields = """
@@ -159,7 +159,7 @@ internal static partial class AnkiCollection
             new SqliteConnectionStringBuilder { DataSource = file, Mode = mode, Pooling = false }.ToString());
         connection.Open();
 
-        // The newer tables of Anki sort their names so.
+        // Anki's newer tables use this collation for names.
         connection.CreateCollation("unicase", StringComparer.OrdinalIgnoreCase.Compare);
         return connection;
     }
@@ -211,7 +211,7 @@ internal static partial class AnkiCollection
         }
     }
 
-    // A player stands there on the card.
+    // Anki renders this tag as an audio player.
     [GeneratedRegex(@"\[sound:[^\]]*\]", RegexOptions.NonBacktracking)]
     private static partial Regex Sound();
 

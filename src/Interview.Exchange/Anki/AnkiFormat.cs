@@ -4,8 +4,8 @@ using Interview.Exchange.Limits;
 
 namespace Interview.Exchange.Anki;
 
-/// <summary>A deck of Anki in the form that every version of it imports: schema 11 in a zip file.</summary>
-/// <param name="clock">When a note was changed: Anki updates a note that it has from a newer one.</param>
+/// <summary>An Anki deck in the format that every version imports: schema 11 in a zip file.</summary>
+/// <param name="clock">Supplies modification times. Anki updates an existing note only from a newer one.</param>
 internal sealed class AnkiFormat(TimeProvider clock) : IExchangeFormat
 {
     public string Name => "anki";

@@ -9,11 +9,11 @@ using Interview.Exchange.Markup;
 
 namespace Interview.Exchange.Anki;
 
-/// <summary>A note: what stands on the cards that are made of it.</summary>
+/// <summary>An Anki note: the content from which cards are generated.</summary>
 /// <param name="Fields">The fields as HTML.</param>
-/// <param name="Names">What the fields are called.</param>
-/// <param name="Tags">The tags; none has a blank.</param>
-/// <param name="IsCloze">Whether its cards hide what stands between <c>{{c1::</c> and <c>}}</c>.</param>
+/// <param name="Names">The field names.</param>
+/// <param name="Tags">The tags, which contain no spaces.</param>
+/// <param name="IsCloze">Whether the cards hide the text between <c>{{c1::</c> and <c>}}</c>.</param>
 internal sealed partial record AnkiNote(
     ImmutableArray<string> Fields, ImmutableArray<string> Names, ImmutableArray<string> Tags, bool IsCloze = false)
 {
@@ -26,13 +26,13 @@ internal sealed partial record AnkiNote(
     public static ImmutableArray<string> OwnNames { get; } =
         ["Question", "Task", "Options", "Answer", "Explanation", "Title", "Id"];
 
-    /// <summary>Whether a player stood on its cards, which a question does not have.</summary>
+    /// <summary>Whether the note had audio, which questions don't support.</summary>
     public bool HasSound { get; init; }
 
     /// <summary>Which fields its cards show; null where that isn't known.</summary>
     public AnkiCards? Cards { get; init; }
 
-    /// <summary>What is the same for the same question, so that a later import updates the note.</summary>
+    /// <summary>A stable ID for the question, so that a later import updates the note.</summary>
     public string Guid
     {
         get
@@ -69,19 +69,19 @@ internal sealed partial record AnkiNote(
             item.Pictures.ContainsKey(address) ? AnkiPackage.NameOf(address) : address);
     }
 
-    /// <summary>The tags of a note, which stand between blanks.</summary>
+    /// <summary>Parses a note's space-separated tags.</summary>
     public static ImmutableArray<string> TagsOf(string tags) =>
         [.. tags.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(tag => tag.Replace('_', ' '))];
 
-    /// <summary>What people know the note by: the first words that it has.</summary>
+    /// <summary>The display name: the text of the first nonempty field.</summary>
     public string Name => Fields
         .Select(text => Markdown.WithoutTags(AnkiCloze.Shown(text)))
         .FirstOrDefault(words => words.Length > 0, "");
 
     /// <summary>Adds the note as a question, or as one for each card of a cloze note.</summary>
     /// <param name="intake">Takes the questions.</param>
-    /// <param name="place">Which note of the deck it is, from 1.</param>
-    /// <param name="keep">Takes the picture of an address, as in <see cref="ForeignHtml"/>.</param>
+    /// <param name="place">The note's one-based position in the deck.</param>
+    /// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
     public void AddTo(Intake intake, int place, Func<string, string?> keep)
     {
         var cards = IsCloze ? AnkiCloze.ListCards(GetSides(_ => { }).Front) : [];

@@ -6,8 +6,8 @@ using Interview.Exchange.Limits;
 namespace Interview.Exchange.Anki;
 
 /// <summary>
-/// A zip file of Anki: a collection, and pictures that have numbers for names. The newest form packs each part by
-/// itself and has the names in a message (Anki, <c>import_export.proto</c>); older ones have them as JSON.
+/// An Anki zip file: a collection and numbered images. The newest format compresses each entry separately and lists the
+/// image names in Protobuf (Anki, <c>import_export.proto</c>). Older formats use JSON.
 /// </summary>
 internal sealed class AnkiPackage
 {
@@ -33,7 +33,7 @@ internal sealed class AnkiPackage
     }
 
     /// <summary>The database with the notes.</summary>
-    /// <exception cref="UnreadableException">There is none.</exception>
+    /// <exception cref="UnreadableException">The package has no collection.</exception>
     public byte[] Notes => Entry(PackedCollection)
         ?? _entries.GetValueOrDefault(NewerCollection)
         ?? _entries.GetValueOrDefault(Collection)
@@ -44,7 +44,7 @@ internal sealed class AnkiPackage
         .DistinctBy(entry => entry.Name, StringComparer.Ordinal)
         .ToDictionary(entry => entry.Name, entry => entry.Bytes, StringComparer.Ordinal));
 
-    /// <summary>The name of a picture among all those of a person, which lie in one folder.</summary>
+    /// <summary>Returns an image's file name for Anki, which keeps all of a user's media in one folder.</summary>
     /// <param name="address">Its address in the bank.</param>
     public static string NameOf(string address) => address.TrimStart('/').Replace('/', '-');
 
@@ -62,7 +62,7 @@ internal sealed class AnkiPackage
         Archive.Add(archive, Media, JsonSerializer.SerializeToUtf8Bytes(names));
     }
 
-    /// <summary>The file of a picture by the name that notes have, or null.</summary>
+    /// <summary>Returns the image that notes refer to by this name, or null if it's missing.</summary>
     public byte[]? Picture(string name) =>
         (_numbers.GetValueOrDefault(name) ?? _numbers.GetValueOrDefault(Uri.UnescapeDataString(name))) is { } number
             ? Entry(number)

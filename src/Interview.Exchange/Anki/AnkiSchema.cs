@@ -1,12 +1,12 @@
 namespace Interview.Exchange.Anki;
 
-/// <summary>What a collection of Anki's schema 11 consists of.</summary>
+/// <summary>The tables and default settings of an Anki schema 11 collection.</summary>
 internal static class AnkiSchema
 {
-    /// <summary>The id of our sort of note; always the same, so that a later import finds the notes.</summary>
+    /// <summary>The ID of our note type. It's fixed so that a later import finds the notes.</summary>
     public const long Model = 1_734_000_000_001;
 
-    /// <summary>What our sort of note is called.</summary>
+    /// <summary>The name of our note type.</summary>
     public const string ModelName = "Interview question";
 
     /// <summary>The id of the deck.</summary>

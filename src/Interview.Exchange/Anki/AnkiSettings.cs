@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Exchange.Anki;
 
-/// <summary>The lines above notes as text, such as <c>#separator:tab</c> (Anki manual, "Text files").</summary>
+/// <summary>The headers of a text export, such as <c>#separator:tab</c> (Anki manual, "Text files").</summary>
 internal sealed partial class AnkiSettings
 {
     // Each note gets the tags of the file, so a long line would multiply. It counts as a comment.
@@ -25,10 +25,10 @@ internal sealed partial class AnkiSettings
     /// <summary>Where the notes begin in the text.</summary>
     public int Start { get; private set; }
 
-    /// <summary>How many lines come before them.</summary>
+    /// <summary>The number of lines before the first note.</summary>
     public int Lines { get; private set; }
 
-    /// <summary>The separator that the file names, else the one that its first rows have, or null.</summary>
+    /// <summary>The separator that's declared or detected from the first rows, or null if there is none.</summary>
     public char? Separator { get; private set; }
 
     /// <summary>Whether the file has any setting of Anki.</summary>
@@ -66,7 +66,7 @@ internal sealed partial class AnkiSettings
         return settings;
     }
 
-    /// <summary>The place of a column such as that of the tags, from 0; less where there is none.</summary>
+    /// <summary>Returns the zero-based index of a column, such as tags, or a negative number if absent.</summary>
     public int Column(string name) =>
         int.TryParse(this[$"{name} column"], CultureInfo.InvariantCulture, out var column)
             ? column - 1

@@ -6,10 +6,9 @@ using Interview.Exchange.Tables;
 
 namespace Interview.Exchange.Anki;
 
-/// <summary>Notes as text, as Anki and Quizlet export them: perhaps settings, then a row for each note.</summary>
+/// <summary>Reads Anki and Quizlet text exports: optional settings, then one row per note.</summary>
 internal sealed class AnkiText(Intake intake)
 {
-    /// <summary>Reads a file.</summary>
     /// <exception cref="UnreadableException">It is no such export.</exception>
     public void Read(string text)
     {

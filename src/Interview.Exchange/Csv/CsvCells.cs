@@ -4,8 +4,8 @@ using CsvHelper;
 namespace Interview.Exchange.Csv;
 
 /// <summary>
-/// Opens tables whose programs don't quote a cell with a quotation mark in it, as Quizlet and Google Sheets. The
-/// reader's own recovery would drop marks, and take the rest of a file for one cell without a word.
+/// Opens CSV text with unescaped quotes in cells, as Quizlet and Google Sheets write it. The reader's own recovery
+/// would drop quotes and silently treat the rest of the file as one cell.
 /// </summary>
 internal static class CsvCells
 {
@@ -13,7 +13,7 @@ internal static class CsvCells
 
     /// <summary>A reader that throws only where a quoted cell has no clear end.</summary>
     /// <param name="text">The table.</param>
-    /// <param name="separator">Stands between two cells.</param>
+    /// <param name="separator">The cell separator.</param>
     /// <param name="comment">Begins the lines to skip, or null.</param>
     public static CsvReader Open(string text, char separator, char? comment = null) => CsvReader.FromText(
         text.Contains(Quote, StringComparison.Ordinal) ? Quoted(text, separator, comment) : text,
@@ -59,7 +59,7 @@ internal static class CsvCells
                 return after;
             }
 
-            // A tab is never part of a cell, but a comma after the first mark may be.
+            // A tab is never part of a cell, but a comma after the opening quote may be.
             if (length < 0 || (separator != '\t' && End(start, separator) < length))
             {
                 return Copy(start, start.Length, table);
@@ -71,7 +71,7 @@ internal static class CsvCells
         return text[end..];
     }
 
-    // Up to the mark that closes the first; -1 where none does.
+    // Returns the length through the closing quote, or -1 if there is none.
     private static int QuotedLength(ReadOnlySpan<char> text)
     {
         var place = 1;

@@ -4,17 +4,17 @@ using Interview.Exchange.Tables;
 namespace Interview.Exchange.Csv;
 
 /// <summary>How a table was saved: which row names its columns, and what separates its cells.</summary>
-/// <param name="Separator">Stands between two cells.</param>
+/// <param name="Separator">The cell separator.</param>
 /// <param name="Start">Where the row with the names begins in the text.</param>
-/// <param name="LinesBefore">How many lines come before it.</param>
-/// <param name="HasTitle">Whether these lines say anything.</param>
-/// <param name="HasDecimalComma">Whether a comma begins the decimals of a number.</param>
+/// <param name="LinesBefore">The number of lines before the header row.</param>
+/// <param name="HasTitle">Whether there is text above the header row.</param>
+/// <param name="HasDecimalComma">Whether the decimal separator is a comma.</param>
 internal sealed record CsvDialect(char Separator, int Start, int LinesBefore, bool HasTitle, bool HasDecimalComma)
 {
-    // People write a title and a date above a table, no chapter.
+    // Enough for a title and a date above the table.
     private const int MostLines = 30;
 
-    // Excel writes its separator so.
+    // Excel declares its separator with this prefix.
     private const string Hint = "sep=";
 
     private static readonly ImmutableArray<char> Separators = [',', ';', '\t', '|'];
@@ -39,7 +39,7 @@ internal sealed record CsvDialect(char Separator, int Start, int LinesBefore, bo
         return null;
     }
 
-    /// <summary>The name of a column as people write it.</summary>
+    /// <summary>Normalizes a header cell to a lowercase column name.</summary>
     public static string NameOf(string cell) => cell.Trim().Trim('"').Trim().ToLowerInvariant();
 
     /// <summary>The lines in which a header can be.</summary>

@@ -37,7 +37,7 @@ internal sealed class CsvFormat : IExchangeFormat
 
     public void Write(IReadOnlyList<Item> items, Stream output)
     {
-        // Spreadsheets recognize UTF-8 by its mark.
+        // Spreadsheets recognize UTF-8 by its byte order mark.
         using var table = CsvWriter.Create(output, new CsvWriterOptions { WriteByteOrderMark = true }, leaveOpen: true);
         foreach (var row in items.SelectMany(CsvRow.Of).Prepend(CsvRow.Header))
         {

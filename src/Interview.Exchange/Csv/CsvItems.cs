@@ -66,7 +66,7 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
 
     private void Next() => _hasRow = rows.MoveNext();
 
-    // What is left of a question that was left out.
+    // Skips the remaining rows of a skipped question.
     private void SkipParts()
     {
         while (IsPart)

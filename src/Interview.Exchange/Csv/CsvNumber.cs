@@ -4,14 +4,14 @@ using System.Text.RegularExpressions;
 namespace Interview.Exchange.Csv;
 
 /// <summary>Reads numbers as spreadsheets save them.</summary>
-/// <remarks>Where a comma begins the decimals, spreadsheets separate the cells with semicolons or tabs.</remarks>
+/// <remarks>In decimal-comma locales, spreadsheets separate cells with semicolons or tabs.</remarks>
 internal static partial class CsvNumber
 {
     /// <summary>The number in a cell.</summary>
     /// <param name="text">The cell.</param>
-    /// <param name="hasComma">Whether a comma begins the decimals in this table.</param>
+    /// <param name="hasComma">Whether the decimal separator is a comma.</param>
     /// <param name="line">The line of the cell.</param>
-    /// <exception cref="UnreadableException">It is no number, or could be two.</exception>
+    /// <exception cref="UnreadableException">The text isn't a number, or is ambiguous.</exception>
     public static decimal Read(string text, bool hasComma, int line)
     {
         if (hasComma && Ambiguous().IsMatch(text))

@@ -36,7 +36,7 @@ internal static class CsvRow
     public static IReadOnlyList<string> Header { get; } =
         [Id, Kind, Title, Text, Right, Partner, Feedback, Explanation, Tags, Unit, Tolerance, Words, Before];
 
-    /// <summary>Yes or no as people and spreadsheets write it; anything else stays as it is.</summary>
+    /// <summary>Normalizes the spellings of yes and no. Other text is only lowercased.</summary>
     public static string Judgement(string cell) =>
         YesWords.Contains(cell) ? Yes : NoWords.Contains(cell) ? No : cell.ToLowerInvariant();
 

@@ -2,12 +2,12 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Exchange.Csv;
 
-/// <summary>Keeps a spreadsheet from computing what somebody wrote into a cell.</summary>
+/// <summary>Prevents formula injection in spreadsheet cells.</summary>
 internal static partial class Formula
 {
     private const char Mark = '\'';
 
-    /// <summary>A text that stays a text; a plain number is harmless, and spreadsheets can compute with it.</summary>
+    /// <summary>Escapes text that a spreadsheet would evaluate. Plain numbers are safe and stay numeric.</summary>
     public static string Guard(string text) =>
         IsInDanger(text) && !PlainNumber().IsMatch(text) ? $"{Mark}{text}" : text;
 

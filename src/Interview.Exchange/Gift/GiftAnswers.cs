@@ -6,16 +6,16 @@ using Interview.Exchange.Markup;
 
 namespace Interview.Exchange.Gift;
 
-/// <summary>Reads what stands between the braces of a question; it says what kind of question it is.</summary>
+/// <summary>Parses the answers between a question's braces, which determine its kind.</summary>
 internal sealed partial class GiftAnswers(GiftTexts texts, Intake intake, int line)
 {
-    // Where the answers stand in the middle of a sentence, this stands for them in any form of text.
+    // The placeholder for answers in the middle of a sentence. It works in every text format.
     private const string Blank = "…";
 
     private const char Gap = '\uE100';
 
     /// <summary>The question with its answers.</summary>
-    /// <param name="item">What is known of it.</param>
+    /// <param name="item">The question as parsed so far.</param>
     /// <param name="answers">The text between the braces.</param>
     /// <param name="before">The text before them.</param>
     /// <param name="after">The text after them; often empty.</param>
@@ -117,7 +117,7 @@ internal sealed partial class GiftAnswers(GiftTexts texts, Intake intake, int li
             : throw new UnreadableException("One of its pairs has no arrow ->.");
     }
 
-    // An answer in words is a gap of the text, at its end where nothing follows.
+    // A short answer becomes a cloze gap, at the end of the text if nothing follows.
     private Item Words(Item item, string answers, string before, string after)
     {
         var words = Parts(answers, '=')
@@ -135,7 +135,7 @@ internal sealed partial class GiftAnswers(GiftTexts texts, Intake intake, int li
         };
     }
 
-    // Moodle writes feedback to every number that is not named as "~#…", people also as "=*#…".
+    // Moodle writes catch-all feedback as "~#…". Handwritten files also use "=*#…".
     private static bool IsAnyOther(GiftPart part) =>
         part.Text.Trim() is "" or "*" && (part.Mark == '~' || part.Weight == 0);
 

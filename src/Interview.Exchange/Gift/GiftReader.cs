@@ -12,10 +12,9 @@ internal sealed partial class GiftReader(Intake intake)
     private int _first;
     private bool _isAnswered;
 
-    // How many of the comments stand above the last line of the question.
+    // The number of comments above the question's last line.
     private int _ownComments;
 
-    /// <summary>Reads a file.</summary>
     public void Read(string text)
     {
         foreach (var (number, line) in new TextLines(text).AsEnumerable().Append("").Index())

@@ -4,12 +4,12 @@ using Interview.Exchange.Markup;
 namespace Interview.Exchange.Gift;
 
 /// <summary>Reads the texts of a question.</summary>
-/// <param name="form">The form of those that name none, as in <see cref="MoodleText"/>.</param>
-/// <param name="lose">Hears what is left out, as a sentence.</param>
-/// <param name="keep">Takes the picture of an address, as in <see cref="ForeignHtml"/>.</param>
+/// <param name="form">The default text format, as in <see cref="MoodleText"/>.</param>
+/// <param name="lose">Receives a warning for each piece of skipped content.</param>
+/// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
 internal sealed partial class GiftTexts(string form, Action<string> lose, Func<string, string?> keep)
 {
-    /// <summary>The form that a text names at its beginning, if any, and what follows.</summary>
+    /// <summary>Splits text into its format prefix, if any, and the rest.</summary>
     public static (string? Form, string Text) Split(string text)
     {
         var named = Named().Match(text);
@@ -23,7 +23,7 @@ internal sealed partial class GiftTexts(string form, Action<string> lose, Func<s
         return MoodleText.Read(GiftText.Restore(words).Trim(), own ?? form, lose, keep);
     }
 
-    /// <summary>A text that has no form of its own: Moodle shows it as HTML, in a list to choose from.</summary>
+    /// <summary>Reads a drop-down choice, which has no format prefix: Moodle treats it as HTML.</summary>
     public string ReadWords(string text) => Markdown.OfHtml(GiftText.Restore(text).Trim(), lose, keep);
 
     [GeneratedRegex(

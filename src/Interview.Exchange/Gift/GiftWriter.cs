@@ -23,7 +23,7 @@ internal sealed class GiftWriter
     /// <summary>The question with an empty line at its end.</summary>
     public static string Write(Item item) => new GiftWriter(item).Write();
 
-    // Moodle's Markdown has no marks for letters above and below the line.
+    // Moodle's Markdown has no syntax for superscripts and subscripts.
     private static bool HasScripts(string text)
     {
         if (!text.AsSpan().ContainsAny('^', '~'))
@@ -96,7 +96,7 @@ internal sealed class GiftWriter
 
     private string Feedback(ItemPart part) => part.Feedback.Length > 0 ? $"#{Text(part.Feedback)}" : "";
 
-    // Wrong picks of several cost what right ones give, as in the bank.
+    // In multiple choice, a wrong pick costs as much as a correct one earns, as in the bank.
     private string Mark(ItemPart part)
     {
         if (_item.Kind == ItemKind.SingleChoice)

@@ -5,8 +5,8 @@ using Interview.Questions;
 
 namespace Interview.Exchange.Items;
 
-/// <summary>The pictures that come with questions, each under a name of its own beside the questions.</summary>
-/// <param name="module">The module that the questions join.</param>
+/// <summary>Collects imported images and gives each a unique file name.</summary>
+/// <param name="module">The name of the destination module.</param>
 internal sealed class Album(string module)
 {
     private const string Embedded = "data:";
@@ -14,7 +14,7 @@ internal sealed class Album(string module)
 
     private readonly Dictionary<string, (string Name, byte[] Bytes)> _pictures = new(StringComparer.Ordinal);
 
-    /// <summary>The bytes that a text stands for, or null where it is no Base64.</summary>
+    /// <summary>Decodes Base64, or returns null if the text is invalid.</summary>
     public static byte[]? OfBase64(string text)
     {
         var bytes = new byte[(text.Length / 4 * 3) + 3];
@@ -22,10 +22,9 @@ internal sealed class Album(string module)
     }
 
     /// <summary>
-    /// Takes the pictures of some texts, each once however often it is shown, and gives their addresses in the bank;
-    /// null where there is no picture.
+    /// Creates a function that imports each image once and returns its URL in the bank, or null if there is no image.
     /// </summary>
-    /// <param name="find">Gives the file of an address, or null; embedded pictures need none.</param>
+    /// <param name="find">Returns the file for a URL, or null. Not called for embedded images.</param>
     public Func<string, string?> Keeping(Func<string, byte[]?> find)
     {
         var known = new Dictionary<string, string?>(StringComparer.Ordinal);
@@ -41,10 +40,10 @@ internal sealed class Album(string module)
         };
     }
 
-    /// <summary>Takes a picture that stands in the text itself; null where the address leads elsewhere.</summary>
+    /// <summary>Imports an image from a data URL and returns its new URL, or null for any other URL.</summary>
     public string? KeepEmbedded(string address) => Keep(address, _ => null);
 
-    /// <summary>The pictures of some addresses, by the names of their files.</summary>
+    /// <summary>Returns the images for the given URLs, keyed by file name.</summary>
     public ImmutableSortedDictionary<string, ReadOnlyMemory<byte>> Of(IEnumerable<string> addresses) => addresses
         .Distinct(StringComparer.Ordinal)
         .Where(_pictures.ContainsKey)
@@ -61,7 +60,7 @@ internal sealed class Album(string module)
             return null;
         }
 
-        // The sum keeps apart what has one name, and makes the same picture one file.
+        // The hash separates different images with the same name, and merges identical ones.
         var name = isEmbedded
             ? ""
             : FileNames.Words(Path.GetFileNameWithoutExtension(Uri.UnescapeDataString(address)));
@@ -89,7 +88,7 @@ internal sealed class Album(string module)
             : Encoding.UTF8.GetBytes(text);
     }
 
-    // The first bytes say what a picture is, whatever its name says.
+    // Detect the image type from its signature, not its name.
     private static string? EndingOf(ReadOnlySpan<byte> bytes) =>
         bytes.StartsWith((ReadOnlySpan<byte>)[0x89, (byte)'P', (byte)'N', (byte)'G']) ? ".png"
         : bytes.StartsWith((ReadOnlySpan<byte>)[0xFF, 0xD8, 0xFF]) ? ".jpg"

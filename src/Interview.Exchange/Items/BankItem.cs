@@ -13,10 +13,10 @@ using Interview.Questions.Kinds.TrueFalse;
 
 namespace Interview.Exchange.Items;
 
-/// <summary>Takes a question out of the bank.</summary>
+/// <summary>Converts bank questions to exchange items.</summary>
 internal static class BankItem
 {
-    /// <summary>The question as other formats see it; of a family, the variant that it is.</summary>
+    /// <summary>Converts a question, or one variant of a family, to an exchange item.</summary>
     public static Item Of(Question question)
     {
         var item = new Item

@@ -5,7 +5,7 @@ using Interview.Exchange.Markup;
 
 namespace Interview.Exchange.Items;
 
-/// <summary>Writes a question as a file of the bank. What nobody said stays an open gap, which lint reports.</summary>
+/// <summary>Writes a question as a bank file. Missing fields are left blank for lint to report.</summary>
 internal static class BankText
 {
     private const string Misconception = "Misconception:";
@@ -13,7 +13,7 @@ internal static class BankText
     /// <summary>The text of the file.</summary>
     /// <param name="item">The question.</param>
     /// <param name="id">The path of the file without its ending, such as <c>replication/quorum-overlap</c>.</param>
-    /// <param name="defaults">What stands where the question says nothing.</param>
+    /// <param name="defaults">The values for fields that a question omits.</param>
     public static string Of(Item item, string id, ImportDefaults defaults)
     {
         var isJudged = item.Kind is ItemKind.TrueFalse or ItemKind.Numeric;
@@ -41,7 +41,7 @@ internal static class BankText
             .ToString().TrimEnd('\n') + "\n";
     }
 
-    /// <summary>The title, else the first words of the prompt; what fills a gap is not among them.</summary>
+    /// <summary>Returns the title or, if it's empty, the start of the prompt without cloze answers.</summary>
     public static string TitleOf(Item item)
     {
         const int Longest = 70;
@@ -92,7 +92,7 @@ internal static class BankText
         return text.ToString();
     }
 
-    // In the keys of a number, the misconception and what repairs it stand apart.
+    // Numeric front matter has separate keys for the misconception and its feedback.
     private static (string Name, string Feedback) Named(string feedback)
     {
         if (!feedback.StartsWith(Misconception, StringComparison.Ordinal))

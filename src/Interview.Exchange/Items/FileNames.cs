@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Exchange.Items;
 
-/// <summary>Names files after what their questions are called; no name is given twice.</summary>
+/// <summary>Generates unique file names from question IDs or titles.</summary>
 /// <param name="taken">The names that other files have.</param>
 internal sealed partial class FileNames(params IEnumerable<string> taken)
 {
@@ -18,14 +18,14 @@ internal sealed partial class FileNames(params IEnumerable<string> taken)
         : Words(BankText.TitleOf(item)) is { Length: > 0 } title ? title
         : "question");
 
-    /// <summary>Whether an id says which question it is in any file, unlike a number such as <c>q1</c>.</summary>
+    /// <summary>Determines whether an ID is stable across files, unlike a counter such as <c>q1</c>.</summary>
     public static bool IsIdentified(Item item) => OfId(item).Length > 0
         && (item.File is not null || item.Id.Contains('/', StringComparison.Ordinal) || !item.Id.Any(char.IsDigit));
 
-    /// <summary>A name, with a number where another file has it.</summary>
+    /// <summary>Reserves a name, appending a number if it's taken.</summary>
     public string Free(string name)
     {
-        // Thousands of questions may have one title, so the numbers go on where they ended.
+        // Thousands of questions may share a title, so resume from the last number used.
         var number = _last.GetValueOrDefault(name, 1);
         var free = number == 1 ? name : $"{name}-{number}";
         while (!_taken.Add(free))
@@ -41,10 +41,10 @@ internal sealed partial class FileNames(params IEnumerable<string> taken)
         return free;
     }
 
-    /// <summary>A text in lower-case words with hyphens; empty where it has no letter that a file name takes.</summary>
+    /// <summary>Converts text to a lowercase, hyphenated slug, which is empty if no characters are usable.</summary>
     public static string Words(string text)
     {
-        // Split from its accent, a letter stays: "café" is "cafe".
+        // Strip accents: "café" becomes "cafe".
         var letters = Accents().Replace(text.Normalize(NormalizationForm.FormD), "");
         var words = Others().Replace(letters.ToLowerInvariant(), "-").Trim('-');
         return words.Length <= Longest ? words

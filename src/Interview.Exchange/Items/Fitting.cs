@@ -2,7 +2,7 @@ using Interview.Exchange.Markup;
 
 namespace Interview.Exchange.Items;
 
-/// <summary>Cuts questions to what a format holds, and writes down what falls off.</summary>
+/// <summary>Reduces questions to the features that a format supports, and records the losses.</summary>
 internal sealed class Fitting(Holding holding)
 {
     private readonly List<Loss> _losses = [];
@@ -11,7 +11,7 @@ internal sealed class Fitting(Holding holding)
     /// <summary>What was lost, in the order of the questions.</summary>
     public IReadOnlyList<Loss> Losses => _losses;
 
-    /// <summary>The question as the format can hold it, or null where it is left out.</summary>
+    /// <summary>Returns the question without unsupported features, or null if it must be skipped.</summary>
     public Item? Fit(Item item)
     {
         _name = item.Id.Length > 0 ? item.Id : item.Title;
@@ -88,7 +88,7 @@ internal sealed class Fitting(Holding holding)
             : item;
     }
 
-    // Without its unit a number cannot be asked for, so the text asks for it.
+    // The answer is ambiguous without its unit, so move the unit into the prompt.
     private Item Numbers(Item item) => Lose("units (moved into the text)", !holding.Units && item.Unit.Length > 0)
         ? item with { Unit = "", Prompt = $"{item.Prompt}\n\n{Markdown.OfPlain($"Answer in {item.Unit}.")}" }
         : item;
@@ -125,7 +125,7 @@ internal sealed class Fitting(Holding holding)
         return plain;
     }
 
-    // Other programs show it in a list to choose from, which has words only.
+    // Other programs show matches in a drop-down list, which supports only plain text.
     private Item Partners(Item item)
     {
         if (holding.PartnerMarkup)

@@ -9,7 +9,7 @@ namespace Interview.Exchange.Items;
 /// <summary>The gaps of a text, written <c>{{right|also right}}</c>.</summary>
 internal static partial class Gaps
 {
-    /// <summary>Stands for a gap that cannot be written.</summary>
+    /// <summary>The placeholder for a gap that the syntax can't represent.</summary>
     public const string Impossible = "\uE101";
 
     /// <summary>The prompt of a question of the bank, with its gaps.</summary>
@@ -17,13 +17,13 @@ internal static partial class Gaps
     {
         var texts = question.Prompt.Html.Split(ClozeQuestion.GapHtml);
 
-        // Where words are given, no other can be chosen.
+        // With a word list, only listed words can be answers.
         var gaps = question.Gaps.Select(gap => WebUtility.HtmlEncode(
             Of(question.Words.IsEmpty ? gap.Answers : question.Words.Where(gap.Takes))));
         return Markdown.OfHtml(texts[0] + string.Concat(gaps.Zip(texts.Skip(1), (gap, text) => gap + text)));
     }
 
-    /// <summary>Writes a gap; <see cref="Impossible"/> where an answer has a letter with a meaning here.</summary>
+    /// <summary>Formats a gap, or returns <see cref="Impossible"/> for no answers or reserved characters.</summary>
     public static string Of(params IEnumerable<string> answers)
     {
         var written = answers.ToList();
@@ -32,7 +32,7 @@ internal static partial class Gaps
             : $"{{{{{string.Join('|', written)}}}}}";
     }
 
-    /// <summary>A text without what fills its gaps; one at its end is gone.</summary>
+    /// <summary>Replaces gaps with ellipses, and drops a trailing gap.</summary>
     public static string Hide(string text) => WrittenGap().Replace(text, "…").TrimEnd('…', ' ', '\n');
 
     /// <summary>How many gaps a text has.</summary>
@@ -40,7 +40,7 @@ internal static partial class Gaps
 
     /// <summary>Writes the gaps of a text another way.</summary>
     /// <param name="html">The text as HTML.</param>
-    /// <param name="write">Gives what stands in the place of a gap, as HTML, from its answers in plain words.</param>
+    /// <param name="write">Returns the HTML for a gap, given its plain-text answers.</param>
     public static string Replace(string html, Func<ImmutableArray<string>, string> write) =>
         WrittenGap().Replace(html, gap => write([.. WebUtility.HtmlDecode(gap.Groups["answers"].Value).Split('|')]));
 

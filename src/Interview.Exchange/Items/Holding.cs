@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 
 namespace Interview.Exchange.Items;
 
-/// <summary>What a format can hold; the rest is taken out of a question and reported.</summary>
+/// <summary>The features that a format supports. Others are removed on export and reported.</summary>
 internal sealed record Holding
 {
-    /// <summary>What the bank's own files hold.</summary>
+    /// <summary>The features of the bank's own lossless format.</summary>
     public static Holding Everything { get; } = new()
     {
         Kinds = [],
@@ -13,53 +13,51 @@ internal sealed record Holding
         IsForThisBank = true,
     };
 
-    /// <summary>Whether nothing is ever lost.</summary>
+    /// <summary>Whether the format is lossless.</summary>
     public bool IsEverything { get; private init; }
 
-    /// <summary>The kinds that it knows.</summary>
+    /// <summary>The supported question kinds.</summary>
     public required ImmutableArray<string> Kinds { get; init; }
 
-    /// <summary>The kinds in which it has feedback to a part.</summary>
+    /// <summary>The question kinds that support per-answer feedback.</summary>
     public ImmutableArray<string> Feedback { get; init; } = [];
 
-    /// <summary>Whether a question has a name.</summary>
+    /// <summary>Whether IDs and titles are supported.</summary>
     public bool Names { get; init; } = true;
 
-    /// <summary>Whether a question has tags.</summary>
+    /// <summary>Whether tags are supported.</summary>
     public bool Tags { get; init; } = true;
 
-    /// <summary>Whether something is said after the answer.</summary>
+    /// <summary>Whether explanations are supported.</summary>
     public bool Explanation { get; init; } = true;
 
-    /// <summary>Whether a text has emphasis, code, lists and paragraphs.</summary>
+    /// <summary>Whether emphasis, code, lists, and paragraphs are supported.</summary>
     public bool Markup { get; init; } = true;
 
     /// <summary>Whether the second column of pairs has emphasis and code.</summary>
     public bool PartnerMarkup { get; init; } = true;
 
-    /// <summary>Whether pictures come along.</summary>
+    /// <summary>Whether images are included.</summary>
     public bool Pictures { get; init; }
 
-    /// <summary>
-    /// Whether it is for this bank: options stay in their order, and pictures are named by their addresses.
-    /// </summary>
+    /// <summary>Whether the export targets this bank, so option order and image URLs are preserved.</summary>
     public bool IsForThisBank { get; init; }
 
-    /// <summary>Whether a number has a unit.</summary>
+    /// <summary>Whether numeric answers can have units.</summary>
     public bool Units { get; init; }
 
     /// <summary>Whether gaps are filled from a list of words.</summary>
     public bool Words { get; init; }
 
-    /// <summary>Whether a text has more than one gap.</summary>
+    /// <summary>Whether a cloze question can have multiple gaps.</summary>
     public bool SeveralGaps { get; init; }
 
     /// <summary>Whether more than one order can be right.</summary>
     public bool SeveralOrders { get; init; }
 
-    /// <summary>Whether it knows a kind.</summary>
+    /// <summary>Determines whether a question kind is supported.</summary>
     public bool HasKind(string kind) => Kinds.Contains(kind, StringComparer.Ordinal);
 
-    /// <summary>Whether a part of such a question can have feedback.</summary>
+    /// <summary>Determines whether a question kind supports per-answer feedback.</summary>
     public bool HasFeedback(string kind) => Feedback.Contains(kind, StringComparer.Ordinal);
 }

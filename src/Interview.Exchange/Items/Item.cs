@@ -2,13 +2,13 @@ using System.Collections.Immutable;
 
 namespace Interview.Exchange.Items;
 
-/// <summary>A question between two formats. Its texts are Markdown in the form that <c>Markdown</c> gives.</summary>
+/// <summary>A format-neutral question. Its text is normalized by the <c>Markdown</c> class.</summary>
 internal sealed record Item
 {
     /// <summary>The kind, such as <see cref="ItemKind.SingleChoice"/>; drills have others.</summary>
     public required string Kind { get; init; }
 
-    /// <summary>What the file calls it, such as <c>replication/quorum-overlap</c>; may be empty.</summary>
+    /// <summary>The ID in the source file, such as <c>replication/quorum-overlap</c>. May be empty.</summary>
     public string Id { get; init; } = "";
 
     /// <summary>A short name, without Markdown; may be empty.</summary>
@@ -17,49 +17,49 @@ internal sealed record Item
     /// <summary>What is asked. A gap to fill is written <c>{{right|also right}}</c>.</summary>
     public string Prompt { get; init; } = "";
 
-    /// <summary>What is picked, placed or put in order, or the numbers that are known.</summary>
+    /// <summary>The options, matching rows, steps, or numeric answers.</summary>
     public ImmutableArray<ItemPart> Parts { get; init; } = [];
 
-    /// <summary>What is said after the answer: see <see cref="Sections"/>.</summary>
+    /// <summary>The text shown after answering. See <see cref="Sections"/>.</summary>
     public string Explanation { get; init; } = "";
 
-    /// <summary>Words to find it by; <see cref="Label"/> has those with a meaning.</summary>
+    /// <summary>The tags, including the reserved ones in <see cref="Label"/>.</summary>
     public ImmutableArray<string> Tags { get; init; } = [];
 
     /// <summary>The unit of a number; may be empty.</summary>
     public string Unit { get; init; } = "";
 
-    /// <summary>How far off a number is still right.</summary>
+    /// <summary>The maximum error allowed in a numeric answer.</summary>
     public decimal Tolerance { get; init; }
 
-    /// <summary>Words to choose from where gaps are filled; empty where one writes.</summary>
+    /// <summary>The word list for cloze gaps, or empty if answers are typed.</summary>
     public ImmutableArray<string> Words { get; init; } = [];
 
-    /// <summary>Which step stands before which, such as <c>1 &lt; 3</c>; empty where one order is right.</summary>
+    /// <summary>The ordering constraints, such as <c>1 &lt; 3</c>, or empty if only one order is correct.</summary>
     public ImmutableArray<string> Before { get; init; } = [];
 
-    /// <summary>What is asked of each part that is matched, in plain words; may be empty.</summary>
+    /// <summary>The plain-text header of a matching question's second column. May be empty.</summary>
     public string Asked { get; init; } = "";
 
     /// <summary>The files of the pictures that its texts show, by their addresses.</summary>
     public ImmutableDictionary<string, byte[]> Pictures { get; init; } = [];
 
-    /// <summary>The file of the bank that it comes from, or null.</summary>
+    /// <summary>The text of the original bank file, or null if there is none.</summary>
     public string? File { get; init; }
 
-    /// <summary>Whether the file makes many questions, of which this is one.</summary>
+    /// <summary>Whether this is a variant of a question family.</summary>
     public bool IsVariant { get; init; }
 
     /// <summary>Whether a simulation shows or proves it.</summary>
     public bool IsSimulated { get; init; }
 
-    /// <summary>The line on which it begins in the file that it was read from, from 1.</summary>
+    /// <summary>The one-based line where the question starts in the imported file.</summary>
     public int Line { get; init; } = 1;
 }
 
-/// <summary>A part of an answer.</summary>
-/// <param name="Text">What it says; a number with a decimal point where numbers are asked for.</param>
-/// <param name="IsRight">Whether it is right; true where the kind has nothing wrong.</param>
-/// <param name="Feedback">What is said to those who pick or misplace it; may be empty.</param>
-/// <param name="Partner">Where it belongs, for what is matched.</param>
+/// <summary>An option, matching row, step, or numeric answer.</summary>
+/// <param name="Text">The text. Numeric answers use a decimal point.</param>
+/// <param name="IsRight">Whether the part is correct. Always true for kinds without wrong parts.</param>
+/// <param name="Feedback">The feedback for choosing or misplacing the part. May be empty.</param>
+/// <param name="Partner">The correct match, in a matching question.</param>
 internal sealed record ItemPart(string Text, bool IsRight = true, string Feedback = "", string Partner = "");

@@ -1,6 +1,6 @@
 namespace Interview.Exchange.Items;
 
-/// <summary>The kinds of question that other programs know too, by the names that the bank gives them.</summary>
+/// <summary>The bank's names for the question kinds that other programs also support.</summary>
 internal static class ItemKind
 {
     public const string SingleChoice = "single-choice";
@@ -12,10 +12,10 @@ internal static class ItemKind
     public const string Cloze = "cloze";
     public const string Open = "open";
 
-    /// <summary>Only the judge can mark it, so only the bank's own files hold it.</summary>
+    /// <summary>A coding exercise. It needs the judge, so only the bank's own format supports it.</summary>
     public const string Code = "code";
 
-    /// <summary>Whether only the simulator can mark a kind, and so only the bank's own files hold it.</summary>
+    /// <summary>Determines whether a kind is supported only by the bank, as simulator-graded drills are.</summary>
     public static bool IsDrill(string kind) => kind is
         not (SingleChoice or MultipleChoice or TrueFalse or Numeric or Order or Match or Cloze or Open);
 }

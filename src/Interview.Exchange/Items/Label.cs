@@ -8,11 +8,11 @@ internal static class Label
     public const string Topic = "topic:";
     public const string Level = "level:";
 
-    /// <summary>What follows a label among some tags, or null.</summary>
+    /// <summary>Returns the value of the first tag with a prefix, or null if there is none.</summary>
     public static string? Find(ImmutableArray<string> tags, string label) =>
         tags.FirstOrDefault(tag => tag.StartsWith(label, StringComparison.Ordinal))?[label.Length..];
 
-    /// <summary>The tags without a meaning.</summary>
+    /// <summary>Returns the tags other than topic and level.</summary>
     public static IEnumerable<string> Free(ImmutableArray<string> tags) => tags.Where(tag =>
         !tag.StartsWith(Topic, StringComparison.Ordinal) && !tag.StartsWith(Level, StringComparison.Ordinal));
 }

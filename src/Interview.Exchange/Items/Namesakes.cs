@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Exchange.Items;
 
-/// <summary>Tells a question that a folder has already from another one with the same title.</summary>
+/// <summary>Distinguishes reimported questions from different questions with the same title.</summary>
 internal sealed partial class Namesakes
 {
     private readonly IReadOnlyDictionary<string, string> _there;
@@ -10,10 +10,9 @@ internal sealed partial class Namesakes
     private readonly FileNames _names;
     private readonly Dictionary<(string Stem, string Prompt), List<(string Name, HashSet<string> Answers)>> _unclaimed;
 
-    /// <summary>Looks at a folder.</summary>
-    /// <param name="there">The texts of its questions by their names.</param>
+    /// <param name="there">The text of the existing questions, keyed by file name.</param>
     /// <param name="coming">The names that the new questions would have in an empty folder.</param>
-    /// <param name="identified">Those of them that an id gave: these stay.</param>
+    /// <param name="identified">The new names that come from stable IDs, and so never change.</param>
     public Namesakes(
         IReadOnlyDictionary<string, string> there, IEnumerable<string> coming, IReadOnlySet<string> identified)
     {

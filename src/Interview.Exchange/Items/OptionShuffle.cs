@@ -5,8 +5,8 @@ using Interview.Questions;
 
 namespace Interview.Exchange.Items;
 
-/// <summary>Puts options in an order that does not tell the answer: authors begin with the right one.</summary>
-/// <remarks>The order follows from the id, so that the next export has the same.</remarks>
+/// <summary>Shuffles options for export, because authors put the correct one first.</summary>
+/// <remarks>The ID seeds the shuffle, so exports are repeatable.</remarks>
 internal static class OptionShuffle
 {
     /// <summary>A choice with its options in another order; any other kind stays as it is.</summary>

@@ -2,15 +2,17 @@ using System.Collections.Immutable;
 
 namespace Interview.Exchange.Items;
 
-/// <summary>Makes the rows of a match of two sets of texts: in the bank, each row has one partner.</summary>
+/// <summary>Builds a matching question from two sets. In the bank, each row has exactly one match.</summary>
 internal static class Pairs
 {
-    /// <summary>The rows, then the partners that fit nothing. Where rows are categories, the sets swap sides.</summary>
+    /// <summary>Returns the rows, then the distractors. Swaps the sets if the rows are categories.</summary>
     /// <param name="rows">The first set, by the names that the file gives its parts.</param>
     /// <param name="partners">The same for the second set.</param>
     /// <param name="right">The names that belong together.</param>
-    /// <param name="lose">Hears what is left out, as a sentence.</param>
-    /// <exception cref="UnreadableException">In both sets, something has several partners.</exception>
+    /// <param name="lose">Receives a warning for each piece of skipped content.</param>
+    /// <exception cref="UnreadableException">
+    /// There are no correct pairs, or the relationship is many-to-many.
+    /// </exception>
     public static ImmutableArray<ItemPart> Of(
         IReadOnlyDictionary<string, ItemPart> rows,
         IReadOnlyDictionary<string, ItemPart> partners,

@@ -5,16 +5,16 @@ namespace Interview.Exchange.Items;
 /// <summary>The pictures that texts of the bank show, such as <c>![A ring](/images/ring.png)</c>.</summary>
 internal static partial class PictureLinks
 {
-    /// <summary>The addresses in a text, in its order.</summary>
+    /// <summary>Returns the image URLs in a text, in order.</summary>
     public static IEnumerable<string> In(string text) => Address().Matches(text).Select(address => address.Value);
 
-    /// <summary>Gives addresses in a text another form.</summary>
+    /// <summary>Rewrites the image URLs in a text.</summary>
     public static string Replace(string text, Func<string, string> write) =>
         Address().Replace(text, address => write(address.Value));
 
-    /// <summary>Writes words in the place of pictures that do not come along.</summary>
+    /// <summary>Replaces excluded images with their alt text.</summary>
     /// <param name="text">The text as Markdown.</param>
-    /// <param name="comes">Whether the picture of an address comes along.</param>
+    /// <param name="comes">Determines whether the image at a URL is included.</param>
     public static string Tell(string text, Predicate<string> comes) => Picture().Replace(text, picture =>
     {
         var words = picture.Groups["words"].Value;

@@ -4,8 +4,8 @@ using Interview.Exchange.Markup;
 namespace Interview.Exchange.Items;
 
 /// <summary>
-/// What is said after the answer: other formats have one text for it, in which a bold line begins each part but the
-/// explanation, so that people can read it and the parts are found again.
+/// Joins and splits the sections shown after an answer. Other formats have one field for them, so each section except a
+/// leading explanation starts with a bold line that's both readable and parsable.
 /// </summary>
 internal static class Sections
 {
@@ -25,7 +25,7 @@ internal static class Sections
             place == 0 && part.Name == Why ? part.Text : $"**{part.Name}**\n\n{part.Text}"));
     }
 
-    /// <summary>The parts of a text by their names; what no line names is the explanation.</summary>
+    /// <summary>Splits text into named sections. Text without a heading is the explanation.</summary>
     public static ImmutableDictionary<string, string> Split(string text)
     {
         var blocks = new Dictionary<string, List<string>>(StringComparer.Ordinal);
@@ -58,7 +58,7 @@ internal static class Sections
         return Join(Names.Select(name => (name, name == Why ? why : parts.GetValueOrDefault(name, ""))));
     }
 
-    /// <summary>A text with what those who give marks look for; each text of them is a point, or a list.</summary>
+    /// <summary>Adds a rubric to an explanation. Each entry is a rubric point or a list of points.</summary>
     public static string WithRubric(string text, params IEnumerable<string> points)
     {
         var listed = points.Where(point => point.Length > 0).Select(point =>
@@ -66,7 +66,7 @@ internal static class Sections
         return Join((Rubric, string.Join('\n', listed)), (Why, text));
     }
 
-    /// <summary>The sources that a text names, each as a key of the bank and a place.</summary>
+    /// <summary>Returns the citations in a text, each as a source key and a location.</summary>
     public static IEnumerable<string> Cited(string text) =>
         from line in Split(text).GetValueOrDefault(Sources, "").Split('\n')
         where line.StartsWith("* ", StringComparison.Ordinal)

@@ -1,20 +1,20 @@
 namespace Interview.Exchange.Items;
 
 /// <summary>
-/// Words that learners write, as Moodle marks them: each is worth a share of the mark, and <c>*</c> stands for any
-/// letters (question/type/shortanswer, <c>compare_string_with_wildcard</c>).
+/// Converts Moodle's short answers. Each earns a percentage of the grade, and <c>*</c> is a wildcard
+/// (question/type/shortanswer, <c>compare_string_with_wildcard</c>).
 /// </summary>
 internal static class WrittenAnswers
 {
     private const char Wildcard = '*';
     private const string Star = "\\*";
 
-    /// <summary>A word for Moodle.</summary>
+    /// <summary>Escapes the wildcards in an answer for Moodle.</summary>
     public static string Write(string word) => word.Replace("*", Star, StringComparison.Ordinal);
 
-    /// <summary>The words that are right in the bank, which takes them as they stand.</summary>
-    /// <param name="answers">The words of a question, what they are worth in percent, and what is said to them.</param>
-    /// <param name="lose">Hears what is left out, as a sentence.</param>
+    /// <summary>Returns the full-credit answers without wildcards, since the bank matches literally.</summary>
+    /// <param name="answers">The answers, with their credit in percent and their feedback.</param>
+    /// <param name="lose">Receives a warning for each piece of skipped content.</param>
     public static IEnumerable<string> Right(
         IReadOnlyCollection<(string Words, decimal Worth, string Feedback)> answers, Action<string> lose)
     {

@@ -3,13 +3,12 @@ using Interview.Exchange.Items;
 
 namespace Interview.Exchange.Limits;
 
-/// <summary>Writes zip files that are the same for the same questions.</summary>
+/// <summary>Writes reproducible zip files.</summary>
 internal static class Archive
 {
-    // The earliest moment that a zip file knows.
+    // The earliest timestamp that zip supports.
     private static readonly DateTimeOffset Always = new(1980, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    /// <summary>Adds an entry.</summary>
     public static void Add(ZipArchive archive, string name, ReadOnlySpan<byte> bytes)
     {
         var entry = archive.CreateEntry(name);

@@ -3,7 +3,7 @@ using ZstdSharp;
 
 namespace Interview.Exchange.Limits;
 
-/// <summary>Reads what strangers hand in: nobody can fill the memory with a small file.</summary>
+/// <summary>Reads untrusted input with size limits, so that a small file can't exhaust memory.</summary>
 internal static class Capped
 {
     public const string NotEnoughMemory = "The file is too large for the available memory. Split it.";
@@ -34,12 +34,12 @@ internal static class Capped
     public static MemoryStream AsStream(byte[] bytes) =>
         new(bytes, 0, bytes.Length, writable: false, publiclyVisible: true);
 
-    /// <summary>The text of a file with line feeds.</summary>
+    /// <summary>Decodes a file and normalizes its line endings to LF.</summary>
     /// <param name="input">The file.</param>
-    /// <param name="intake">Hears where the encoding had to be guessed.</param>
+    /// <param name="intake">Receives a warning, with its line, if the encoding was guessed.</param>
     public static string Text(Stream input, Intake intake) => Text(Bytes(input), intake);
 
-    /// <summary>The same of a file whose bytes are at hand.</summary>
+    /// <summary>Decodes a file and normalizes its line endings to LF.</summary>
     public static string Text(byte[] bytes, Intake intake) => SavedText.Read(bytes, intake.Note)
         .Replace("\0", "", StringComparison.Ordinal)
         .ReplaceLineEndings("\n");
@@ -61,9 +61,9 @@ internal static class Capped
         }
     }
 
-    /// <summary>What Zstandard packed.</summary>
+    /// <summary>Decompresses Zstandard data.</summary>
     /// <param name="packed">The packed bytes.</param>
-    /// <param name="most">The most bytes that may come out.</param>
+    /// <param name="most">The maximum decompressed size, in bytes.</param>
     public static byte[] Zstandard(byte[] packed, long? most = null)
     {
         try

@@ -1,9 +1,9 @@
 namespace Interview.Exchange.Limits;
 
-/// <summary>A stream that ends a reading which gives more than it may, however long the stream claims to be.</summary>
-/// <param name="inner">What is read.</param>
-/// <param name="limit">The most bytes.</param>
-/// <param name="reason">What to say beyond them.</param>
+/// <summary>A stream that throws when reads exceed a byte limit, regardless of its declared length.</summary>
+/// <param name="inner">The underlying stream.</param>
+/// <param name="limit">The maximum number of bytes to read.</param>
+/// <param name="reason">The error message for exceeding the limit.</param>
 internal sealed class CappedStream(Stream inner, long limit, string reason) : Stream
 {
     private long _left = limit;

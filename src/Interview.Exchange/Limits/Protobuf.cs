@@ -10,8 +10,8 @@ internal static class Protobuf
     private const int WithLength = 2;
     private const int Fixed32 = 5;
 
-    /// <summary>The fields in their order; those of a fixed length are passed over.</summary>
-    /// <exception cref="UnreadableException">The bytes are no such message.</exception>
+    /// <summary>Returns the fields in order, skipping fixed-width ones.</summary>
+    /// <exception cref="UnreadableException">The message is malformed.</exception>
     public static ImmutableArray<ProtobufField> Fields(ReadOnlySpan<byte> message)
     {
         var fields = ImmutableArray.CreateBuilder<ProtobufField>();

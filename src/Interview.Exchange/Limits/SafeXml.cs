@@ -5,16 +5,16 @@ using System.Xml.Linq;
 
 namespace Interview.Exchange.Limits;
 
-/// <summary>Reads XML that strangers hand in: a document type is ignored, so no entity is known.</summary>
+/// <summary>Reads untrusted XML. DTDs are ignored, so custom entities aren't expanded.</summary>
 internal static partial class SafeXml
 {
     private const int DeepestLevel = 100;
     private const int BytesPerNode = 256;
 
-    /// <summary>The document with the lines of its elements.</summary>
+    /// <summary>Parses a document with line information.</summary>
     /// <param name="bytes">The file.</param>
-    /// <param name="guess">Hears in which line and of what the encoding was guessed.</param>
-    /// <exception cref="UnreadableException">It is no XML, or more than one may hand in.</exception>
+    /// <param name="guess">Receives a warning, with its line, if the encoding was guessed.</param>
+    /// <exception cref="UnreadableException">The XML is invalid or exceeds the limits.</exception>
     public static XDocument Read(byte[] bytes, Action<int, string> guess)
     {
         using var reader = Open(bytes, guess, keptDepth: 0);
@@ -45,7 +45,7 @@ internal static partial class SafeXml
     /// <summary>The line of an element, from 1.</summary>
     public static int LineOf(XObject part) => Math.Max(1, ((IXmlLineInfo)part).LineNumber);
 
-    // Servers and editors put empty lines before the declaration. Behind it, they keep the numbers of the lines right.
+    // Servers and editors add blank lines before the declaration. Move them after it to keep line numbers.
     private static string DeclarationFirst(string text)
     {
         var start = text.Length - text.AsSpan().TrimStart().Length;
@@ -55,19 +55,19 @@ internal static partial class SafeXml
         return end == 0 ? text : string.Concat(text.AsSpan(start..end), text.AsSpan(..start), text.AsSpan(end));
     }
 
-    // Null for Unicode, whichever it is: programs also write "utf-16" into files that are UTF-8.
+    // Returns null for any Unicode encoding, because programs mislabel UTF-8 files as "utf-16".
     private static Encoding? CodePage(byte[] bytes)
     {
         const int Longest = 200;
         var start = Encoding.Latin1.GetString(bytes, 0, Math.Min(bytes.Length, Longest));
         var name = Declared().Match(start).Groups["name"].Value;
 
-        // Who writes the name of the smaller set means that of Windows (WHATWG, "Encoding").
+        // ISO-8859-1 is treated as windows-1252 (WHATWG, "Encoding").
         return name.Length == 0 ? null : CodePagesEncodingProvider.Instance.GetEncoding(
             name.Equals("iso-8859-1", StringComparison.OrdinalIgnoreCase) ? "windows-1252" : name);
     }
 
-    // The tree is read by methods that call themselves.
+    // Limit the depth, because the tree is read recursively.
     private static void CheckSize(string text, XmlReaderSettings settings, int keptDepth)
     {
         using var reader = XmlReader.Create(new StringReader(text), settings);

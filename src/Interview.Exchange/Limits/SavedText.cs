@@ -7,21 +7,19 @@ internal static class SavedText
 {
     private const string NotUtf8 = "This is not UTF-8. Save the file as UTF-8.";
 
-    // Beside letters, people write these signs of the code page.
+    // The windows-1252 symbols that are common in real text.
     private const string Signs = "€‚„…‰‹‘’“”•–—›™¡£§©«®°±²³´·¹»¼½¾¿×÷\u00A0";
 
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     private static readonly Encoding Western = CodePagesEncodingProvider.Instance.GetEncoding(1252)!;
 
-    /// <summary>The text as it was saved.</summary>
+    /// <summary>Detects a file's encoding and decodes it.</summary>
     /// <param name="bytes">The file.</param>
-    /// <param name="guess">Hears in which line and of what the encoding was guessed.</param>
+    /// <param name="guess">Receives a warning, with its line, if the encoding was guessed.</param>
     /// <param name="declared">The code page that the file itself names, or null.</param>
-    /// <exception cref="UnreadableException">Nothing says how to read it.</exception>
-    /// <remarks>
-    /// A letter with an accent can be one sign or two. Here it's always one, so that equal words are equal.
-    /// </remarks>
+    /// <exception cref="UnreadableException">The encoding can't be determined.</exception>
+    /// <remarks>The text is normalized to NFC, so that accented words compare equal.</remarks>
     public static string Read(byte[] bytes, Action<int, string> guess, Encoding? declared = null)
     {
         var certain = Marked(bytes) ?? Unmarked(bytes) ?? (declared is { IsSingleByte: false } ? declared : null);
@@ -65,7 +63,7 @@ internal static class SavedText
         _ => null,
     };
 
-    // In UTF-16, one byte of a letter from a to z and of a blank is zero, always the first or always the second.
+    // In UTF-16, ASCII characters have a zero byte, consistently either first or second.
     private static Encoding? Unmarked(ReadOnlySpan<byte> bytes)
     {
         const int Looked = 1024;
@@ -83,8 +81,8 @@ internal static class SavedText
             : null;
     }
 
-    // Words of another code page have signs within, or many letters in a row that are none from a to z. A letter that
-    // is right in UTF-8 shows that the file is damaged.
+    // Other code pages decode to stray symbols or long runs of non-ASCII letters. A valid multibyte UTF-8 sequence
+    // means that the file is corrupt.
     private static bool IsWestern(byte[] bytes, string text)
     {
         const int Most = 2;
@@ -105,8 +103,8 @@ internal static class SavedText
         return Encoding.UTF8.GetString(bytes).All(letter => char.IsAscii(letter) || letter == '\uFFFD');
     }
 
-    // In Shift-JIS, every sign of the two syllabaries begins with one of these bytes. The second one opens a quote in
-    // German, perhaps within another quote.
+    // In Shift-JIS, every kana starts with one of these bytes. The second is also a German opening quote, which may be
+    // nested.
     private static bool IsJapanese(char before, char letter) =>
         letter == 'ƒ' || (letter == '‚' && !char.IsAscii(before) && before != '„');
 

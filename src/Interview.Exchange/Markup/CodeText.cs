@@ -3,7 +3,7 @@ using AngleSharp.Dom;
 
 namespace Interview.Exchange.Markup;
 
-/// <summary>Reads the lines of code, which many editors end with elements.</summary>
+/// <summary>Extracts text from HTML code blocks, where many editors use elements as line breaks.</summary>
 internal static class CodeText
 {
     /// <summary>The text of an element with its line ends.</summary>

@@ -3,10 +3,10 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Exchange.Markup;
 
-/// <summary>Writes bold and italics so that they hold.</summary>
+/// <summary>Writes bold and italic delimiters that Markdown will parse correctly.</summary>
 /// <remarks>
-/// Whether asterisks are a mark depends on the letters on both sides (CommonMark, "left-flanking delimiter run"), which
-/// are known only when the line is whole. Until then, letters that no text uses stand for them.
+/// Whether asterisks are delimiters depends on the adjacent characters (CommonMark, "left-flanking delimiter run"), so
+/// private use characters act as placeholders until the line is complete.
 /// </remarks>
 internal static partial class Emphasis
 {
@@ -15,7 +15,7 @@ internal static partial class Emphasis
     private const char ItalicsStart = '\uE112';
     private const char ItalicsEnd = '\uE113';
 
-    /// <summary>Whether a letter stands for a mark, so that no text may bring it.</summary>
+    /// <summary>Determines whether a character is a placeholder, which input text must not contain.</summary>
     public static bool IsMark(char letter) => letter is >= BoldStart and <= ItalicsEnd;
 
     /// <summary>Words in bold.</summary>
@@ -24,7 +24,7 @@ internal static partial class Emphasis
     /// <summary>Words in italics.</summary>
     public static string Italics(string words) => $"{ItalicsStart}{words}{ItalicsEnd}";
 
-    /// <summary>A line with asterisks; a mark that would not hold is given up alone.</summary>
+    /// <summary>Replaces placeholders with asterisks, dropping only the pairs that wouldn't parse.</summary>
     public static string Write(string line)
     {
         // In "**Note:**call" nothing is bold, in "**Note**:call" it is.
@@ -78,7 +78,7 @@ internal static partial class Emphasis
 
     private static bool IsSign(char letter) => char.IsPunctuation(letter) || char.IsSymbol(letter);
 
-    // Two bold words that touch are one.
+    // Merges adjacent runs of the same emphasis.
     [GeneratedRegex(@"\uE111\uE110|\uE113\uE112", RegexOptions.NonBacktracking)]
     private static partial Regex Seam();
 

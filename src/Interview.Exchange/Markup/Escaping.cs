@@ -4,14 +4,14 @@ using Interview.Questions;
 
 namespace Interview.Exchange.Markup;
 
-/// <summary>Writes words so that Markdown reads them as words.</summary>
+/// <summary>Escapes text so that Markdown treats it literally.</summary>
 internal static partial class Escaping
 {
-    /// <summary>A text without letters that nobody sees; any white space is a blank.</summary>
+    /// <summary>Removes control characters and converts all white space to spaces.</summary>
     public static IEnumerable<char> Readable(string text) =>
         ReadableCode(text).Select(letter => char.IsWhiteSpace(letter) ? ' ' : letter);
 
-    /// <summary>The same with its lines.</summary>
+    /// <summary>Removes control characters other than line breaks and tabs.</summary>
     public static IEnumerable<char> ReadableCode(string text) => !text.AsSpan().ContainsAnyExceptInRange(' ', '~')
         ? text
         : text.ReplaceLineEndings("\n").EnumerateRunes()
@@ -19,7 +19,7 @@ internal static partial class Escaping
             .SelectMany(rune => rune.ToString())
             .Where(letter => !Emphasis.IsMark(letter));
 
-    /// <summary>Words in the middle of a line.</summary>
+    /// <summary>Escapes inline Markdown syntax.</summary>
     public static string Words(string text)
     {
         var escaped = new StringBuilder();
@@ -45,7 +45,7 @@ internal static partial class Escaping
         return escaped.ToString();
     }
 
-    // Two of them around letters would put these above or below the line.
+    // A pair of these delimiters would make a superscript or subscript.
     private static bool IsScript(string text, int place)
     {
         var end = text.IndexOf(text[place], place + 1);
@@ -56,20 +56,20 @@ internal static partial class Escaping
             end + 1 < text.Length ? text[end + 1] : ' ');
     }
 
-    /// <summary>The address of a link without the letters that would end it.</summary>
+    /// <summary>Percent-encodes the characters that would end a link's URL.</summary>
     public static string Address(string address) => string.Concat(address.Trim().Select(letter =>
         letter is '<' or '>' or '\\' ? Uri.HexEscape(letter)
         : char.IsWhiteSpace(letter) ? "%20"
         : letter.ToString()));
 
-    /// <summary>Takes back what <see cref="Words"/> did.</summary>
+    /// <summary>Reverses the escaping of <see cref="Words"/>.</summary>
     public static string Undo(string escaped) => Escapes().Replace(escaped, "${letter}");
 
-    /// <summary>The beginning of a line, which could begin a list, a heading, a quote, a table or a line.</summary>
+    /// <summary>Escapes a line that would start a list, heading, quote, table, or horizontal rule.</summary>
     public static string LineStart(string line) =>
         Numbered().Replace(LooksLikeBlock().IsMatch(line) ? $"\\{line}" : line, @"${number}\${end}");
 
-    /// <summary>Backquotes, more of them than stand together anywhere in a text.</summary>
+    /// <summary>Returns a backtick fence longer than any run of backticks in the text.</summary>
     public static string Fence(string text, int least)
     {
         var longest = text.Split([.. text.Where(letter => letter != '`').Distinct()]).Max(run => run.Length);

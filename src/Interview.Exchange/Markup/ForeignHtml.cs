@@ -2,19 +2,19 @@ using AngleSharp.Dom;
 
 namespace Interview.Exchange.Markup;
 
-/// <summary>Turns what the Markdown of the bank has no form for into the nearest that it has.</summary>
-/// <param name="lose">Hears what is left out, as a sentence.</param>
-/// <param name="keep">Takes the picture of an address, and gives its address in the bank; null where it cannot.</param>
-/// <remarks>An element that has no form gets words, and stays: to replace many takes time with their square.</remarks>
+/// <summary>Converts unsupported HTML to the closest equivalent in the bank's Markdown.</summary>
+/// <param name="lose">Receives a warning for each piece of skipped content.</param>
+/// <param name="keep">Imports the image at a URL and returns its URL in the bank, or null on failure.</param>
+/// <remarks>Unsupported elements get new text but stay in place, because replacing them takes quadratic time.</remarks>
 internal sealed class ForeignHtml(Action<string> lose, Func<string, string?>? keep = null)
 {
     // Moodle writes it for the folder of a question's files.
     private const string AttachedFile = "@@PLUGINFILE@@";
 
-    /// <summary>Changes everything below an element.</summary>
+    /// <summary>Converts an element's descendants in place.</summary>
     public void Adapt(IElement body)
     {
-        // From the end, so that what lies within an element is done before it.
+        // Reverse order handles children before their parents.
         foreach (var element in body.QuerySelectorAll("*").Reverse())
         {
             Change(element);
@@ -64,7 +64,7 @@ internal sealed class ForeignHtml(Action<string> lose, Func<string, string?>? ke
     {
         switch (element.LocalName)
         {
-            // A note below the text, not a power.
+            // A footnote reference, not an exponent.
             case "sup" or "sub" when element.QuerySelector("a") is not null:
                 break;
             case "sup" or "sub":
@@ -107,7 +107,7 @@ internal sealed class ForeignHtml(Action<string> lose, Func<string, string?>? ke
         return address is not null;
     }
 
-    // An embedded picture has its bytes for an address.
+    // A data URL is useless as alt text.
     private static string ImageWords(IElement image)
     {
         var address = image.GetAttribute("src") ?? "";
@@ -119,7 +119,7 @@ internal sealed class ForeignHtml(Action<string> lose, Func<string, string?>? ke
             : $"[image: {words}]";
     }
 
-    // A line of code ends with an element in many editors; only a block of code has lines.
+    // Many editors break code lines with br, but only a code block can have multiple lines.
     private static void KeepLines(IElement code)
     {
         if (code.QuerySelector("br") is not null && code.Closest("pre, td, th") is null)
@@ -140,7 +140,7 @@ internal sealed class ForeignHtml(Action<string> lose, Func<string, string?>? ke
             return;
         }
 
-        // All at once, because to take nodes out one by one takes time with the square of their number.
+        // Clear in one step, because removing nodes individually takes quadratic time.
         list.TextContent = "";
         IElement? item = null;
         foreach (var node in nodes)

@@ -3,10 +3,10 @@ using Interview.Questions;
 
 namespace Interview.Exchange.Markup;
 
-/// <summary>Writes the parts of a formula in MathML that mean more than their letters.</summary>
+/// <summary>Converts structural MathML elements to plain text.</summary>
 internal static class FormulaText
 {
-    /// <summary>A power, an index, a fraction or a root as text; a note about the formula is empty.</summary>
+    /// <summary>Formats an exponent, subscript, fraction, or root. Annotations become empty.</summary>
     public static string Of(IElement part)
     {
         var words = part.Children.Select(child => child.TextContent.Trim()).ToList();

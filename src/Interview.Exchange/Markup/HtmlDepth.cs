@@ -4,15 +4,15 @@ using AngleSharp.Html.Parser.Tokens;
 namespace Interview.Exchange.Markup;
 
 /// <summary>
-/// Counts what is open while a parser reads HTML, because it takes time with the square of the depth. The parser says
-/// what an element is: comments and scripts hold none.
+/// Limits HTML nesting, because parsing time is quadratic in the depth. Counts the parser's tokens, so tags in comments
+/// and scripts are ignored.
 /// </summary>
 internal sealed class HtmlDepth
 {
-    /// <summary>The most elements within each other.</summary>
+    /// <summary>The maximum nesting depth.</summary>
     public const int Most = 100;
 
-    // Elements without an end, and those that the next of their sort closes.
+    // Void elements, and elements that a sibling closes implicitly.
     private static readonly HashSet<string> Closed = new(StringComparer.OrdinalIgnoreCase)
     {
         "area", "base", "br", "col", "dd", "dt", "embed", "hr", "img", "input", "li", "link", "meta", "option", "p",
@@ -24,15 +24,15 @@ internal sealed class HtmlDepth
 
     private bool IsForeign => _open.GetValueOrDefault("svg") + _open.GetValueOrDefault("math") > 0;
 
-    /// <summary>Begins another text.</summary>
+    /// <summary>Resets the depth for a new document.</summary>
     public void Reset()
     {
         _open.Clear();
         _depth = 0;
     }
 
-    /// <summary>Counts a part of the text.</summary>
-    /// <exception cref="UnreadableException">More elements are open at once than anybody writes.</exception>
+    /// <summary>Updates the depth for a token.</summary>
+    /// <exception cref="UnreadableException">The nesting is too deep.</exception>
     public void Count(HtmlToken token)
     {
         if (token is not HtmlTagToken tag || Closed.Contains(tag.Name) || (tag.IsSelfClosing && IsForeign))
@@ -40,7 +40,7 @@ internal sealed class HtmlDepth
             return;
         }
 
-        // An end closes an element of its own name only.
+        // An end tag closes only an element with the same name.
         var count = _open.GetValueOrDefault(tag.Name);
         var change = tag.Type == HtmlTokenType.StartTag ? 1 : count > 0 ? -1 : 0;
         _open[tag.Name] = count + change;

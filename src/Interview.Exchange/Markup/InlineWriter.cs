@@ -3,15 +3,15 @@ using AngleSharp.Dom;
 
 namespace Interview.Exchange.Markup;
 
-/// <summary>Writes what stands in a line: words, emphasis, code, links.</summary>
+/// <summary>Writes inline Markdown: text, emphasis, code, and links.</summary>
 internal sealed class InlineWriter(Marks marks)
 {
-    /// <summary>A blank that neither HTML nor Markdown drops; editors indent lines with it.</summary>
+    /// <summary>A nonbreaking space, which HTML and Markdown preserve. Editors indent with it.</summary>
     public const char HardBlank = '\u00A0';
 
     private const string Break = "\\\n";
 
-    /// <summary>Some nodes as a paragraph; empty where they say nothing.</summary>
+    /// <summary>Writes nodes as a paragraph, which is empty if they have no content.</summary>
     public string Paragraph(IEnumerable<INode> nodes)
     {
         var lines = Tidy(string.Concat(nodes.Select(Write))).Split(Break)
@@ -23,7 +23,7 @@ internal sealed class InlineWriter(Marks marks)
     /// <summary>A cell of a table, in one line.</summary>
     public string Cell(IElement cell) => Words(OneLine(Paragraph([cell])));
 
-    /// <summary>A text that stands in a cell of a table.</summary>
+    /// <summary>Flattens and escapes text for a table cell.</summary>
     public static string OneLine(string text) => text
         .Replace(Break, " ", StringComparison.Ordinal)
         .Replace('\n', ' ')
@@ -32,7 +32,7 @@ internal sealed class InlineWriter(Marks marks)
     /// <summary>A text in bold.</summary>
     public static string Strong(string text) => text.StartsWith("**", StringComparison.Ordinal) ? text : $"**{text}**";
 
-    // Code means something else without it. A single blank is a slip.
+    // Indentation is significant in code, but a single space is probably a typo.
     private static string Indent(string line)
     {
         var width = line.AsSpan().TrimStart(' ').Length - line.AsSpan().TrimStart().Length;
@@ -80,7 +80,7 @@ internal sealed class InlineWriter(Marks marks)
 
     private string Inner(IElement element) => string.Concat(element.ChildNodes.Select(Write));
 
-    // Blanks inside of the marks would switch them off, and no mark reaches over a line end.
+    // Emphasis can't start or end with a space, or span a line break.
     private string Marked(IElement element, Func<string, string> mark) =>
         string.Join(Break, Inner(element).Split(Break).Select(line =>
         {

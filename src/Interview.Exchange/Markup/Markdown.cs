@@ -6,23 +6,23 @@ using Interview.Questions;
 
 namespace Interview.Exchange.Markup;
 
-/// <summary>Brings texts into the one form of Markdown in which questions hold them, and out of it.</summary>
+/// <summary>Converts text to and from the normalized Markdown that questions use.</summary>
 /// <remarks>
-/// In that form a text is the same after it was rendered and read again, so that no exchange changes it. Whatever comes
-/// from outside gets it by way of the bank's own rendering, which lets nothing through that may not stand in a page.
+/// Normalized text survives rendering and reparsing, so round trips don't change it. External text is normalized
+/// through the bank's own renderer, which sanitizes it.
 /// </remarks>
 internal static partial class Markdown
 {
-    /// <summary>What is said of a text that cannot be read.</summary>
+    /// <summary>The error message for text that exceeds the limits.</summary>
     public const string TooMuch = "Some text here is too long or nested too deeply.";
 
-    /// <summary>The most letters of a text.</summary>
+    /// <summary>The maximum text length, in characters.</summary>
     public const int MostWords = 64 * 1024;
 
     private const int MostRounds = 5;
     private const int LongestSimple = 1000;
 
-    // They mean nothing behind the first letter of a line, neither in Markdown nor in HTML.
+    // After a line's first letter, these characters aren't syntax in Markdown or HTML.
     private const string Signs = " ,.?!:;'\"()-/%+=#@";
 
     // A parser is costly to make and serves one thread at a time.
@@ -32,11 +32,10 @@ internal static partial class Markdown
         return (new HtmlParser(new HtmlParserOptions { OnToken = (token, _) => depth.Count(token) }), depth);
     });
 
-    /// <summary>The Markdown of some HTML.</summary>
-    /// <param name="html">The text.</param>
-    /// <param name="lose">Hears what is left out, as a sentence.</param>
-    /// <param name="keep">Takes the picture of an address, as in <see cref="ForeignHtml"/>.</param>
-    /// <exception cref="UnreadableException">The text is too large or lies too deep within itself.</exception>
+    /// <summary>Converts HTML to normalized Markdown.</summary>
+    /// <param name="lose">Receives a warning for each piece of skipped content.</param>
+    /// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
+    /// <exception cref="UnreadableException">The text is too long or nested too deeply.</exception>
     public static string OfHtml(string html, Action<string>? lose = null, Func<string, string?>? keep = null)
     {
         if (IsSimple(html))
@@ -50,7 +49,7 @@ internal static partial class Markdown
             throw new UnreadableException(TooMuch);
         }
 
-        // Where no one hears of losses, the text is the bank's own, which has no formulas.
+        // Without a warning callback, the text is the bank's own, which has no formulas.
         if (lose is not null)
         {
             TexText.Adapt(body, lose);
@@ -74,16 +73,16 @@ internal static partial class Markdown
         return text;
     }
 
-    /// <summary>The same for Markdown that anybody wrote.</summary>
-    /// <exception cref="UnreadableException">The text is too large or lies too deep within itself.</exception>
+    /// <summary>Normalizes untrusted Markdown.</summary>
+    /// <exception cref="UnreadableException">The text is too long or nested too deeply.</exception>
     public static string Of(string markdown) => IsSimple(markdown) ? markdown : OfHtml(ToHtml(markdown));
 
-    /// <summary>The same for words without any marks; a line end stays one, a blank line begins a paragraph.</summary>
+    /// <summary>Converts plain text to Markdown, preserving line breaks and paragraphs.</summary>
     public static string OfPlain(string words) => IsSimple(words) ? words : OfHtml(string.Concat(
         words.ReplaceLineEndings("\n").Split("\n\n").Select(part =>
             $"<p>{Encoded(part.Trim('\n'))}</p>")));
 
-    /// <summary>Words without any marks as HTML, with their lines and how far these are indented.</summary>
+    /// <summary>Encodes plain text as HTML, preserving line breaks and indentation.</summary>
     public static string Encoded(string words) => string.Join("<br>", words.Split('\n').Select(line =>
     {
         const int Tab = 4;
@@ -92,13 +91,13 @@ internal static partial class Markdown
         return new string(InlineWriter.HardBlank, indent) + WebUtility.HtmlEncode(text);
     }));
 
-    /// <summary>Roughly the words of some HTML, however large or broken it is: enough to name a question.</summary>
+    /// <summary>Strips tags from HTML of any size or validity, accurately enough to name a question.</summary>
     public static string WithoutTags(string html) => WebUtility.HtmlDecode(Tag().Replace(html, " ")).Trim();
 
     /// <summary>Safe HTML; a single paragraph has no <c>p</c>.</summary>
     public static string ToHtml(string markdown) => Rendered(markdown).Html;
 
-    /// <summary>The words alone, in one line.</summary>
+    /// <summary>Converts Markdown to one line of plain text.</summary>
     public static string ToPlain(string markdown) =>
         IsSimple(markdown) ? markdown
         : string.Join(' ', Rendered(markdown).Plain.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
@@ -106,13 +105,13 @@ internal static partial class Markdown
     private static RichText Rendered(string markdown) => RichText.OfMarkdown(markdown)
         ?? throw new UnreadableException(TooMuch);
 
-    // Most texts are a few words, which are the same in every form: a table of thousands has to take seconds.
+    // Fast path for large tables: most text is a few words that need no conversion.
     public static bool IsSimple(string text) => (text.Length <= LongestSimple && text.All(char.IsAsciiDigit))
         || (text.Length <= LongestSimple && char.IsLetter(text[0]) && text[^1] != ' '
             && !text.Contains("  ", StringComparison.Ordinal)
             && text.All(letter => char.IsLetterOrDigit(letter) || Signs.Contains(letter)));
 
-    // Renders and reads a text until it stays the same; null where marks ate words on the way.
+    // Renders and reparses until the text is stable. Returns null if markup swallowed any words.
     private static string? Settled(IElement body, Marks marks)
     {
         var (words, markdown) = (Words(body), MarkdownWriter.Write(body, marks));

@@ -18,8 +18,7 @@ internal sealed class MarkdownWriter
     }
 
     /// <summary>The Markdown of everything in an element.</summary>
-    /// <param name="body">The element.</param>
-    /// <param name="marks">What to keep within a line.</param>
+    /// <param name="marks">The inline formatting to keep.</param>
     public static string Write(IElement body, Marks marks) =>
         string.Join(Blank, new MarkdownWriter(marks).Blocks(body)).TrimStart();
 
@@ -86,7 +85,7 @@ internal sealed class MarkdownWriter
         return items.Count == 0 ? [] : [string.Join('\n', items)];
     }
 
-    /// <summary>A text behind a mark; its further lines begin below its first letter unless told otherwise.</summary>
+    /// <summary>Prefixes text with a list marker and indents later lines, by default to the marker's width.</summary>
     public static string Indented(string mark, string text, int? indent = null)
     {
         var room = new string(' ', indent ?? mark.Length);

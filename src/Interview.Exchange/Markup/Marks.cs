@@ -1,6 +1,6 @@
 namespace Interview.Exchange.Markup;
 
-/// <summary>Which marks a line keeps: where some do not hold, the others need not go with them.</summary>
+/// <summary>The inline formatting to keep, so that broken emphasis can be dropped on its own.</summary>
 internal enum Marks
 {
     /// <summary>Words only.</summary>

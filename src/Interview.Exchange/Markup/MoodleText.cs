@@ -7,10 +7,9 @@ namespace Interview.Exchange.Markup;
 internal static partial class MoodleText
 {
     /// <summary>A text as Markdown.</summary>
-    /// <param name="text">The text.</param>
-    /// <param name="form">Its form by the name that GIFT or Moodle XML gives it; any other is HTML.</param>
-    /// <param name="lose">Hears what is left out, as a sentence.</param>
-    /// <param name="keep">Takes the picture of an address, as in <see cref="ForeignHtml"/>.</param>
+    /// <param name="form">The format's name in GIFT or Moodle XML. Unknown formats are treated as HTML.</param>
+    /// <param name="lose">Receives a warning for each piece of skipped content.</param>
+    /// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
     public static string Read(string text, string? form, Action<string> lose, Func<string, string?> keep) => form switch
     {
         "markdown" => Markdown.OfHtml(Markdown.ToHtml(WithPictures(text, lose, keep)), lose),
@@ -38,7 +37,7 @@ internal static partial class MoodleText
             return words.Length > 0 ? $"\\[image: {words}]" : "\\[image]";
         });
 
-    // Its own form is HTML in which a line end is one, unless it stands beside a tag. Code has its lines anyway.
+    // Moodle's auto-format is HTML where a newline is a break, except next to a tag or in code.
     private static string WithBreaks(string text)
     {
         var html = new StringBuilder();

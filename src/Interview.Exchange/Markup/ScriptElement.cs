@@ -3,13 +3,13 @@ using Interview.Questions;
 
 namespace Interview.Exchange.Markup;
 
-/// <summary>Raised and lowered letters: with marks where Markdown reads them, else as plain text says them.</summary>
+/// <summary>Converts superscripts and subscripts to Markdown if possible, or else to plain text.</summary>
 internal static class ScriptElement
 {
-    // Says that an element holds words which need no mark.
+    // Marks an element that's already converted to plain text.
     private const string Written = "data-written";
 
-    /// <summary>Leaves letters that the marks can hold, and words in place of any others.</summary>
+    /// <summary>Prepares an element for Markdown delimiters, or converts it to plain text.</summary>
     public static void Adapt(IElement element)
     {
         var (text, isRaised) = (element.TextContent.Trim(), element.LocalName == "sup");
@@ -27,7 +27,7 @@ internal static class ScriptElement
         }
     }
 
-    /// <summary>Writes all letters as words, and says whether any had marks.</summary>
+    /// <summary>Converts all superscripts and subscripts to plain text, and returns whether any changed.</summary>
     public static bool Release(IElement body)
     {
         var marked = body.QuerySelectorAll("sup, sub").Where(element => Marked(element) is not null).ToList();
@@ -39,7 +39,7 @@ internal static class ScriptElement
         return marked.Count > 0;
     }
 
-    /// <summary>An element with its marks, or null where it holds words.</summary>
+    /// <summary>Returns the element's text in delimiters, or null if it's written as plain text.</summary>
     public static string? Marked(IElement element)
     {
         var mark = element.LocalName == "sup" ? '^' : '~';

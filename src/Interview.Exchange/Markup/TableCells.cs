@@ -2,7 +2,7 @@ using AngleSharp.Dom;
 
 namespace Interview.Exchange.Markup;
 
-/// <summary>Brings each cell of a foreign table into one line: a cell of Markdown holds no more.</summary>
+/// <summary>Flattens each imported table cell to one line, as Markdown requires.</summary>
 internal static class TableCells
 {
     // More do not fit into a line that the bank reads.
@@ -28,7 +28,7 @@ internal static class TableCells
         Separate(cell);
     }
 
-    // Between two paragraphs, items or rows stands a semicolon where no other sign ends the first.
+    // Separate paragraphs, items, and rows with a semicolon unless there's already punctuation.
     private static void Separate(IElement cell)
     {
         var (last, block) = ((IText?)null, (INode)cell);
@@ -70,7 +70,7 @@ internal static class TableCells
             or "td" or "th" or "caption" or "h1" or "h2" or "h3" or "h4" or "h5" or "h6",
     };
 
-    // The sign stands before the bold word that begins a block, not in it.
+    // The separator goes before a block's leading bold text, not inside it.
     private static INode OutermostStart(INode node, INode block)
     {
         while (node.Parent != block && node.PreviousSibling is null)

@@ -4,14 +4,13 @@ using AngleSharp.Dom;
 
 namespace Interview.Exchange.Markup;
 
-/// <summary>Writes tables. Empty cells follow one that is wide or high, so that columns stay columns.</summary>
+/// <summary>Writes Markdown tables, padding merged cells with empty ones to keep columns aligned.</summary>
 internal static class TableWriter
 {
     // A larger one is more than the bank reads as one paragraph.
     private const int MostCells = 4096;
 
     /// <summary>A table of HTML; empty where it has no cell.</summary>
-    /// <param name="table">The table.</param>
     /// <param name="write">Gives the text of a cell.</param>
     public static string Write(IElement table, Func<IElement, string> write)
     {
@@ -65,7 +64,7 @@ internal static class TableWriter
         return table.ToString().TrimEnd('\n');
     }
 
-    // Cells of the rows above reach down to here.
+    // Pad the columns covered by a rowspan from above.
     private static void Skip(List<string> cells, Dictionary<int, int> below)
     {
         while (below.GetValueOrDefault(cells.Count) > 0)

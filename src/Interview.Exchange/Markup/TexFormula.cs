@@ -7,7 +7,7 @@ namespace Interview.Exchange.Markup;
 /// <summary>Writes a formula of TeX as text: fractions, roots, powers, indexes, and the usual signs.</summary>
 internal sealed class TexFormula
 {
-    // Each letter can be a level of the calls that read it.
+    // Each character can add a level of recursion.
     private const int Longest = 400;
 
     private static readonly FrozenDictionary<string, string> Signs = (
@@ -35,7 +35,7 @@ internal sealed class TexFormula
     // Whether what follows would run into the last part of a fraction, a root, or a power.
     private bool IsFollowed => char.IsLetterOrDigit(Next) || Next is '(' or '^';
 
-    /// <summary>The formula as text; null where it has anything else, or a gap to fill.</summary>
+    /// <summary>Converts a formula to text, or returns null if it has unsupported syntax or a cloze gap.</summary>
     public static string? Read(string tex)
     {
         if (tex.Length > Longest || tex.Contains("{{", StringComparison.Ordinal))
@@ -100,7 +100,7 @@ internal sealed class TexFormula
         var name => Signs.GetValueOrDefault(name) ?? Unknown(),
     };
 
-    // The blanks at the ends of words count.
+    // Leading and trailing spaces are significant.
     private string Words()
     {
         var (start, words) = (_place, Argument());

@@ -6,9 +6,8 @@ namespace Interview.Exchange.Markup;
 /// <summary>Finds the formulas in TeX that Moodle and Anki draw, and writes them as text.</summary>
 internal static partial class TexText
 {
-    /// <summary>Changes the formulas below an element; one that text can't say stays as it is.</summary>
-    /// <param name="body">The element.</param>
-    /// <param name="lose">Hears of those that stay.</param>
+    /// <summary>Converts the formulas in an element to text, leaving unsupported ones unchanged.</summary>
+    /// <param name="lose">Receives a warning for each unsupported formula.</param>
     public static void Adapt(IElement body, Action<string> lose)
     {
         foreach (var text in body.Descendants<IText>().Where(text => Formula().IsMatch(text.Data)).ToList())
@@ -21,7 +20,7 @@ internal static partial class TexText
         }
     }
 
-    /// <summary>A formula as text; where text can't say it, as it is written.</summary>
+    /// <summary>Converts a formula to text, or warns and returns the original if it's unsupported.</summary>
     public static string Of(string tex, string written, Action<string> lose)
     {
         var words = TexFormula.Read(tex);
@@ -33,7 +32,7 @@ internal static partial class TexText
         return words ?? written;
     }
 
-    // No formula has its own beginning in it, so one that never ends isn't searched to the end of the text.
+    // An opening delimiter stops the match, so an unclosed formula doesn't scan the whole text.
     [GeneratedRegex(
         @"\\\((?<tex>(\\[^(]|[^\\])+?)\\\)|\\\[(?<tex>(\\[^\[]|[^\\])+?)\\\]|\[\$\$?\](?<tex>[^$]+)\[/\$\$?\]"
             + @"|\$\$(?<tex>[^$]+)\$\$|\[latex\](?<tex>[^\[]+)\[/latex\]",

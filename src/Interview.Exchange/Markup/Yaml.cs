@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Exchange.Markup;
 
-/// <summary>Writes values between the lines --- of a file.</summary>
+/// <summary>Writes YAML front matter values.</summary>
 internal static partial class Yaml
 {
     /// <summary>A value, in quotes where it could be read as something else.</summary>

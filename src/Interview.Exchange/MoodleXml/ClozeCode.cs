@@ -9,12 +9,12 @@ namespace Interview.Exchange.MoodleXml;
 /// <summary>The code by which Moodle embeds gaps in a text, such as <c>{1:SHORTANSWER:=term~=epoch}</c>.</summary>
 internal static partial class ClozeCode
 {
-    /// <summary>A text with its gaps as code.</summary>
+    /// <summary>Converts a text's gaps to Moodle's syntax.</summary>
     /// <param name="html">The text, with gaps as <see cref="Gaps"/> writes them.</param>
-    /// <param name="words">The words to choose from; empty where one writes.</param>
+    /// <param name="words">The word list, or empty if answers are typed.</param>
     public static string Write(string html, ImmutableArray<string> words) => Gaps.Replace(html, answers =>
     {
-        // Where one writes, a star stands for any letters. Where one chooses, the words are HTML.
+        // In typed answers, an asterisk is a wildcard. Drop-down choices are HTML.
         Func<string, string> write = words.IsEmpty
             ? answer => WrittenAnswers.Write(Escape(answer))
             : answer => Escape(MarkupOf(answer));
@@ -23,9 +23,9 @@ internal static partial class ClozeCode
         return $"{{1:{(words.IsEmpty ? "SHORTANSWER" : "MULTICHOICE_S")}:{string.Join('~', right.Concat(wrong))}}}";
     });
 
-    /// <summary>A text with its gaps as the bank writes them, and the words to choose from.</summary>
+    /// <summary>Returns the text with gaps in the bank's syntax, and the word list.</summary>
     /// <param name="html">The text with its code.</param>
-    /// <param name="lose">Hears what is left out, as a sentence.</param>
+    /// <param name="lose">Receives a warning for each piece of skipped content.</param>
     /// <exception cref="UnreadableException">A gap is of a type that the bank does not have.</exception>
     public static (string Html, ImmutableArray<string> Words) Read(string html, Action<string> lose)
     {

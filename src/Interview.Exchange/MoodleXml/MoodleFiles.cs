@@ -4,15 +4,14 @@ using Interview.Exchange.Items;
 namespace Interview.Exchange.MoodleXml;
 
 /// <summary>The files that Moodle writes beside a text, such as its pictures.</summary>
-/// <param name="album">Takes the pictures.</param>
 internal sealed class MoodleFiles(Album album)
 {
-    /// <summary>Begins the address of such a file.</summary>
+    /// <summary>The URL prefix of attached files.</summary>
     public const string Folder = "@@PLUGINFILE@@/";
 
     private readonly HashSet<XElement> _shown = [];
 
-    /// <summary>Whether a text shows a file. One that is no picture was reported there.</summary>
+    /// <summary>Determines whether any text references a file. If so, a non-image was already reported.</summary>
     public bool IsShown(XElement file) => _shown.Contains(file);
 
     /// <summary>Writes the pictures of a question beside the texts that show them.</summary>
@@ -39,7 +38,7 @@ internal sealed class MoodleFiles(Album album)
         }
     }
 
-    /// <summary>Takes the pictures of a text, and gives their addresses in the bank.</summary>
+    /// <summary>Creates a function that imports a text's attached images and returns their new URLs.</summary>
     /// <param name="text">The element of the text; null has no files.</param>
     public Func<string, string?> Within(XElement? text)
     {

@@ -44,7 +44,7 @@ internal sealed class MoodleFormat : IExchangeFormat
         using var quiz = SafeXml.Open(bytes, intake.Note, keptDepth: 1);
         quiz.MoveToContent();
 
-        // Files of QTI have the same ending.
+        // QTI files have the same extension.
         if (quiz.LocalName is "assessmentItem" or "qti-assessment-item" or Qti1Quiz.Root)
         {
             new QtiFormat().Read(Capped.AsStream(bytes), intake);

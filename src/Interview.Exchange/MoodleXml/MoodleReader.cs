@@ -12,7 +12,7 @@ internal sealed class MoodleReader(XElement question, Intake intake)
     private readonly int _line = SafeXml.LineOf(question);
     private readonly MoodleFiles _files = new(intake.Album);
 
-    /// <summary>Takes the question, or notes why it is left out.</summary>
+    /// <summary>Imports the question, or reports why it was skipped.</summary>
     public void Read()
     {
         var type = question.Attribute("type")?.Value ?? "";
@@ -66,7 +66,7 @@ internal sealed class MoodleReader(XElement question, Intake intake)
         _ => MoodleWriter.Types.Where(known => known.Value == type).Select(known => known.Key).FirstOrDefault(),
     };
 
-    // An answer in words is a gap after the text.
+    // A short answer becomes a gap after the text.
     private Item Word(Item item)
     {
         var answers = Answers().Select(answer => (answer.Words, answer.Fraction, answer.Feedback)).ToList();
@@ -176,7 +176,7 @@ internal sealed class MoodleReader(XElement question, Intake intake)
             answer.Element("text")?.Value.Trim() ?? "",
             Text(answer.Element("feedback")));
 
-    /// <summary>A text in the form that its element names.</summary>
+    /// <summary>Converts an element's text to Markdown from its declared format.</summary>
     private string Text(XElement? element) =>
         MoodleText.Read(
             element?.Element("text")?.Value ?? "",

@@ -9,7 +9,7 @@ namespace Interview.Exchange.MoodleXml;
 /// <summary>Writes a question as an element of Moodle XML.</summary>
 internal static class MoodleWriter
 {
-    /// <summary>The types of Moodle by the kinds of the bank.</summary>
+    /// <summary>The Moodle question type for each of the bank's kinds.</summary>
     public static FrozenDictionary<string, string> Types { get; } = FrozenDictionary.ToFrozenDictionary(
         [
             KeyValuePair.Create(ItemKind.SingleChoice, "multichoice"),
@@ -23,7 +23,6 @@ internal static class MoodleWriter
         ],
         StringComparer.Ordinal);
 
-    /// <summary>The element.</summary>
     public static XElement Write(Item item)
     {
         var prompt = Markdown.ToHtml(item.Prompt);
@@ -90,7 +89,7 @@ internal static class MoodleWriter
             yield return new XElement(
                 "units", new XElement("unit", new XElement("multiplier", 1), new XElement("unit_name", item.Unit)));
 
-            // The unit may be written, and costs nothing where it is not.
+            // The unit is optional, with no penalty for omitting it.
             yield return new XElement("unitgradingtype", 0);
             yield return new XElement("showunits", 0);
         }

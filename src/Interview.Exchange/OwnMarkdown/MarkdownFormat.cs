@@ -59,7 +59,7 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
         }
     }
 
-    /// <summary>The same file under another path.</summary>
+    /// <summary>Replaces the ID in a question file.</summary>
     public static string Renamed(string file, string id) => Id().Replace(file, $"id: {id}", count: 1);
 
     // Site generators use front matter too, but theirs has no kind.

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Exchange.Qti;
 
-/// <summary>Where Canvas puts what in its packages (canvas-lms, <c>lib/cc/qti/qti_generator.rb</c>).</summary>
+/// <summary>The layout of Canvas packages (canvas-lms, <c>lib/cc/qti/qti_generator.rb</c>).</summary>
 internal static partial class CanvasFiles
 {
     /// <summary>The folder with the files of a course.</summary>
@@ -14,10 +14,10 @@ internal static partial class CanvasFiles
     /// <summary>The file with the dates and settings of a quiz.</summary>
     public const string Settings = "assessment_meta.xml";
 
-    /// <summary>The address of a bank or a quiz. The quiz that a course lists lacks most types of questions.</summary>
+    /// <summary>Returns the path of a full bank or quiz. The copy that a course lists omits most types.</summary>
     public static string Whole(string identifier) => $"non_cc_assessments/{identifier}{Ending}";
 
-    /// <summary>An address without the word that stands for the folder of the files.</summary>
+    /// <summary>Removes the file base placeholder from a URL.</summary>
     public static string WithoutBase(string address) => FileBase().Replace(address, "");
 
     [GeneratedRegex(

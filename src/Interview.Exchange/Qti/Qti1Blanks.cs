@@ -8,19 +8,18 @@ namespace Interview.Exchange.Qti;
 
 /// <summary>The blanks and dropdowns of Canvas: <c>[name]</c> in the text, and a list of words for each name.</summary>
 /// <param name="rules">The rules of the item.</param>
-/// <param name="lose">Hears what is left out, as a sentence.</param>
+/// <param name="lose">Receives a warning for each piece of skipped content.</param>
 internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
 {
-    /// <summary>The type of a question in which learners write.</summary>
+    /// <summary>The Canvas question type for typed blanks.</summary>
     public const string Typed = "fill_in_multiple_blanks_question";
 
-    /// <summary>The type of a question in which they choose.</summary>
+    /// <summary>The Canvas question type for drop-down lists.</summary>
     public const string Chosen = "multiple_dropdowns_question";
 
     private const string Prefix = "response_";
 
-    /// <summary>A text with something else for the names in it.</summary>
-    /// <param name="html">The text.</param>
+    /// <summary>Replaces the named placeholders in a text.</summary>
     /// <param name="fill">Gives the HTML for a name; null leaves it as it is.</param>
     /// <exception cref="UnreadableException">That makes the text too long.</exception>
     public static string Fill(string html, Func<string, string?> fill)
@@ -34,7 +33,7 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
         });
     }
 
-    /// <summary>The text with its gaps as the bank writes them, and the words to choose from.</summary>
+    /// <summary>Returns the text with gaps in the bank's syntax, and the word list.</summary>
     public (string Html, IEnumerable<string> Words) Read(string html, IEnumerable<XElement> responses, string type)
     {
         var blanks = responses.Select(response => BlankOf(response, type)).ToList();
@@ -60,7 +59,7 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
         return (text, new SortedSet<string>(words, StringComparer.OrdinalIgnoreCase));
     }
 
-    // Where learners write, each word of the list is right, though the rules name only the first.
+    // For typed blanks, every listed word is correct, although the rules name only the first.
     private Blank BlankOf(XElement response, string type)
     {
         var labels = response.Descendants("response_label").ToList();

@@ -4,7 +4,7 @@ using Interview.Exchange.Items;
 
 namespace Interview.Exchange.Qti;
 
-/// <summary>The right number of an item of QTI 1.2, and how far off it may be.</summary>
+/// <summary>Reads the numeric answer and tolerance of a QTI 1.2 item.</summary>
 internal static class Qti1Numbers
 {
     /// <summary>Whether a response takes a number.</summary>
@@ -12,7 +12,7 @@ internal static class Qti1Numbers
         || response.Descendants("render_fib").Attributes("fibtype")
             .Any(type => type.Value is "Decimal" or "Integer" or "Scientific");
 
-    /// <summary>A question with the number that its rules take: one value, or all between two bounds.</summary>
+    /// <summary>Builds a numeric question from scoring rules that accept a value or a range.</summary>
     public static Item OfRules(Item item, Qti1Rules rules, Action<string> lose)
     {
         // Canvas saves a row that its author left empty as the number 0.
@@ -35,7 +35,7 @@ internal static class Qti1Numbers
     }
 
     /// <summary>A formula question of Canvas with the first set of numbers that was drawn for it.</summary>
-    /// <param name="item">What is known of it.</param>
+    /// <param name="item">The question as parsed so far.</param>
     /// <param name="formula">The element with its variables.</param>
     /// <param name="html">Its text, with the names of the variables in brackets.</param>
     /// <param name="read">Turns HTML into Markdown.</param>

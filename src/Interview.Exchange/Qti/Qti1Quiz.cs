@@ -4,11 +4,10 @@ using Interview.Exchange.Limits;
 namespace Interview.Exchange.Qti;
 
 /// <summary>Reads quizzes and question banks of QTI 1.2, which Canvas exports.</summary>
-/// <param name="intake">Takes the questions.</param>
 /// <param name="hasBank">Says whether the package has the bank of an identifier.</param>
 internal sealed class Qti1Quiz(Intake intake, Func<string, bool> hasBank)
 {
-    /// <summary>The name of the first element.</summary>
+    /// <summary>The name of the root element.</summary>
     public const string Root = "questestinterop";
 
     private const string Passage = "parent_stimulus_item_ident";
@@ -16,18 +15,18 @@ internal sealed class Qti1Quiz(Intake intake, Func<string, bool> hasBank)
     // A course has a question in its bank, and again in each quiz that asks it.
     private readonly HashSet<(string Origin, string Words)> _read = [];
 
-    /// <summary>What an item says of itself under a label, such as its type; empty where it says nothing.</summary>
+    /// <summary>Returns an item's metadata field, such as its type, or an empty string if it's missing.</summary>
     public static string Field(XElement item, string label) => item.Elements("itemmetadata")
         .Descendants("qtimetadatafield")
         .FirstOrDefault(field => field.Element("fieldlabel")?.Value.Trim() == label)
         ?.Element("fieldentry")?.Value.Trim() ?? "";
 
-    /// <summary>What an element is called.</summary>
+    /// <summary>Returns an element's <c>ident</c> attribute.</summary>
     public static string NameOf(XElement element) => element.Attribute("ident")?.Value.Trim() ?? "";
 
-    /// <summary>Takes the questions of a file, or notes why they are left out.</summary>
-    /// <param name="root">The first element of the file.</param>
-    /// <param name="keep">Takes the picture of an address, and gives its address in the bank.</param>
+    /// <summary>Imports a file's questions, and reports the skipped ones.</summary>
+    /// <param name="root">The root element.</param>
+    /// <param name="keep">Imports the image at a URL and returns its URL in the bank, or null on failure.</param>
     public void Read(XElement root, Func<string, string?> keep)
     {
         foreach (var element in root.Descendants())

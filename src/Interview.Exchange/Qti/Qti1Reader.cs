@@ -8,11 +8,10 @@ using static Interview.Exchange.Qti.Qti1Quiz;
 
 namespace Interview.Exchange.Qti;
 
-/// <summary>Reads an item of QTI 1.2: by the type that Canvas gives it, else by how it is answered.</summary>
+/// <summary>Reads a QTI 1.2 item by its Canvas question type, or else by its response elements.</summary>
 /// <param name="root">The item, without namespaces.</param>
 /// <param name="passage">The item with the text that this one asks about, or null.</param>
-/// <param name="intake">Takes the question.</param>
-/// <param name="keep">Takes the picture of an address, as in <see cref="ForeignHtml"/>.</param>
+/// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
 internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intake intake, Func<string, string?> keep)
 {
     // Rules and answers are compared with each other, and options can share their feedback.
@@ -36,7 +35,7 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
 
     private string Name => _name ??= Title.Length > 0 ? Title : Markdown.WithoutTags(Html());
 
-    /// <summary>Takes the question, or notes why it is left out.</summary>
+    /// <summary>Imports the question, or reports why it was skipped.</summary>
     public void Read() => intake.Take(_line, Name, () =>
     {
         var why = _rules.Scoring.SelectMany(rule => rule.Feedback).Prepend("correct_fb").Prepend("general_fb");
@@ -203,7 +202,7 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
 
     private string Text(string html) => Markdown.OfHtml(html.Trim(), Lose, keep);
 
-    // Each quiz of a package begins at its own first line, so the name says which it is.
+    // Line numbers restart in each file of a package, so the warning names the question.
     private void Lose(string what) => intake.Note(_line, $"{Intake.Known(Name)}: {what}");
 
     [GeneratedRegex(

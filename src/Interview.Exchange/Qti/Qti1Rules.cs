@@ -4,7 +4,7 @@ using System.Xml.Linq;
 
 namespace Interview.Exchange.Qti;
 
-/// <summary>The rules of an item of QTI 1.2, which declares no right answer: right is what earns the score.</summary>
+/// <summary>The scoring rules of a QTI 1.2 item, from which its correct answers are inferred.</summary>
 internal sealed class Qti1Rules
 {
     private readonly ImmutableArray<Qti1Rule> _all;
@@ -28,11 +28,11 @@ internal sealed class Qti1Rules
     /// <summary>The answers to a response that earn anything, in the order of the rules.</summary>
     public ImmutableArray<string> Earning(XElement response) => Worth(response, least: 0);
 
-    /// <summary>Those that earn the most.</summary>
+    /// <summary>Returns a response's highest-scoring answers.</summary>
     public ImmutableArray<string> Best(XElement response) => Worth(
         response, _answers[Qti1Quiz.NameOf(response)].Select(answer => answer.Rule.Score).DefaultIfEmpty().Max());
 
-    /// <summary>The names of the feedback that rules without a score give, by the only answer they ask for.</summary>
+    /// <summary>Returns the feedback IDs of non-scoring rules that test one answer, keyed by that answer.</summary>
     public ILookup<string, string> Feedback() => _all
         .Where(rule => rule.Score <= 0 && rule.Tests("varequal").Take(2).Count() == 1)
         .SelectMany(rule => rule.Feedback.Select(name => (Answer: rule.Tests("varequal").First().Value, Name: name)))
@@ -56,16 +56,16 @@ internal sealed class Qti1Rules
         .FirstOrDefault();
 }
 
-/// <summary>A condition, and what follows where it holds.</summary>
+/// <summary>A QTI 1.2 response condition and its outcome.</summary>
 /// <param name="Element">The rule.</param>
-/// <param name="Score">What it gives.</param>
+/// <param name="Score">The score that the rule awards.</param>
 internal sealed record Qti1Rule(XElement Element, decimal Score)
 {
     /// <summary>The names of the feedback that it shows.</summary>
     public IEnumerable<string> Feedback =>
         Element.Elements("displayfeedback").Select(shown => shown.Attribute("linkrefid")?.Value ?? "");
 
-    /// <summary>The comparisons of some names that have to hold.</summary>
+    /// <summary>Returns the comparisons with the given element names, excluding negated ones.</summary>
     public IEnumerable<XElement> Tests(params string[] names) => Element.Elements("conditionvar").Descendants()
         .Where(test => names.Contains(test.Name.LocalName, StringComparer.Ordinal) && !test.Ancestors("not").Any());
 }

@@ -6,13 +6,13 @@ namespace Interview.Exchange.Qti;
 /// <summary>Turns the material of QTI 1.2 into HTML.</summary>
 internal static class Qti1Text
 {
-    /// <summary>Whether learners answer in an element.</summary>
+    /// <summary>Determines whether an element accepts a response.</summary>
     public static bool IsResponse(XElement element) =>
         element.Name.LocalName is "response_lid" or "response_str" or "response_num" or "response_xy" or "response_grp";
 
-    /// <summary>What an element shows, without the options in it.</summary>
+    /// <summary>Converts an element's content to HTML, excluding its options.</summary>
     /// <param name="element">The element; null shows nothing.</param>
-    /// <param name="gap">Gives the words that stand where learners write an answer; null leaves none.</param>
+    /// <param name="gap">Returns the placeholder for a text entry. If null, entries are omitted.</param>
     public static string Html(XElement? element, Func<XElement, string>? gap = null) =>
         string.Concat((element?.Elements() ?? []).Select(part => part.Name.LocalName switch
         {

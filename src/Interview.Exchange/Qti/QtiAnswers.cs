@@ -6,7 +6,7 @@ using static Interview.Exchange.Qti.QtiNames;
 
 namespace Interview.Exchange.Qti;
 
-/// <summary>What an item declares as right, and how it compares numbers.</summary>
+/// <summary>The correct responses and numeric tolerances that a QTI item declares.</summary>
 internal sealed class QtiAnswers(XElement root)
 {
     private readonly ILookup<string, XElement> _declarations =
@@ -24,14 +24,14 @@ internal sealed class QtiAnswers(XElement root)
             ? number
             : throw new UnreadableException($"\"{text}\" isn't a number.");
 
-    /// <summary>Whether one answer can be given.</summary>
+    /// <summary>Determines whether an interaction accepts only one answer.</summary>
     public bool IsSingle(XElement interaction) => Declared(interaction, "cardinality") == "single";
 
     /// <summary>Whether a number has to be given.</summary>
     public bool IsNumber(XElement interaction) => Declared(interaction, "base-type") is "float" or "integer";
 
-    /// <summary>What is right: what is declared so, else what gives marks; of single answers, the most.</summary>
-    /// <exception cref="UnreadableException">Nothing is: rules that only QTI knows would have to say it.</exception>
+    /// <summary>Returns the declared answers, or else those that earn credit (the most, if single).</summary>
+    /// <exception cref="UnreadableException">No correct answer is declared or mapped.</exception>
     public ImmutableArray<string> Needed(XElement interaction)
     {
         var right = Correct(interaction).ToImmutableArray();
@@ -41,12 +41,12 @@ internal sealed class QtiAnswers(XElement root)
         return answers.IsEmpty ? throw new UnreadableException("It doesn't specify a correct answer.") : answers;
     }
 
-    /// <summary>Whether a single answer gives marks, but less than another.</summary>
+    /// <summary>Determines whether a single-answer interaction has answers that earn partial credit.</summary>
     public bool HasPartialCredit(XElement interaction) => IsSingle(interaction)
         && Mapped(interaction).Select(entry => entry.Key)
             .Except(Correct(interaction).Concat(Best(interaction)), StringComparer.Ordinal).Any();
 
-    /// <summary>All words that fill a gap; a number is also taken without needless zeros.</summary>
+    /// <summary>Returns a gap's accepted answers, including numbers without trailing zeros.</summary>
     public IEnumerable<string> Written(XElement gap)
     {
         var answers = Correct(gap).Concat(Best(gap));
@@ -55,7 +55,7 @@ internal sealed class QtiAnswers(XElement root)
             : answers).Distinct(StringComparer.Ordinal);
     }
 
-    /// <summary>The numbers that count as one that is right.</summary>
+    /// <summary>Returns the accepted range around a correct number.</summary>
     public QtiTolerance Tolerance(XElement gap, string right) =>
         QtiTolerance.Of(_comparisons[ResponseOf(gap)].Concat(_comparisons[""]), Decimal(right));
 

@@ -3,15 +3,13 @@ using Interview.Exchange.Limits;
 namespace Interview.Exchange.Qti;
 
 /// <summary>Reads the files with questions that a manifest lists, each as its version of QTI needs it.</summary>
-/// <param name="package">The package.</param>
 /// <param name="manifest">The path of the manifest in it.</param>
-/// <param name="intake">Takes the questions.</param>
 internal sealed class QtiFiles(QtiPackage package, string manifest, Intake intake)
 {
     private readonly Qti1Quiz _quizzes = new(
         intake, bank => package.Locate(manifest, CanvasFiles.Whole(bank)) is not null);
 
-    /// <summary>Reads all that the manifest lists, and notes what is no question.</summary>
+    /// <summary>Reads every resource in the manifest, and reports those that aren't questions.</summary>
     public void ReadAll()
     {
         var resources = QtiManifest.Read(SafeXml.Read(package[manifest], intake.Note)).ToList();

@@ -6,8 +6,7 @@ using Interview.Exchange.Limits;
 namespace Interview.Exchange.Qti;
 
 /// <summary>
-/// QTI 3.0: a zip file with an item a question and a manifest. A single item can be read as well, and so can both of
-/// QTI 2 and 1.2.
+/// QTI 3.0: a zip file with a manifest and one item per question. Also reads single items, QTI 2, and QTI 1.2.
 /// </summary>
 internal sealed class QtiFormat : IExchangeFormat
 {

@@ -5,7 +5,7 @@ using Interview.Exchange.Markup;
 
 namespace Interview.Exchange.Qti;
 
-/// <summary>Brings texts into the elements of an item and back: QTI has HTML as XML, in its own namespace.</summary>
+/// <summary>Converts between Markdown and QTI content, which is XHTML in QTI's namespace.</summary>
 internal static partial class QtiHtml
 {
     private const StringComparison Ignoring = StringComparison.OrdinalIgnoreCase;
@@ -13,10 +13,10 @@ internal static partial class QtiHtml
     // Elements that HTML closes by itself; any other is open until its end is written.
     private static readonly string[] Void = ["br", "hr", "img", "col"];
 
-    /// <summary>A text as a block.</summary>
+    /// <summary>Converts Markdown to a QTI block element.</summary>
     public static XElement Block(string markdown) => ElementOf(Markdown.ToHtml(markdown));
 
-    /// <summary>The same from safe HTML.</summary>
+    /// <summary>Converts sanitized HTML to a QTI block element.</summary>
     public static XElement ElementOf(string html)
     {
         var block = XElement.Parse($"<div xmlns=\"{QtiNames.Item}\">{html}</div>", LoadOptions.PreserveWhitespace);
@@ -28,10 +28,10 @@ internal static partial class QtiHtml
 
     /// <summary>What learners see of an element before they answer, as Markdown.</summary>
     /// <param name="element">The element; null holds nothing.</param>
-    /// <param name="lose">Hears what is left out, as a sentence.</param>
-    /// <param name="keep">Takes the picture of an address, as in <see cref="ForeignHtml"/>.</param>
-    /// <param name="replace">Gives what stands for an interaction, as words; null leaves it out.</param>
-    /// <exception cref="UnreadableException">Parts of the text are drawn anew for each learner.</exception>
+    /// <param name="lose">Receives a warning for each piece of skipped content.</param>
+    /// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
+    /// <param name="replace">Returns the placeholder for an interaction. If null, interactions are omitted.</param>
+    /// <exception cref="UnreadableException">The text uses template variables.</exception>
     public static string MarkdownOf(
         XElement? element, Action<string> lose, Func<string, string?> keep, Func<XElement, string>? replace = null)
     {
@@ -83,7 +83,7 @@ internal static partial class QtiHtml
             data => Unwrapped(data.Groups["text"].Value));
     }
 
-    // HTML takes CDATA for a comment. It is text, unless a program wrapped the paragraphs of its editor in it.
+    // HTML parses CDATA as a comment. Treat it as text, unless it wraps an editor's HTML.
     private static string Unwrapped(string text) => Paragraphs().IsMatch(text) ? text : WebUtility.HtmlEncode(text);
 
     // Older items have pictures as objects.
@@ -97,7 +97,7 @@ internal static partial class QtiHtml
         element.Name.LocalName is "qti-feedback-inline" or "qti-feedback-block"
         && element.Attribute("show-hide")?.Value != "hide";
 
-    /// <summary>Whether an element is for those who give marks, or others who are no learners.</summary>
+    /// <summary>Determines whether an element is a rubric block that's hidden from candidates.</summary>
     public static bool IsForScorers(XElement element) => element.Name.LocalName == "qti-rubric-block"
         && !(element.Attribute("view")?.Value ?? "candidate").Contains("candidate", StringComparison.Ordinal);
 

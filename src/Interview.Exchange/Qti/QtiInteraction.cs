@@ -7,18 +7,18 @@ using static Interview.Exchange.Qti.QtiNames;
 
 namespace Interview.Exchange.Qti;
 
-/// <summary>How a question is answered: what is declared, what is shown, how it is scored.</summary>
-/// <param name="Declarations">The responses with what is right.</param>
-/// <param name="Body">The text and where one answers.</param>
+/// <summary>The declarations, body, and scoring rules of an exported QTI item.</summary>
+/// <param name="Declarations">The response declarations, with their correct values.</param>
+/// <param name="Body">The prompt and its interaction.</param>
 /// <param name="Scoring">The rules that set the score.</param>
-/// <param name="HasFeedback">Whether what is picked names its feedback.</param>
+/// <param name="HasFeedback">Whether the chosen option selects the feedback.</param>
 internal sealed record QtiInteraction(
     IEnumerable<XElement> Declarations,
     IEnumerable<XElement> Body,
     IEnumerable<XElement> Scoring,
     bool HasFeedback = false)
 {
-    /// <summary>The name of a part.</summary>
+    /// <summary>Returns the identifier of the option at a zero-based index.</summary>
     public static string Choice(int place) => string.Create(CultureInfo.InvariantCulture, $"choice-{place + 1}");
 
     /// <summary>The interaction of a question.</summary>

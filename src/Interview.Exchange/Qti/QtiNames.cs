@@ -9,7 +9,7 @@ internal static class QtiNames
     public const string Score = "SCORE";
     public const string Feedback = "FEEDBACK";
 
-    /// <summary>What is always said after the answer.</summary>
+    /// <summary>The identifier of the feedback that's shown after any answer.</summary>
     public const string Explanation = "explanation";
 
     public const string ItemType = "imsqti_item_xmlv3p0";
@@ -29,12 +29,12 @@ internal static class QtiNames
     public static XElement Value(string type, object value) =>
         Element("base-value", new XAttribute("base-type", type), value);
 
-    /// <summary>The first element below another with a name of QTI.</summary>
+    /// <summary>Returns the first descendant with a QTI name, or null if there is none.</summary>
     public static XElement? Find(XElement parent, string name) => All(parent, name).FirstOrDefault();
 
-    /// <summary>What an element is called.</summary>
+    /// <summary>Returns an element's <c>identifier</c> attribute.</summary>
     public static string NameOf(XElement element) => element.Attribute("identifier")?.Value ?? "";
 
-    /// <summary>All elements below another with a name of QTI.</summary>
+    /// <summary>Returns all descendants with a QTI name.</summary>
     public static IEnumerable<XElement> All(XElement parent, string name) => parent.Descendants(Item + $"qti-{name}");
 }

@@ -11,7 +11,7 @@ internal static class QtiOlder
 {
     private const string Item = "assessmentItem";
 
-    // Elements of one word. Any other without a capital letter is one of HTML.
+    // Single-word QTI elements. Any other lowercase name is HTML.
     private static readonly FrozenSet<string> Words = FrozenSet.ToFrozenSet(
         [
             "correct", "equal", "gap", "gt", "gte", "hottext", "lt", "lte", "mapping", "match", "prompt", "value",

@@ -4,13 +4,12 @@ using Interview.Exchange.Limits;
 namespace Interview.Exchange.Qti;
 
 /// <summary>The files of a package by their paths.</summary>
-/// <param name="album">Takes the pictures.</param>
 internal sealed class QtiPackage(Album album)
 {
-    /// <summary>The name of the list of what is in a package.</summary>
+    /// <summary>The manifest's file name.</summary>
     public const string Manifest = "imsmanifest.xml";
 
-    // Packages that were made on Windows don't mind capital letters.
+    // Packages created on Windows assume case-insensitive paths.
     private readonly Dictionary<string, string> _paths = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<string, byte[]> _files = new(StringComparer.Ordinal);
     private readonly HashSet<string> _used = new(StringComparer.Ordinal);
@@ -23,7 +22,7 @@ internal sealed class QtiPackage(Album album)
     /// <summary>The bytes of a file whose path <see cref="Locate"/> gave.</summary>
     public byte[] this[string path] => _files[path];
 
-    /// <summary>A package of one item, which brings no other file.</summary>
+    /// <summary>Creates an empty package, for reading a standalone item.</summary>
     public static QtiPackage Empty(Album album) => new(album);
 
     /// <summary>Opens a zip file.</summary>
@@ -49,13 +48,13 @@ internal sealed class QtiPackage(Album album)
             .Select(path => _files.ContainsKey(path) ? path : _paths.GetValueOrDefault(path))
             .FirstOrDefault(path => path is not null);
 
-    /// <summary>Notes that a file is read or shown, and says whether that is new.</summary>
+    /// <summary>Marks a file as used, and returns true if this is its first use.</summary>
     public bool Use(string path) => _used.Add(path);
 
     /// <summary>Whether a file was read or shown.</summary>
     public bool IsUsed(string path) => _used.Contains(path);
 
-    /// <summary>Takes the pictures of an item, whose addresses start at its folder or at that of the package.</summary>
+    /// <summary>Creates a function that imports images by URLs relative to the item or the package.</summary>
     /// <param name="item">The path of the item.</param>
     /// <param name="manifest">The path of the manifest that lists it.</param>
     public Func<string, string?> Pictures(string item, string manifest) => address =>

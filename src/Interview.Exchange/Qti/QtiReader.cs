@@ -9,8 +9,7 @@ namespace Interview.Exchange.Qti;
 
 /// <summary>Reads an item.</summary>
 /// <param name="root">The item, with the names of QTI 3.</param>
-/// <param name="intake">Takes the question.</param>
-/// <param name="keep">Takes the picture of an address, as in <see cref="ForeignHtml"/>.</param>
+/// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
 internal sealed class QtiReader(XElement root, Intake intake, Func<string, string?> keep)
 {
     private static readonly ImmutableArray<string> Known =
@@ -25,7 +24,7 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
     private readonly ILookup<string, XElement> _feedback =
         All(root, "modal-feedback").ToLookup(NameOf, StringComparer.Ordinal);
 
-    /// <summary>Takes the question, or notes why it is left out.</summary>
+    /// <summary>Imports the question, or reports why it was skipped.</summary>
     public void Read(ImmutableArray<string> tags)
     {
         if (root.Name != QtiNames.Item + "qti-assessment-item" || Find(root, "item-body") is not { } body)
@@ -72,10 +71,10 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
 
     private string Text(XElement? element) => QtiHtml.MarkdownOf(element, Lose, keep);
 
-    // Each item of a package begins at its own first line, so the title says which it is.
+    // Line numbers restart in each file of a package, so the warning names the question.
     private void Lose(string what) => intake.Note(_line, $"\"{_title}\": {what}");
 
-    // What is said to an option belongs to it; other feedback depends on rules.
+    // Only per-option feedback can be imported. Other feedback depends on rules.
     private void NoteLosses(XElement body, Item item)
     {
         var choices = All(body, "simple-choice").Select(NameOf).Append(Explanation).ToHashSet(StringComparer.Ordinal);

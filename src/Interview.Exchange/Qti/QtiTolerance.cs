@@ -3,10 +3,10 @@ using static Interview.Exchange.Qti.QtiNames;
 
 namespace Interview.Exchange.Qti;
 
-/// <summary>The numbers that the rules of an item take.</summary>
+/// <summary>The range of numbers that a QTI item accepts.</summary>
 /// <param name="Right">The right number.</param>
-/// <param name="Below">How much less is right.</param>
-/// <param name="Above">How much more is right.</param>
+/// <param name="Below">The tolerance below the correct number.</param>
+/// <param name="Above">The tolerance above the correct number.</param>
 internal sealed record QtiTolerance(decimal Right, decimal Below, decimal Above)
 {
     private const int MostDecimals = 27;

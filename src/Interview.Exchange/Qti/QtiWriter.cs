@@ -8,9 +8,8 @@ namespace Interview.Exchange.Qti;
 /// <summary>Writes a question as an item.</summary>
 internal static partial class QtiWriter
 {
-    /// <summary>The item.</summary>
-    /// <param name="item">The question.</param>
-    /// <param name="number">What it is called where it has no name.</param>
+    /// <summary>Converts a question to a QTI assessment item.</summary>
+    /// <param name="number">The number to use in the identifier if the question has no ID.</param>
     public static XElement Write(Item item, string number)
     {
         var interaction = QtiInteraction.Of(item);
@@ -44,7 +43,7 @@ internal static partial class QtiWriter
         }
     }
 
-    /// <summary>An item's name: letters, digits, hyphens and points, where the bank has slashes.</summary>
+    /// <summary>Converts a question ID to a QTI identifier, with periods in place of slashes.</summary>
     private static string Identifier(string id)
     {
         var name = Others().Replace(id.Replace('/', '.'), "_");
@@ -54,7 +53,7 @@ internal static partial class QtiWriter
     private static XElement Outcome(string name, string cardinality, string type) => Named(
         "outcome-declaration", name, new XAttribute("cardinality", cardinality), new XAttribute("base-type", type));
 
-    // What was picked brings its feedback, and everybody gets the explanation.
+    // Show the chosen options' feedback, and always the explanation.
     private static XElement Say(QtiInteraction interaction) => Named(
         "set-outcome-value",
         Feedback,

@@ -13,7 +13,7 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
 
     public bool HasOptions => Options.Exists(option => option.Length > 0);
 
-    /// <summary>Templates come with numbered rows that no one has filled in.</summary>
+    /// <summary>Whether the row is unfilled, like the numbered rows of a template.</summary>
     public bool IsBlank => Prompt.Length == 0 && Answer.Length == 0 && !HasOptions;
 
     private string Answer => GetText(ColumnRole.Answer);

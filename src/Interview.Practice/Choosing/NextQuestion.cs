@@ -2,32 +2,32 @@ using Interview.Practice.Learning;
 
 namespace Interview.Practice.Choosing;
 
-/// <summary>Chooses what to ask a learner next: what is due, then what is weak, then what is new.</summary>
+/// <summary>Chooses a learner's next question: due reviews, then weak topics, then new material.</summary>
 /// <remarks>
-/// Among equals it takes the question that is the right distance away: people learn most where they succeed often and
-/// not always. R. C. Wilson et al., "The Eighty Five Percent Rule for optimal learning", Nature Communications 10,
-/// 2019, derive 85 % for one class of learning rules; practice programs aim at 70 to 85 %.
+/// Ties go to the question nearest the ideal difficulty: people learn most when they usually, but not always, succeed.
+/// R. C. Wilson et al., "The Eighty Five Percent Rule for optimal learning", Nature Communications 10, 2019, derive 85%
+/// for one class of learning rules. Practice programs aim for 70% to 85%.
 /// </remarks>
-/// <param name="record">What is known of the learner.</param>
-/// <param name="now">The time now.</param>
+/// <param name="record">The learner's history.</param>
+/// <param name="now">The current time.</param>
 public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
 {
-    /// <summary>The chance to be right that a new question should have: the middle of 70 to 85 %.</summary>
+    /// <summary>The target success probability for a new question: midway between 70% and 85%.</summary>
     public const double BestChance = 0.775;
 
-    /// <summary>A topic is weak while the learner knows less of it than this.</summary>
+    /// <summary>The mastery below which a topic is weak.</summary>
     private const double Weak = 0.7;
 
-    /// <summary>So many other questions come before one that was missed is asked again.</summary>
+    /// <summary>The number of other questions to ask before repeating a missed one.</summary>
     private const int Between = 3;
 
-    /// <summary>What was answered is not asked again for this long, unless its review is due.</summary>
+    /// <summary>The time before an answered question is repeated, unless its review is due.</summary>
     private static readonly TimeSpan Rest = TimeSpan.FromHours(20);
 
     /// <summary>Chooses a question; null where there is none that fits.</summary>
-    /// <param name="pool">What may be asked, in the order of teaching.</param>
-    /// <param name="wish">What the learner wants.</param>
-    /// <param name="asked">The questions of this session so far, the last one last.</param>
+    /// <param name="pool">The eligible questions, in teaching order.</param>
+    /// <param name="wish">The session mode.</param>
+    /// <param name="asked">The IDs of the questions asked in this session, oldest first.</param>
     /// <exception cref="ArgumentOutOfRangeException">The wish is unknown.</exception>
     public Choice? From(IReadOnlyCollection<Candidate> pool, Wish wish, IReadOnlyList<string> asked)
     {
@@ -81,7 +81,7 @@ public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
             : new Reason.Due(due.Skill.LastAt, due.Known)))
         .FirstOrDefault();
 
-    /// <summary>The weakest topic, but not that of the last questions: alternating topics are learned better.</summary>
+    /// <summary>Chooses from the weakest topic that wasn't just asked, since interleaving aids learning.</summary>
     private Choice? FromWeakTopic(List<Candidate> open, List<Candidate> rested, IReadOnlyList<string> asked)
     {
         var topics = open.ToLookup(candidate => candidate.Topic, StringComparer.Ordinal);
@@ -98,7 +98,7 @@ public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
             select new Choice(BestOf(topic).Question, new Reason.WeakTopic(topic.Key, mastery.Known))).FirstOrDefault();
     }
 
-    /// <summary>A question of a topic that was not met yet, or else a new one of a known topic.</summary>
+    /// <summary>Chooses an unseen question, preferring new topics.</summary>
     private Choice? New(List<Candidate> open, IEnumerable<Candidate> rested)
     {
         var known = open.Where(candidate => Skill(candidate) is not null)
@@ -124,7 +124,7 @@ public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
         .Select(candidate => new Choice(candidate.Question, new Reason.LongAgo(Skill(candidate)!.LastAt)))
         .FirstOrDefault();
 
-    /// <summary>New ones first; of those the one whose chance to be right is the best to learn from.</summary>
+    /// <summary>Returns the least answered question, breaking ties by the target success probability.</summary>
     private Candidate BestOf(IEnumerable<Candidate> some) => some
         .OrderBy(candidate => Skill(candidate)?.Answers ?? 0)
         .ThenBy(candidate => Math.Abs(record.ChanceToBeRight(candidate.Question) - BestChance))

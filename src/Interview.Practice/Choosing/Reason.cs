@@ -7,30 +7,30 @@ public abstract record Reason
     {
     }
 
-    /// <summary>It was missed a moment ago, and is asked again while it is fresh.</summary>
+    /// <summary>The question was just missed, and is repeated while it's fresh.</summary>
     /// <param name="At">When it was answered.</param>
     public sealed record Missed(DateTimeOffset At) : Reason;
 
-    /// <summary>Its review is due.</summary>
+    /// <summary>The question is due for review.</summary>
     /// <param name="LastAt">When it was answered last.</param>
     /// <param name="Retrievability">The chance that the learner still knows the answer, from 0 to 1.</param>
     public sealed record Due(DateTimeOffset LastAt, double Retrievability) : Reason;
 
-    /// <summary>Its topic is the weakest.</summary>
+    /// <summary>The question belongs to the learner's weakest topic.</summary>
     /// <param name="Topic">The topic's slug.</param>
     /// <param name="Known">The share of the topic that the learner knows, from 0 to 1.</param>
     public sealed record WeakTopic(string Topic, double Known) : Reason;
 
-    /// <summary>Its topic is new to the learner.</summary>
+    /// <summary>The question's topic is new to the learner.</summary>
     /// <param name="Topic">The topic's slug.</param>
     /// <param name="ChanceToBeRight">The chance that the learner gets it right, from 0 to 1.</param>
     public sealed record NewTopic(string Topic, double ChanceToBeRight) : Reason;
 
-    /// <summary>The learner has not met it.</summary>
+    /// <summary>The learner hasn't seen the question.</summary>
     /// <param name="ChanceToBeRight">The chance that the learner gets it right, from 0 to 1.</param>
     public sealed record NewQuestion(double ChanceToBeRight) : Reason;
 
-    /// <summary>Nothing is due or new; of what there is, it was not asked for the longest time.</summary>
+    /// <summary>Nothing is due or new, and this is the least recently asked question.</summary>
     /// <param name="LastAt">When it was answered last.</param>
     public sealed record LongAgo(DateTimeOffset LastAt) : Reason;
 }

@@ -1,6 +1,6 @@
 namespace Interview.Practice.Choosing;
 
-/// <summary>What a learner wants a session to be.</summary>
+/// <summary>The mode of a practice session.</summary>
 public enum Wish
 {
     /// <summary>What helps most: due reviews, then weak topics, then new ones.</summary>
@@ -9,6 +9,6 @@ public enum Wish
     /// <summary>Due reviews and nothing else.</summary>
     OnlyDue,
 
-    /// <summary>As much as possible before an interview; the schedule of reviews stays as it was.</summary>
+    /// <summary>Maximum coverage before an interview, without changing the review schedule.</summary>
     Cram,
 }

@@ -35,7 +35,7 @@ internal sealed record Card(string Question, SkillRecord Skill, bool WasEverMiss
         };
     }
 
-    /// <summary>The chance to know it on a day without another review, from 0 to 1.</summary>
+    /// <summary>Returns the recall probability on a day, from 0 to 1, assuming no further review.</summary>
     /// <remarks>FSRS assumes that a miss was relearned on the spot. Here, that takes a correct answer.</remarks>
     public double KnownOn(DateOnly day, SpacedRepetition schedule) => Skill.Known(schedule, Midnight(day));
 

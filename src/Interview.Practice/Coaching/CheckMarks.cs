@@ -3,8 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Practice.Coaching;
 
 /// <summary>Checks off the items of a list by what was done on its day.</summary>
-/// <param name="day">The day.</param>
-/// <param name="standing">Where the learner stands, that day included.</param>
+/// <param name="standing">The learner's progress, including that day.</param>
 /// <param name="answers">The answers of that day, oldest first.</param>
 internal sealed class CheckMarks(DateOnly day, Standing standing, IReadOnlyList<DayAnswer> answers)
 {
@@ -21,7 +20,7 @@ internal sealed class CheckMarks(DateOnly day, Standing standing, IReadOnlyList<
         _ => MarkWhole(item, DidToday(DeedOf(item.Activity), item.Subjects.FirstOrDefault() ?? "")),
     };
 
-    /// <summary>The deed that completes a run, an exercise, speaking, or a design.</summary>
+    /// <summary>Returns the kind of action that completes an activity.</summary>
     public static DeedKind DeedOf(Activity activity) => activity switch
     {
         Activity.Run => DeedKind.Ran,

@@ -2,11 +2,11 @@ using System.Collections.Immutable;
 
 namespace Interview.Practice.Coaching;
 
-/// <summary>Leads a learner to an interview with one list a day. All of it follows from the input.</summary>
+/// <summary>Builds a learner's daily study list for an interview, as a pure function of its input.</summary>
 /// <remarks>src/docs/reference/study.md has the rules in words.</remarks>
 internal static class Coach
 {
-    /// <summary>The list follows from what was known this morning; what was done since only checks it off.</summary>
+    /// <summary>Builds today's list from the state at the start of the day, and checks off later work.</summary>
     public static CoachedDay Plan(Syllabus syllabus, Goal goal, StudyHistory history, DateOnly today)
     {
         var countdown = Countdown.Of(goal, today);
@@ -52,7 +52,7 @@ internal sealed class CoachedDay(DayList list, Countdown countdown, Standing sta
     /// <summary>The core topics, in order.</summary>
     public IEnumerable<string> Core => standing.Core.Select(topic => topic.Slug);
 
-    /// <summary>Those that the learner has neither tested out of nor read after a miss.</summary>
+    /// <summary>The core topics that the learner has neither tested out of nor read after a miss.</summary>
     public IEnumerable<string> UncoveredCore => standing.UncoveredCore.Select(topic => topic.Slug);
 
     /// <summary>The slug of the design to take next, or null.</summary>
@@ -67,13 +67,13 @@ internal sealed class CoachedDay(DayList list, Countdown countdown, Standing sta
     /// <summary>Whether the learner said "That's it for today".</summary>
     public required bool IsEnded { get; init; }
 
-    /// <summary>Whether the day before was missed.</summary>
+    /// <summary>Whether the learner is returning after missing a study day.</summary>
     public required bool IsBack { get; init; }
 
-    /// <summary>What is still open now, today's misses included.</summary>
+    /// <summary>The open knowledge gaps, including today's misses.</summary>
     public required ImmutableArray<Gap> Gaps { get; init; }
 
-    /// <summary>The topics that need no lesson any more, the most asked first.</summary>
+    /// <summary>The topics that no longer need a lesson, most frequently asked first.</summary>
     public required ImmutableArray<string> MetTopics { get; init; }
 
     private DayList RemainingList => IsEnded ? list with { Items = [] } : list;

@@ -1,17 +1,15 @@
 namespace Interview.Practice.Coaching;
 
-/// <summary>Which day has a coding exercise, and which one.</summary>
+/// <summary>Schedules coding exercises.</summary>
 internal static class CodingDays
 {
     private const int Senior = 3;
 
-    /// <summary>So much of a day is left for its topics.</summary>
+    /// <summary>The minutes of a day that are reserved for topics.</summary>
     private const int MinutesForTopics = 20;
 
-    /// <summary>The exercise of a day without a large item, if it has one.</summary>
-    /// <param name="day">The day.</param>
-    /// <param name="minutes">What is left of it.</param>
-    /// <param name="standing">Where the learner stands.</param>
+    /// <summary>Returns the coding exercise, if any, for a day without a design or exam.</summary>
+    /// <param name="minutes">The minutes left in the day.</param>
     public static IEnumerable<DayItem> On(DateOnly day, double minutes, Standing standing)
     {
         var goal = standing.Goal;

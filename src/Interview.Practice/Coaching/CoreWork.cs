@@ -14,7 +14,6 @@ internal sealed record CoreWork(ImmutableArray<Gap> Missed, ImmutableArray<Sylla
     public static CoreWork None { get; } = new([], [], IsComplete: true);
 
     /// <summary>Takes the uncovered core topics in order, as many as fit.</summary>
-    /// <param name="standing">Where the learner stands.</param>
     /// <param name="daysLeft">The study days left, including this one.</param>
     /// <param name="minutes">The length of the day.</param>
     /// <param name="reviewMinutes">The part of it to leave for reviews, unless time is running out.</param>

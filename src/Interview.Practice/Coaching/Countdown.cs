@@ -3,12 +3,12 @@ using System.Collections.Immutable;
 namespace Interview.Practice.Coaching;
 
 /// <summary>The days to study on, up to the nearest interview.</summary>
-/// <param name="Start">The first day of the plan, or the day after the interview before.</param>
+/// <param name="Start">The first day of the plan, or the day after the previous interview.</param>
 /// <param name="Interview">The date of the nearest interview; null if none is ahead.</param>
 /// <param name="Days">The dates to study on; empty without an interview.</param>
 internal sealed record Countdown(DateOnly Start, DateOnly? Interview, ImmutableArray<DateOnly> Days)
 {
-    /// <summary>Stands for the days left where there is no date.</summary>
+    /// <summary>The value of days left when there is no interview date.</summary>
     public const int NoDate = int.MaxValue;
 
     /// <summary>Without a date, reviews aim this many days ahead.</summary>
@@ -28,7 +28,7 @@ internal sealed record Countdown(DateOnly Start, DateOnly? Interview, ImmutableA
         return new Countdown(start, interview, free.IsEmpty ? all : free);
     }
 
-    /// <summary>How many days to study are left, a given one included: 1 on the evening before.</summary>
+    /// <summary>Returns the study days left, including the given day: 1 on the last one.</summary>
     public int Left(DateOnly day)
     {
         var place = Days.BinarySearch(day);

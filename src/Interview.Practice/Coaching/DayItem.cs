@@ -4,14 +4,14 @@ namespace Interview.Practice.Coaching;
 
 /// <summary>One line of a day's list.</summary>
 /// <param name="Activity">What to do.</param>
-/// <param name="Subjects">With which questions or topics, or with which scenario, design, stage, or exercise.</param>
+/// <param name="Subjects">The questions, topics, scenario, design, stage, or exercise to work on.</param>
 /// <param name="Minutes">How long it takes.</param>
 internal sealed record DayItem(Activity Activity, ImmutableArray<string> Subjects, double Minutes)
 {
-    /// <summary>Tells it from the other items of its day; it has no space.</summary>
+    /// <summary>A key that's unique within the day and contains no spaces.</summary>
     public string Key => Gap is null ? $"{Activity}" : $"{Activity}:{Gap.Subject}";
 
-    /// <summary>What an open item closes.</summary>
+    /// <summary>The knowledge gap that this item closes, if any.</summary>
     public Gap? Gap { get; init; }
 
     /// <summary>The missed topics to catch up on.</summary>
@@ -37,19 +37,18 @@ internal sealed record DayItem(Activity Activity, ImmutableArray<string> Subject
 
     public bool IsDone => Progress >= 1;
 
-    /// <summary>Whether it's left for a later day, since there's less time today.</summary>
+    /// <summary>Whether the item is postponed because the learner has less time today.</summary>
     public bool Moves { get; init; }
 }
 
 /// <summary>A new topic.</summary>
-/// <param name="Topic">The topic.</param>
-/// <param name="Questions">The one to try it with, and up to two for after the reading.</param>
+/// <param name="Questions">The pretest question, and up to two for after the reading.</param>
 internal sealed record Lesson(SyllabusTopic Topic, ImmutableArray<string> Questions);
 
-/// <summary>What a list can ask for, in the order in which it shows them.</summary>
+/// <summary>The kinds of item in a daily list, in display order.</summary>
 internal enum Activity
 {
-    /// <summary>It comes first, while the learner is fresh.</summary>
+    /// <summary>A timed design. It comes first, while the learner is fresh.</summary>
     TimedDesign,
     Reviews,
     CatchUp,
@@ -65,12 +64,11 @@ internal enum Activity
     DayPage,
 }
 
-/// <summary>What a day asks for.</summary>
-/// <param name="Day">The date.</param>
+/// <summary>The study list for one day.</summary>
 /// <param name="Items">What to do, in order; empty on a day off.</param>
 internal sealed record DayList(DateOnly Day, ImmutableArray<DayItem> Items)
 {
-    /// <summary>How long it takes, without what moves to later days.</summary>
+    /// <summary>The total duration in minutes, excluding postponed items.</summary>
     public double Minutes => Math.Round(Items.Where(item => !item.Moves).Sum(item => item.Minutes), 6);
 
     /// <summary>How long the unfinished parts take.</summary>

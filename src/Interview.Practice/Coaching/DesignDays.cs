@@ -1,6 +1,6 @@
 namespace Interview.Practice.Coaching;
 
-/// <summary>The large items: which day has a design or an exam, and which design.</summary>
+/// <summary>Schedules the long items: system designs and exams.</summary>
 internal static class DesignDays
 {
     private const int ExamMinutes = 45;
@@ -42,14 +42,14 @@ internal static class DesignDays
     public static string? FindNext(Standing standing) =>
         Choose(Activity.TimedDesign, standing) is var (_, design) ? design.Slug : null;
 
-    /// <summary>What a later day is going to spend on them.</summary>
+    /// <summary>Returns the minutes planned for a design or exam, given the number of days left.</summary>
     public static int MinutesOn(int left, Goal goal) => Scheduled(left) switch
     {
         { } design => goal.Minutes < Goal.UsualDay ? ShortMinutes(design) : Minutes(design),
         null => HasExam(left, goal) ? ExamMinutes : 0,
     };
 
-    /// <summary>A timed design is 25 minutes, and 10 to compare.</summary>
+    /// <summary>Returns a shortened design's minutes. A timed design takes 25, plus 10 to compare.</summary>
     public static int ShortMinutes(Activity design) =>
         design switch { Activity.TimedDesign => 35, Activity.GuidedDesign => 25, _ => MinutesToRead };
 

@@ -1,9 +1,9 @@
 namespace Interview.Practice.Coaching;
 
-/// <summary>Which questions come back on a day: what FSRS calls due, and near the date what matters then.</summary>
+/// <summary>Selects a day's reviews by FSRS due date or, near the interview, by predicted recall.</summary>
 internal static class DueReviews
 {
-    /// <summary>In so many last days, everything that was ever missed comes once more.</summary>
+    /// <summary>The number of final days in which every missed question is reviewed once more.</summary>
     public const int LastDays = 3;
 
     /// <summary>With this many days left or fewer, only what was missed before is worth a review.</summary>
@@ -11,7 +11,7 @@ internal static class DueReviews
 
     private const double Known = 0.9;
 
-    /// <summary>The questions, the most important first: the day takes as many as fit.</summary>
+    /// <summary>Returns the questions to review in priority order. The caller takes as many as fit.</summary>
     public static IEnumerable<string> On(DateOnly day, Standing standing, Countdown countdown)
     {
         var (left, target) = (countdown.Left(day), countdown.Target(day));

@@ -1,6 +1,6 @@
 namespace Interview.Practice.Coaching;
 
-/// <summary>Does what lists ask, and misses as often as the learner has: evenly, so that no chance is needed.</summary>
+/// <summary>Simulates a learner who follows the plan, with evenly spaced misses at their usual rate.</summary>
 internal sealed class ExpectedLearner(Standing standing)
 {
     private const int ExamLength = 30;
@@ -18,7 +18,7 @@ internal sealed class ExpectedLearner(Standing standing)
         }
     }
 
-    /// <summary>Whether the miss that a share of misses is due for falls on the try with a number.</summary>
+    /// <summary>Determines whether the nth attempt succeeds when misses are evenly spaced.</summary>
     private static bool IsRight(int number, double missed) => (int)(number * missed) == (int)((number - 1) * missed);
 
     private void Do(DateOnly day, DayItem item)
@@ -75,7 +75,9 @@ internal sealed class ExpectedLearner(Standing standing)
         }
     }
 
-    /// <summary>Which topics an exam draws can't be known: the least asked change the other days least.</summary>
+    /// <summary>
+    /// Simulates an exam with the least asked topics, since the real draw is unknown and these affect other days least.
+    /// </summary>
     private void TakeExam(DateOnly day)
     {
         foreach (var topic in NewTopics.Unmet(standing).Where(topic => !topic.IsCore).TakeLast(ExamLength).ToList())

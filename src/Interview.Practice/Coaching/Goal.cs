@@ -10,10 +10,10 @@ namespace Interview.Practice.Coaching;
 /// <param name="Minutes">The minutes a day: one of <see cref="MinutesOffered"/>.</param>
 internal sealed record Goal(DateOnly First, ImmutableArray<DateOnly> Interviews, int Level, int Minutes)
 {
-    /// <summary>The minutes a day for a learner without a date.</summary>
+    /// <summary>The daily minutes for a learner without an interview date.</summary>
     public const int ShortDay = 45;
 
-    /// <summary>The minutes a day unless the learner chooses others.</summary>
+    /// <summary>The default daily minutes.</summary>
     public const int UsualDay = 90;
 
     public static ImmutableArray<int> MinutesOffered { get; } = [ShortDay, UsualDay, 120];

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Practice.Coaching;
 
-/// <summary>Gives out the minutes of a day, by all that is known when it begins.</summary>
+/// <summary>Allocates a day's study time, based on the learner's state at the start of the day.</summary>
 internal sealed class MorningList
 {
     private const int SmallItem = 5;
@@ -27,14 +27,14 @@ internal sealed class MorningList
     private double CoreMinutes =>
         (_core.Missed.Length * Gap.Minutes) + (_core.Untried.Length * _standing.Pace.TopicMinutes);
 
-    /// <summary>The list of a day, with nothing checked off; empty on a day off, and on that of an interview.</summary>
+    /// <summary>Builds a day's list with nothing checked off. It's empty on days off and interview days.</summary>
     public static DayList Of(DateOnly day, Standing standing, Countdown countdown)
     {
         var isOff = countdown.Interview is null ? standing.Goal.IsOff(day) : countdown.Days.BinarySearch(day) < 0;
         return new DayList(day, isOff ? [] : [.. new MorningList(day, standing, countdown).Items()]);
     }
 
-    /// <summary>What is still open, in the order of the lists: sure and wrong first, then the most asked.</summary>
+    /// <summary>Returns the open gaps by kind and rank, then confident misses, then most asked.</summary>
     public static IEnumerable<Gap> InOrder(Standing standing)
     {
         var asked = standing.Syllabus.Topics.Index()
@@ -87,7 +87,7 @@ internal sealed class MorningList
     {
         var speaks = large is null && _left > 1 && Free >= SmallItem;
 
-        // What is missed with two days left can't be reviewed twice, so it's only worth it where a plan is that short.
+        // A miss with two days left can't be reviewed twice, so add topics only if the plan just began.
         var takesOthers = _left > 2 || (_left == 2 && !_standing.StudiedOn.Any(day => day >= _countdown.Start));
         var minutes = takesOthers ? Free - (speaks ? SmallItem : 0) : 0;
         var design = large?.Subjects.FirstOrDefault();
@@ -132,7 +132,7 @@ internal sealed class MorningList
         }
     }
 
-    /// <summary>One of today's topics, or else a familiar one: with a model answer, and said longest ago.</summary>
+    /// <summary>Picks the least recently spoken topic with a model answer, preferring today's topics.</summary>
     private string? TopicToSay()
     {
         var lessons = _items.Find(item => item.Activity == Activity.NewTopics)?.Lessons ?? [];

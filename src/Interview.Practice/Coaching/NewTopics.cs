@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Practice.Coaching;
 
-/// <summary>Which topics a day brings: its share of the most asked that still fit before the date.</summary>
+/// <summary>Chooses a day's share of the most asked new topics that fit before the interview.</summary>
 internal static class NewTopics
 {
     public const int MaxPerDay = 15;
@@ -13,10 +13,9 @@ internal static class NewTopics
     /// <summary>A later day is expected to spend a quarter of its time on reviews.</summary>
     private const double ShareForNew = 0.75;
 
-    /// <summary>The items for them: to try them, to read what was missed, and a run if one of them has one.</summary>
-    /// <param name="minutes">What is left of the day.</param>
+    /// <summary>Creates the items for new topics: a pretest, reading for misses, and an optional simulation.</summary>
+    /// <param name="minutes">The minutes left in the day.</param>
     /// <param name="left">How many days are left.</param>
-    /// <param name="standing">Where the learner stands.</param>
     /// <param name="needed">The topics of the day's design, which go first.</param>
     /// <param name="core">The day's core topics, which have their minutes already, and go before all others.</param>
     public static IEnumerable<DayItem> For(

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Practice.Coaching;
 
-/// <summary>What comes after today, if the learner goes on as well as so far.</summary>
+/// <summary>A forecast of the study plan, assuming that the learner keeps their current pace.</summary>
 /// <param name="Days">The lists of the days ahead: up to the interview, or a few without a date.</param>
 /// <param name="Omitted">The topics that won't fit before the interview, core first. Empty without a date.</param>
 internal sealed record Outlook(ImmutableArray<DayList> Days, ImmutableArray<SyllabusTopic> Omitted)
@@ -11,13 +11,12 @@ internal sealed record Outlook(ImmutableArray<DayList> Days, ImmutableArray<Syll
 
     private const int DaysWithoutDate = 30;
 
-    /// <summary>The topics that the days ahead bring.</summary>
+    /// <summary>The new topics in the days ahead.</summary>
     public IEnumerable<string> Topics => Days.SelectMany(day => day[Activity.NewTopics]?.Subjects ?? []);
 
     /// <summary>Simulates the rest of a day and the days after it.</summary>
     /// <param name="today">The list of that day, checked off.</param>
-    /// <param name="standing">Where the learner stands; it's carried on to the date.</param>
-    /// <param name="countdown">The days.</param>
+    /// <param name="standing">The learner's progress, which is advanced in place to the interview date.</param>
     public static Outlook Of(DayList today, Standing standing, Countdown countdown)
     {
         var unmet = NewTopics.Unmet(standing).Where(topic => !topic.IsCore).ToList();

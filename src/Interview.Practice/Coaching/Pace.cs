@@ -3,7 +3,7 @@ namespace Interview.Practice.Coaching;
 /// <summary>How fast a learner is, and how often they miss.</summary>
 internal sealed class Pace
 {
-    /// <summary>From so many measured answers on, the learner's own median counts.</summary>
+    /// <summary>The minimum number of timed answers for using the learner's own median.</summary>
     private const int Fewest = 20;
 
     private const int Latest = 100;
@@ -18,13 +18,13 @@ internal sealed class Pace
 
     public double ReviewMinutes => Median(_reviewMinutes) ?? 1;
 
-    /// <summary>The share of new topics that are missed; a third until the answers say otherwise.</summary>
+    /// <summary>The miss rate for new topics, with a prior of one third.</summary>
     public double TopicsMissed => (_topics.Missed + 5.0) / (_topics.Tried + 15);
 
-    /// <summary>The share of reviews that are missed; a tenth until the answers say otherwise.</summary>
+    /// <summary>The miss rate for reviews, with a prior of one tenth.</summary>
     public double ReviewsMissed => (_reviews.Missed + 2.0) / (_reviews.Tried + 20);
 
-    /// <summary>What a new topic takes on average: a question, and after a miss its guide and two more.</summary>
+    /// <summary>The average minutes per new topic: one question, plus the guide and two more after a miss.</summary>
     public double TopicMinutes =>
         QuestionMinutes + ((MinutesToRead + (2 * QuestionMinutes)) * (_topics.Missed + 5) / (_topics.Tried + 15));
 
@@ -59,7 +59,7 @@ internal sealed class Pace
         }
     }
 
-    /// <summary>Within limits: the explanation is read after the clock stops, and a tab can stay open.</summary>
+    /// <summary>Returns the median, clamped because explanations aren't timed and tabs can be left open.</summary>
     private static double? Median(Queue<double> minutes)
     {
         if (minutes.Count < Fewest)

@@ -1,6 +1,6 @@
 namespace Interview.Practice.Coaching;
 
-/// <summary>Where a learner stands after all that it has been told: what they've met, missed, and done.</summary>
+/// <summary>A learner's accumulated progress: topics covered, questions missed, and work done.</summary>
 internal sealed class Standing(Syllabus syllabus, Goal goal)
 {
     private readonly HashSet<string> _core =
@@ -28,7 +28,7 @@ internal sealed class Standing(Syllabus syllabus, Goal goal)
     /// <summary>The days on which the learner did anything since the plan began.</summary>
     public IReadOnlyCollection<DateOnly> StudiedOn => _studiedOn;
 
-    /// <summary>What is still open, in no order.</summary>
+    /// <summary>The open knowledge gaps, in no particular order.</summary>
     public IEnumerable<Gap> Gaps => _gaps.Select(one => one.Value).Where(gap => !IsClosed(gap));
 
     /// <summary>The core topics, in order.</summary>
@@ -38,7 +38,7 @@ internal sealed class Standing(Syllabus syllabus, Goal goal)
     public IEnumerable<SyllabusTopic> UncoveredCore =>
         Core.Where(topic => !HasMet(topic.Slug) || IsUnreadCore(topic.Slug));
 
-    /// <summary>Where a learner stands after some days of their history.</summary>
+    /// <summary>Computes a learner's progress from the selected days of their history.</summary>
     public static Standing Of(Syllabus syllabus, Goal goal, StudyHistory history, Predicate<DateOnly> days)
     {
         var standing = history.Checkpoint?.Copy(syllabus, goal) ?? new Standing(syllabus, goal);
@@ -46,7 +46,7 @@ internal sealed class Standing(Syllabus syllabus, Goal goal)
         return standing;
     }
 
-    /// <summary>One that can be carried on by itself.</summary>
+    /// <summary>Creates an independent copy.</summary>
     public Standing Copy() => Copy(syllabus, goal);
 
     /// <summary>A copy for a syllabus and a goal under which the answers so far have the same effect.</summary>
@@ -120,7 +120,7 @@ internal sealed class Standing(Syllabus syllabus, Goal goal)
 
     public void Take(Gap gap) => _gaps[(gap.Kind, gap.Subject)] = gap;
 
-    /// <summary>When something was done last; null if never.</summary>
+    /// <summary>Returns the last day on which an action was done, or null if it never was.</summary>
     public DateOnly? DidOn(DeedKind kind, string subject = "") =>
         _didOn.TryGetValue((kind, subject), out var day) ? day : null;
 
@@ -164,8 +164,8 @@ internal sealed class Standing(Syllabus syllabus, Goal goal)
             return;
         }
 
-        // A review of what was missed before the plan is no lesson: the topic still gets one. A core topic may have no
-        // new question left, so there any answer counts.
+        // Reviewing a miss from before the plan doesn't replace the topic's lesson. A core topic may have no new
+        // questions left, so any answer counts for it.
         var isFirstTry = (isNew || answer.IsInExam || _core.Contains(topic)) && !HasMet(topic);
         if (isFirstTry)
         {

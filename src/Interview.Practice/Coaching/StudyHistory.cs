@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 
 namespace Interview.Practice.Coaching;
 
-/// <summary>What a learner has done, each thing with the day on which they did it.</summary>
+/// <summary>A learner's dated answers, other actions, and knowledge gaps.</summary>
 /// <param name="Answers">The answers after the checkpoint, oldest first.</param>
-/// <param name="Deeds">Everything else, in any order.</param>
-/// <param name="Gaps">What mock interviews and real ones have shown to be missing.</param>
+/// <param name="Deeds">The actions other than answers, in any order.</param>
+/// <param name="Gaps">The knowledge gaps found in mock and real interviews.</param>
 internal sealed record StudyHistory(
     IReadOnlyList<DayAnswer> Answers, IReadOnlyList<Deed> Deeds, IReadOnlyList<Gap> Gaps)
 {
@@ -17,7 +17,6 @@ internal sealed record StudyHistory(
 }
 
 /// <summary>A first try at a question.</summary>
-/// <param name="Day">When.</param>
 /// <param name="Question">The question's id.</param>
 /// <param name="IsRight">Whether it was right.</param>
 internal readonly record struct DayAnswer(DateOnly Day, string Question, bool IsRight)
@@ -34,9 +33,7 @@ internal readonly record struct DayAnswer(DateOnly Day, string Question, bool Is
 }
 
 /// <summary>Something that a learner did besides answering.</summary>
-/// <param name="Day">When.</param>
-/// <param name="Kind">What.</param>
-/// <param name="Subject">With which topic, scenario, design, or stage; empty for a whole day.</param>
+/// <param name="Subject">The topic, scenario, design, or stage, or empty for an action on the whole day.</param>
 internal sealed record Deed(DateOnly Day, DeedKind Kind, string Subject = "");
 
 /// <summary>What a learner can do besides answering. The names are stored.</summary>
@@ -48,7 +45,7 @@ internal enum DeedKind
     /// <summary>Played a scenario.</summary>
     Ran,
 
-    /// <summary>Said a topic, a stage, or a question aloud, and compared.</summary>
+    /// <summary>Answered a topic, stage, or question aloud, and compared with the model answer.</summary>
     Said,
 
     /// <summary>Read a worked design.</summary>
@@ -69,13 +66,12 @@ internal enum DeedKind
     /// <summary>Said "That's it for today".</summary>
     Ended,
 
-    /// <summary>Wrote code that holds.</summary>
+    /// <summary>Solved a coding exercise.</summary>
     Coded,
 }
 
-/// <summary>Something that went wrong, and stays on the list until it's done.</summary>
-/// <param name="Day">When it showed.</param>
-/// <param name="Kind">What sort of thing it is.</param>
+/// <summary>A knowledge gap, which stays on the daily list until it's closed.</summary>
+/// <param name="Day">The day on which the gap was found.</param>
 /// <param name="Subject">The topic, the stage, or the question.</param>
 internal sealed record Gap(DateOnly Day, GapKind Kind, string Subject)
 {
@@ -85,10 +81,10 @@ internal sealed record Gap(DateOnly Day, GapKind Kind, string Subject)
     /// <summary>The answer that showed the gap in a topic.</summary>
     public DayAnswer Missed { get; init; }
 
-    /// <summary>Its place among the things that one verdict names, from 0.</summary>
+    /// <summary>The gap's zero-based position among the findings of one verdict.</summary>
     public int Rank { get; init; }
 
-    /// <summary>Whether it takes reading a guide; any other is said aloud.</summary>
+    /// <summary>Whether the gap is closed by reading a guide rather than by answering aloud.</summary>
     public bool IsRead => Kind is GapKind.Topic or GapKind.Advice;
 }
 
@@ -110,7 +106,7 @@ internal enum GapKind
 
 /// <summary>Less time than usual, for one day.</summary>
 /// <param name="Minutes">The time that's left.</param>
-/// <param name="DoneBefore">The keys of the items that were done by then, and take none of it.</param>
+/// <param name="DoneBefore">The keys of the items already completed, which don't count against the time.</param>
 internal sealed record LessTime(int Minutes, ImmutableArray<string> DoneBefore)
 {
     public static ImmutableArray<int> Offered { get; } = [20, 45];

@@ -6,7 +6,7 @@ namespace Interview.Practice.Coaching;
 /// <param name="Topics">The topics: the core in its order, then the most asked.</param>
 /// <param name="Designs">The systems to design, the most asked first.</param>
 /// <param name="TopicOf">
-/// The topic of a question that can be reviewed, by its id, or nothing for one without; null for any other question.
+/// Maps a question ID to its topic: empty if it has none, or null if it can't be reviewed.
 /// </param>
 internal sealed record Syllabus(
     ImmutableArray<SyllabusTopic> Topics, ImmutableArray<Design> Designs, Func<string, string?> TopicOf)
@@ -15,18 +15,15 @@ internal sealed record Syllabus(
     public ImmutableArray<SyllabusExercise> Exercises { get; init; } = [];
 }
 
-/// <summary>Code to write.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Topic">Its topic.</param>
+/// <summary>A coding exercise in the syllabus.</summary>
 /// <param name="Level">How hard it is, from 1 to 5.</param>
 /// <param name="Minutes">How long it takes.</param>
 internal sealed record SyllabusExercise(string Name, string Topic, int Level, int Minutes);
 
 /// <summary>A topic to learn.</summary>
-/// <param name="Slug">Its slug.</param>
-/// <param name="Group">How much it's asked: 0 for the topics of the shortest study plan, and so on.</param>
+/// <param name="Group">The priority group: 0 for the topics of the shortest study plan, and so on.</param>
 /// <param name="Place">Its place in the order of teaching.</param>
-/// <param name="Questions">What can be asked about it.</param>
+/// <param name="Questions">The topic's questions.</param>
 /// <param name="Run">The slug of a scenario that shows it, or null.</param>
 internal sealed record SyllabusTopic(
     string Slug, int Group, int Place, ImmutableArray<SyllabusQuestion> Questions, string? Run)
@@ -43,7 +40,7 @@ internal sealed record SyllabusTopic(
     /// <summary>A core topic is asked even if all of its questions are above the learner's level.</summary>
     private int EasiestLevel => Questions.Min(question => question.Level);
 
-    /// <summary>Its questions for a level: the preset's, those that most quizzes ask, then the nearest.</summary>
+    /// <summary>Returns question IDs for a level, ordered by preset, quiz count, and closeness of level.</summary>
     public IEnumerable<string> QuestionsFor(int level) => Questions
         .Where(question => question.Level <= level + 1 || (IsCore && question.Level == EasiestLevel))
         .OrderByDescending(question => question.IsInPreset)
@@ -53,14 +50,12 @@ internal sealed record SyllabusTopic(
 }
 
 /// <summary>A question on a topic.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Level">How hard it is, from 1 to 5.</param>
 /// <param name="Quizzes">How many quizzes ask it.</param>
 /// <param name="IsInPreset">Whether the learner's preset names it.</param>
 internal sealed record SyllabusQuestion(string Id, int Level, int Quizzes, bool IsInPreset = false);
 
 /// <summary>A system to design.</summary>
-/// <param name="Slug">Its slug.</param>
 /// <param name="Topics">The topics that it needs.</param>
 internal sealed record Design(string Slug, ImmutableArray<string> Topics)
 {

@@ -2,11 +2,11 @@ using System.Collections.Immutable;
 
 namespace Interview.Practice.Hiring;
 
-/// <summary>How a group fares, compared with the one that advances most often.</summary>
+/// <summary>A group's selection rate, compared with the highest rate of any group.</summary>
 /// <remarks>The four-fifths rule of the Uniform Guidelines, 29 CFR 1607.4(D).</remarks>
 internal sealed record AdverseImpact
 {
-    /// <summary>With fewer answers, a group isn't shown: its rate would tell on people, and say little.</summary>
+    /// <summary>The minimum responses to show a group. Fewer would be unreliable and identify people.</summary>
     public const int AnswersLeast = 10;
 
     private const double FourFifths = 0.8;
@@ -20,27 +20,27 @@ internal sealed record AdverseImpact
     /// <summary>The group's name.</summary>
     public string Group { get; }
 
-    /// <summary>How many said that they belong to it.</summary>
+    /// <summary>The number of candidates who self-identified with the group.</summary>
     public int Answers { get; }
 
     /// <summary>The share of the group that advanced, from 0 to 1.</summary>
     public double Rate { get; }
 
-    /// <summary>Its rate divided by the highest, from 0 to 1.</summary>
+    /// <summary>The impact ratio: the group's rate divided by the highest rate, from 0 to 1.</summary>
     public double Ratio { get; }
 
-    /// <summary>By <see cref="FisherTest"/>, on the plain answers of it and the group with the highest rate.</summary>
+    /// <summary>The <see cref="FisherTest"/> p-value against the top group, from unweighted counts.</summary>
     public double PValue { get; }
 
     /// <summary>Whether its rate is under four fifths of the highest.</summary>
     public bool IsBigGap => Math.Round(Ratio, 9) < FourFifths;
 
-    /// <summary>Whether chance explains the gap.</summary>
+    /// <summary>Whether the gap isn't statistically significant.</summary>
     public bool MayBeChance => PValue >= Significance;
 
-    /// <summary>The groups with enough answers, the highest rate first; none unless there are two.</summary>
-    /// <param name="everyone">All who got a decision, whether they named a group or not.</param>
-    /// <param name="answers">Those who named a group, by its name.</param>
+    /// <summary>Returns the groups with enough responses, highest rate first, or none if fewer than two.</summary>
+    /// <param name="everyone">All candidates with a decision, whether or not they self-identified.</param>
+    /// <param name="answers">The candidates who self-identified, keyed by group name.</param>
     /// <remarks>Those who advance may answer more often than the rest, so each side's answers are weighted.</remarks>
     public static ImmutableArray<AdverseImpact> Of(GroupCount everyone, IReadOnlyDictionary<string, GroupCount> answers)
     {
@@ -65,6 +65,6 @@ internal sealed record AdverseImpact
             count.Advanced * advanced / ((count.Advanced * advanced) + (count.Declined * declined));
     }
 
-    /// <summary>An answer stands for one person at least, also where a decision changed after it.</summary>
+    /// <summary>Returns the people per response: at least 1, even if a decision changed afterward.</summary>
     private static double Weight(int people, int answers) => Math.Max(1, (double)people / Math.Max(1, answers));
 }

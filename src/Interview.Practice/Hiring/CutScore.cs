@@ -3,23 +3,23 @@ using Interview.Practice.Statistics;
 
 namespace Interview.Practice.Hiring;
 
-/// <summary>The points that a job needs, from what colleagues expect of people who are just good enough.</summary>
+/// <summary>A passing score, based on colleagues' estimates for a minimally qualified candidate.</summary>
 /// <remarks>W. H. Angoff, "Scales, norms, and equivalent scores", Educational Measurement, 1971.</remarks>
-/// <param name="Points">The mean of the colleagues' lines.</param>
+/// <param name="Points">The mean of the colleagues' passing scores.</param>
 /// <param name="Error">The standard error of that mean.</param>
-/// <param name="Lines">Each colleague's own line.</param>
+/// <param name="Lines">The passing score implied by each colleague's estimates.</param>
 internal sealed record CutScore(double Points, double Error, ImmutableArray<double> Lines)
 {
-    /// <summary>The fewest colleagues whose estimates make a line.</summary>
+    /// <summary>The minimum number of colleagues needed to set a passing score.</summary>
     public const int JudgesLeast = 3;
 
-    /// <summary>An estimate says how many of this many people get a question right.</summary>
+    /// <summary>The scale of an estimate: the number of correct answers out of this many people.</summary>
     public const int OutOf = 10;
 
-    /// <summary>Two estimates that differ by this much are worth a talk.</summary>
+    /// <summary>The difference between estimates that calls for a discussion.</summary>
     private const int FarApart = 3;
 
-    /// <summary>The line; null where too few have estimated.</summary>
+    /// <summary>Computes the passing score, or returns null if too few colleagues have estimated.</summary>
     /// <param name="highest">What each question is worth.</param>
     /// <param name="judges">Each colleague's estimate for each question.</param>
     public static CutScore? Of(IReadOnlyList<double> highest, IEnumerable<IEnumerable<int>> judges)

@@ -1,15 +1,15 @@
 namespace Interview.Practice.Hiring;
 
-/// <summary>How the marks of a written answer count. A mark is the set of rubric points that were found.</summary>
+/// <summary>Combines reviewers' grades of a written answer. A grade is a set of rubric points.</summary>
 internal static class DoubleMarking
 {
-    /// <summary>The share of rubric points on which two must agree for one of them to be enough.</summary>
+    /// <summary>The minimum agreement on rubric points for a single reviewer to suffice.</summary>
     public const double AgreementLeast = 0.8;
 
-    /// <summary>Over how many answers they must.</summary>
+    /// <summary>The minimum number of double-graded answers for measuring agreement.</summary>
     public const int AnswersLeast = 20;
 
-    /// <summary>The share of the points where each mark weighs the same: of two, one gives half a point.</summary>
+    /// <summary>Returns the fraction of rubric points awarded, averaged over the reviewers.</summary>
     public static double Mean(IEnumerable<IReadOnlyCollection<int>> marks, int points) =>
         marks.Average(found => (double)found.Count / points);
 
@@ -18,18 +18,18 @@ internal static class DoubleMarking
         (double)marks.SelectMany(found => found).CountBy(point => point).Count(point => 2 * point.Value > marks.Count)
         / points;
 
-    /// <summary>Whether two totals differ by half the points or more.</summary>
+    /// <summary>Determines whether a third reviewer is needed: totals differ by half the points or more.</summary>
     public static bool NeedThird(IReadOnlyCollection<int> one, IReadOnlyCollection<int> other, int points) =>
         2 * Math.Abs(one.Count - other.Count) >= points;
 
-    /// <summary>The points that only one of two found.</summary>
+    /// <summary>Returns the rubric points that only one of two reviewers awarded.</summary>
     public static IEnumerable<int> Differences(IReadOnlyCollection<int> one, IReadOnlyCollection<int> other) =>
         one.Except(other).Concat(other.Except(one));
 
     /// <summary>Whether one reviewer for each answer is enough.</summary>
-    /// <param name="answers">How many answers two have marked.</param>
-    /// <param name="agreed">On how many rubric points of those they agree.</param>
-    /// <param name="points">How many rubric points those have.</param>
+    /// <param name="answers">The number of double-graded answers.</param>
+    /// <param name="agreed">The number of rubric points on which both reviewers agree.</param>
+    /// <param name="points">The total number of rubric points in those answers.</param>
     public static bool IsOneEnough(int answers, int agreed, int points) =>
         answers >= AnswersLeast && (double)agreed / points >= AgreementLeast;
 }

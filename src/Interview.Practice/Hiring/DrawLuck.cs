@@ -1,12 +1,12 @@
 namespace Interview.Practice.Hiring;
 
-/// <summary>Takes luck out of drawn questions: first by a balanced draw, then by adjusting the total.</summary>
+/// <summary>Evens out the difficulty of random draws by balancing them and adjusting total scores.</summary>
 internal static class DrawLuck
 {
     /// <summary>How many random draws are made for one candidate.</summary>
     public const int Draws = 5;
 
-    /// <summary>What is assumed about a question weighs as much as this many answers to it.</summary>
+    /// <summary>The weight of a question's prior, in answers.</summary>
     private const double PriorAnswers = 10;
 
     /// <summary>The draw whose expected points are closest to the pool's average; of equal ones, the first.</summary>
@@ -14,7 +14,7 @@ internal static class DrawLuck
         draws.MinBy(draw => Math.Round(Math.Abs(expected(draw) - average), 9))!;
 
     /// <summary>The share of its points that a question is expected to give.</summary>
-    /// <param name="level">From 1 to 5; without answers, it's taken for 80% down to 40%.</param>
+    /// <param name="level">The level, from 1 to 5, which sets a prior of 80% down to 40%.</param>
     /// <param name="answers">How many have answered it.</param>
     /// <param name="share">Their mean share of its points.</param>
     public static double Expected(int level, int answers, double share) =>
@@ -22,7 +22,7 @@ internal static class DrawLuck
 
     /// <summary>How much easier each drawn question is than the others, as a share of its points.</summary>
     /// <param name="answers">
-    /// Each answer to a drawn question, with its share less that person's share on what everyone got.
+    /// Each answer's score fraction, minus that candidate's fraction on the common questions.
     /// </param>
     public static Dictionary<string, double> Ease(IReadOnlyCollection<(string Question, double Lead)> answers)
     {

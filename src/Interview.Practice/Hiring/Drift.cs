@@ -10,10 +10,10 @@ namespace Interview.Practice.Hiring;
 /// <param name="Later">The answers from then on that were compared with them.</param>
 internal sealed record Drift(int From, double Z, Drift.Period Earlier, Drift.Period Later)
 {
-    /// <summary>The fewest answers in which a drift is looked for.</summary>
+    /// <summary>The minimum number of answers for drift detection.</summary>
     public const int AnswersLeast = 40;
 
-    /// <summary>From this many candidates on, a question should get a successor, drift or not.</summary>
+    /// <summary>The number of candidates at which a question should be replaced, even without drift.</summary>
     public const int ExposureMost = 100;
 
     private const int Latest = 20;
@@ -63,8 +63,8 @@ internal sealed record Drift(int From, double Z, Drift.Period Earlier, Drift.Per
         public double Lead => Share - Rest;
     }
 
-    /// <summary>Some answers in a row.</summary>
-    /// <param name="Answers">How many.</param>
+    /// <summary>The statistics of a run of consecutive answers.</summary>
+    /// <param name="Answers">The number of answers.</param>
     /// <param name="Correct">How many are correct.</param>
     /// <param name="MedianSeconds">The median time of the correct ones.</param>
     internal sealed record Period(int Answers, int Correct, double MedianSeconds)

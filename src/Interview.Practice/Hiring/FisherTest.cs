@@ -1,13 +1,13 @@
 namespace Interview.Practice.Hiring;
 
-/// <summary>Whether chance explains that two groups differ in how many of them advance.</summary>
+/// <summary>Fisher's exact test for a difference between two groups' selection rates.</summary>
 /// <remarks>Fisher, The Design of Experiments (1935), chapter II; two-sided as in R's <c>fisher.test</c>.</remarks>
 internal static class FisherTest
 {
     /// <summary>Tables that are equally likely may differ by this much after rounding.</summary>
     private const double Tolerance = 1e-7;
 
-    /// <summary>How often chance gives a table with the same totals that is at most as likely, from 0 to 1.</summary>
+    /// <summary>Returns the two-sided p-value, from 0 to 1.</summary>
     public static double PValue(GroupCount first, GroupCount second)
     {
         var advanced = first.Advanced + second.Advanced;

@@ -12,12 +12,12 @@ internal sealed record GroupCount
         (Advanced, Declined) = (advanced, declined);
     }
 
-    /// <summary>How many advanced.</summary>
+    /// <summary>The number of candidates who advanced.</summary>
     public int Advanced { get; }
 
-    /// <summary>How many didn't.</summary>
+    /// <summary>The number of candidates who were declined.</summary>
     public int Declined { get; }
 
-    /// <summary>How many there are.</summary>
+    /// <summary>The total number of candidates.</summary>
     public int All => Advanced + Declined;
 }

@@ -4,7 +4,7 @@ namespace Interview.Practice.Hiring;
 internal static class RecordKeeping
 {
     /// <summary>Whether a record may be deleted before it's a year old (29 CFR 1602.14).</summary>
-    /// <param name="lastStart">Until when candidates can start.</param>
+    /// <param name="lastStart">The deadline for candidates to start.</param>
     /// <param name="keepUntil">When their names and answers are deleted.</param>
     public static bool IsUnderAYear(DateTimeOffset lastStart, DateTimeOffset keepUntil) =>
         keepUntil - lastStart < TimeSpan.FromDays(365);

@@ -1,11 +1,11 @@
 namespace Interview.Practice.Hiring;
 
-/// <summary>What colleagues who take an assessment say about its line.</summary>
+/// <summary>Checks an assessment's passing score against colleagues' trial results.</summary>
 internal static class TrialRule
 {
-    /// <summary>The fewest colleagues whose results are shown: with fewer, one could tell who got what.</summary>
+    /// <summary>The minimum number of colleagues for showing results without identifying anyone.</summary>
     public const int Least = 5;
 
-    /// <summary>Whether so few reach the line that it, or the questions, may be wrong.</summary>
+    /// <summary>Determines whether so few colleagues pass that the cutoff or the questions may be wrong.</summary>
     public static bool Doubts(int reaching, int colleagues) => 3 * reaching < 2 * colleagues;
 }

@@ -3,10 +3,10 @@ using Interview.Practice.Ratings;
 
 namespace Interview.Practice.Learning;
 
-/// <summary>Everything that practice knows of a learner. It follows from the answers alone, in their order.</summary>
+/// <summary>A learner's rating and per-question skills, derived only from their answer history.</summary>
 public sealed class LearnerRecord
 {
-    /// <summary>Who was strong a thousand answers ago need not be so now, and rating costs time.</summary>
+    /// <summary>The number of recent answers to rate. Older ones are stale, and rating is slow.</summary>
     internal const int RatedAnswers = 1000;
 
     private readonly PastAnswer[] _answers;
@@ -14,7 +14,7 @@ public sealed class LearnerRecord
     private Dictionary<string, SkillRecord>? _skills;
     private Rating? _rating;
 
-    /// <summary>Takes the answers of a learner.</summary>
+    /// <summary>Creates a record from a learner's answers.</summary>
     /// <param name="answers">The answers, oldest first.</param>
     /// <param name="schedule">When the learner's reviews are due.</param>
     /// <param name="difficulty">The rating of a question, by its id.</param>
@@ -32,7 +32,7 @@ public sealed class LearnerRecord
         }
     }
 
-    /// <summary>Takes skills that are already computed, the answers to rate, and the one before those.</summary>
+    /// <summary>Creates a record from precomputed skills, the answers to rate, and the answer before them.</summary>
     internal LearnerRecord(
         IReadOnlyList<PastAnswer> latest,
         SpacedRepetition schedule,
@@ -52,7 +52,7 @@ public sealed class LearnerRecord
     /// <summary>When the learner's reviews are due.</summary>
     public SpacedRepetition Schedule { get; }
 
-    /// <summary>The chance that the learner gets a question right that is as new as any, from 0 to 1.</summary>
+    /// <summary>Returns the probability, from 0 to 1, of a correct answer if the question were unseen.</summary>
     /// <param name="question">The question's id.</param>
     public double ChanceToBeRight(string question) => Glicko2.ChanceToBeRight(Rating, _difficulty(question));
 

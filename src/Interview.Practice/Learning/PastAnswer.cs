@@ -1,13 +1,13 @@
 namespace Interview.Practice.Learning;
 
-/// <summary>A question that a learner was asked once and answered, as far as practice has to know.</summary>
+/// <summary>One answer in a learner's history, with the data needed for rating and scheduling.</summary>
 /// <param name="Question">The question's id. All variants of a question train one skill.</param>
 /// <param name="At">When it was answered.</param>
 /// <param name="Score">What the answer is worth after every try and hint, from 0 to 1.</param>
-/// <param name="FirstScore">What the first try was worth, from 0 to 1: only this says what was known.</param>
+/// <param name="FirstScore">The first attempt's score, from 0 to 1, which alone measures prior knowledge.</param>
 /// <param name="Certainty">How sure the learner was, or null.</param>
-/// <param name="Took">How long the question was looked at before the first try, or null where nobody measured.</param>
-/// <param name="MovesSchedule">False where the learner crams: the schedule of reviews stays as it was.</param>
+/// <param name="Took">The time until the first attempt, or null if it wasn't measured.</param>
+/// <param name="MovesSchedule">Whether the answer updates the review schedule. False when cramming.</param>
 public sealed record PastAnswer(
     string Question,
     DateTimeOffset At,
@@ -21,11 +21,11 @@ public sealed record PastAnswer(
     public bool IsInExam { get; init; }
 
     /// <summary>
-    /// When the learner's day began on which it was given. Reviews are then due from the beginning of a day; without
-    /// it, from twelve hours before the same time of day.
+    /// The start of the learner's day for this answer. If set, reviews become due at the start of a day; otherwise,
+    /// twelve hours before the answer's time of day.
     /// </summary>
     public DateTimeOffset? DayBegan { get; init; }
 
-    /// <summary>Whether the first try was right, or nearly: four of five parts are.</summary>
+    /// <summary>Whether the first attempt scored at least 80%.</summary>
     public bool WasKnown => FirstScore >= SkillRecord.Remembered;
 }

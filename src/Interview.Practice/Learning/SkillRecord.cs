@@ -2,17 +2,17 @@ using Interview.Practice.Memory;
 
 namespace Interview.Practice.Learning;
 
-/// <summary>What is known of a learner's skill in one question, whichever of its variants was asked.</summary>
+/// <summary>A learner's history and memory state for one question, across all its variants.</summary>
 /// <param name="Answers">How often it was answered; at least 1.</param>
 /// <param name="LastAt">When it was answered last.</param>
 /// <param name="LastScore">What the last answer was worth, from 0 to 1.</param>
 /// <param name="Memory">The state of its reviews; null where it was only crammed.</param>
 public sealed record SkillRecord(int Answers, DateTimeOffset LastAt, double LastScore, MemoryState? Memory)
 {
-    /// <summary>How early a review may come, so that tomorrow at nine is not a minute too soon.</summary>
+    /// <summary>How early a review may be taken, so that studying a bit earlier the next day still counts.</summary>
     public static readonly TimeSpan Early = TimeSpan.FromHours(12);
 
-    /// <summary>An answer in parts counts as remembered from this score on: four of five parts are.</summary>
+    /// <summary>The minimum score that counts as remembered: four parts out of five.</summary>
     internal const double Remembered = 0.8;
 
     /// <summary>Whether the last answer was correct: see <see cref="PastAnswer.WasKnown"/>.</summary>
@@ -22,12 +22,12 @@ public sealed record SkillRecord(int Answers, DateTimeOffset LastAt, double Last
     private double? FirstTryScore { get; init; }
 
     /// <summary>Whether it is time for the next review.</summary>
-    /// <param name="now">The time now.</param>
+    /// <param name="now">The current time.</param>
     public bool IsDue(DateTimeOffset now) => Memory is { } memory && now >= DueFrom(memory);
 
-    /// <summary>What the learner would score now: the last score, times the chance to still remember.</summary>
+    /// <summary>Returns the expected current score: the last score times the recall probability.</summary>
     /// <param name="schedule">The learner's schedule.</param>
-    /// <param name="now">The time now.</param>
+    /// <param name="now">The current time.</param>
     public double Known(SpacedRepetition schedule, DateTimeOffset now) =>
         LastScore * (Memory is { } memory ? schedule.Retrievability(memory, now) : 1);
 

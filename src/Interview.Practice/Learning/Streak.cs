@@ -1,14 +1,14 @@
 namespace Interview.Practice.Learning;
 
-/// <summary>How regularly a learner practises. A day off breaks nothing: the last weeks count.</summary>
+/// <summary>How regularly a learner practices. It covers four weeks, so a day off doesn't reset it.</summary>
 /// <param name="Days">How many of the last 28 days had an answer, today included; from 0 to 28.</param>
 /// <param name="InARow">Days in a row with an answer, up to today, or up to yesterday while today has none.</param>
 public sealed record Streak(int Days, int InARow)
 {
-    /// <summary>How many days are looked at.</summary>
+    /// <summary>The length of the window, in days.</summary>
     public const int Window = 28;
 
-    /// <summary>Counts the days.</summary>
+    /// <summary>Computes the streak from the days on which the learner answered.</summary>
     /// <param name="days">The days with an answer, in the learner's time zone, in any order.</param>
     /// <param name="today">Today, in the same zone.</param>
     public static Streak Of(IReadOnlySet<DateOnly> days, DateOnly today)

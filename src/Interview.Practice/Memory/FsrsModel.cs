@@ -18,7 +18,7 @@ internal sealed class FsrsModel(FsrsParameters parameters)
     private readonly double _leastLoss = Math.Exp(parameters.Weights[17] * parameters.Weights[18]);
     private readonly double _easiest = FirstDifficulty(parameters.Weights[4], parameters.Weights[5], Recall.Easy);
 
-    /// <summary>The chance to remember, from 0 to 1.</summary>
+    /// <summary>Returns the recall probability, from 0 to 1.</summary>
     public double Retrievability(int days, double stability) => Math.Pow(1 + (_factor * days / stability), _decay);
 
     /// <summary>The days until the chance to remember has fallen to the retention, for a stability of 1.</summary>

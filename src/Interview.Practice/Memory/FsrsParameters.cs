@@ -44,7 +44,7 @@ public sealed class FsrsParameters
     /// <summary>The parameters, w0 first; always 21.</summary>
     public ImmutableArray<double> Weights { get; }
 
-    /// <summary>Takes parameters that someone gives, such as those that Anki shows.</summary>
+    /// <summary>Creates parameters from custom weights, such as those that Anki shows.</summary>
     /// <param name="weights">21 of FSRS-6, or 19 of FSRS-5; w0 first.</param>
     /// <exception cref="ArgumentException">There is a <see cref="Fault"/>.</exception>
     public static FsrsParameters Of(ReadOnlySpan<double> weights) =>
@@ -52,7 +52,7 @@ public sealed class FsrsParameters
         : weights.Length == CountBefore ? new FsrsParameters([.. weights, 0, 0.5])
         : new FsrsParameters([.. weights]);
 
-    /// <summary>What is wrong with parameters that someone gives, in a sentence; null if nothing is.</summary>
+    /// <summary>Validates weights, and returns an error message or null if they're valid.</summary>
     /// <param name="weights">The parameters, w0 first.</param>
     public static string? Fault(ReadOnlySpan<double> weights)
     {

@@ -1,9 +1,9 @@
 namespace Interview.Practice.Memory;
 
-/// <summary>What a learner's memory of one thing is like after a review.</summary>
-/// <param name="Stability">Days until the chance to remember it has fallen to 90 %; from 0.001 to 36,500.</param>
-/// <param name="Difficulty">How little a review adds to the stability, from 1 to 10.</param>
-/// <param name="Phase">Whether it is being learned, known, or being learned again.</param>
+/// <summary>The FSRS memory state of one item after a review.</summary>
+/// <param name="Stability">The days until the recall probability falls to 90%, from 0.001 to 36,500.</param>
+/// <param name="Difficulty">The difficulty, from 1 to 10. Higher values gain less stability per review.</param>
+/// <param name="Phase">Whether the item is in learning, review, or relearning.</param>
 /// <param name="Step">The index of the learning step, 0 or 1; 0 in the other phases.</param>
 /// <param name="LastReviewAt">When it was reviewed.</param>
 /// <param name="DueAt">When to review it next.</param>
@@ -18,17 +18,17 @@ public sealed record MemoryState(
     DateTimeOffset LastReviewAt,
     DateTimeOffset DueAt)
 {
-    /// <summary>Days until the chance to remember it has fallen to 90 %; from 0.001 to 36,500.</summary>
+    /// <summary>The days until the recall probability falls to 90%, from 0.001 to 36,500.</summary>
     public double Stability { get; } = Stability is >= 0.001 and <= 36500
         ? Stability
         : throw new ArgumentOutOfRangeException(nameof(Stability), Stability, "Must be from 0.001 to 36,500 days.");
 
-    /// <summary>How little a review adds to the stability, from 1 to 10.</summary>
+    /// <summary>The difficulty, from 1 to 10. Higher values gain less stability per review.</summary>
     public double Difficulty { get; } = Difficulty is >= 1 and <= 10
         ? Difficulty
         : throw new ArgumentOutOfRangeException(nameof(Difficulty), Difficulty, "Must be from 1 to 10.");
 
-    /// <summary>Whether it is being learned, known, or being learned again.</summary>
+    /// <summary>Whether the item is in learning, review, or relearning.</summary>
     public LearningPhase Phase { get; } = Enum.IsDefined(Phase)
         ? Phase
         : throw new ArgumentOutOfRangeException(nameof(Phase), Phase, "Must be from 1 to 3.");

@@ -12,6 +12,6 @@ public enum Recall
     /// <summary>Remembered.</summary>
     Good = 3,
 
-    /// <summary>Remembered at once.</summary>
+    /// <summary>Remembered immediately.</summary>
     Easy = 4,
 }

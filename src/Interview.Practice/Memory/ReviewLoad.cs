@@ -1,19 +1,19 @@
 namespace Interview.Practice.Memory;
 
-/// <summary>What it costs to remember more: how many reviews come of each thing learned.</summary>
+/// <summary>Estimates the review workload for a desired retention.</summary>
 public static class ReviewLoad
 {
     private const int Days = 365;
     private const int Things = 1000;
 
     /// <summary>
-    /// How many reviews a day there are after a year in which each day brought one new thing: as many as one thing
-    /// needs in its first year.
+    /// Returns the daily reviews after a year of learning one new item a day, which equals one item's reviews in its
+    /// first year.
     /// </summary>
-    /// <param name="desiredRetention">The chance to remember at the next review, from 0.70 to 0.97.</param>
+    /// <param name="desiredRetention">The target recall probability at the next review, from 0.70 to 0.97.</param>
     /// <remarks>
-    /// The mean of 1,000 things that are reviewed when due and remembered as often as FSRS-6 foretells, with its
-    /// default parameters. Repetitions within the same day are not counted.
+    /// Averages 1,000 simulated items that are reviewed when due and recalled as often as FSRS-6 predicts with default
+    /// parameters. Same-day repeats aren't counted.
     /// </remarks>
     /// <exception cref="ArgumentOutOfRangeException">The retention is outside its range.</exception>
     public static double ADay(double desiredRetention)

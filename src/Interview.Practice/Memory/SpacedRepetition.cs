@@ -1,16 +1,16 @@
 namespace Interview.Practice.Memory;
 
-/// <summary>Says when to review something: when the chance to remember it has fallen to what is wanted.</summary>
+/// <summary>Schedules each review for when the recall probability falls to the desired retention.</summary>
 /// <remarks>
 /// FSRS-6, the algorithm of Anki; phases and learning steps as in py-fsrs. The state after a review follows from the
 /// state before it, so any history can be folded again with other parameters.
 /// </remarks>
 public sealed class SpacedRepetition
 {
-    /// <summary>The least chance to remember that can be wanted.</summary>
+    /// <summary>The minimum desired retention.</summary>
     public const double LeastRetention = 0.70;
 
-    /// <summary>The highest chance to remember that can be wanted; nearer to 1, reviews never end.</summary>
+    /// <summary>The maximum desired retention. Closer to 1, the review load becomes unmanageable.</summary>
     public const double MostRetention = 0.97;
 
     private const int LongestDays = 36500;
@@ -19,8 +19,8 @@ public sealed class SpacedRepetition
     private readonly double _daysPerStability;
 
     /// <summary>Prepares the schedule of a learner.</summary>
-    /// <param name="parameters">What the learner's memory is like.</param>
-    /// <param name="desiredRetention">The chance to remember at the next review, from 0.70 to 0.97.</param>
+    /// <param name="parameters">The FSRS parameters for the learner.</param>
+    /// <param name="desiredRetention">The target recall probability at the next review, from 0.70 to 0.97.</param>
     /// <exception cref="ArgumentOutOfRangeException">The retention is outside its range.</exception>
     public SpacedRepetition(FsrsParameters parameters, double desiredRetention = 0.9)
     {
@@ -30,10 +30,10 @@ public sealed class SpacedRepetition
         _daysPerStability = _model.Interval(desiredRetention);
     }
 
-    /// <summary>What a marked answer says about the memory.</summary>
+    /// <summary>Converts a graded answer to an FSRS recall grade.</summary>
     /// <param name="score">The plain score, from 0 to 1; under 1 something was forgotten.</param>
     /// <param name="certainty">How sure the learner was, or null.</param>
-    /// <param name="tries">Which try it was, from 1. Each is a review of its own, the wrong ones too.</param>
+    /// <param name="tries">The one-based attempt number. Every attempt, even a wrong one, is a separate review.</param>
     /// <exception cref="ArgumentOutOfRangeException">The score or the try is outside its range.</exception>
     public static Recall RecallOf(double score, Certainty? certainty, int tries)
     {
@@ -45,19 +45,18 @@ public sealed class SpacedRepetition
             : Recall.Good;
     }
 
-    /// <summary>The chance to remember, from 0 to 1; it falls once a day.</summary>
+    /// <summary>Returns the recall probability, from 0 to 1, based on the whole days elapsed.</summary>
     /// <param name="state">The state after the last review.</param>
-    /// <param name="at">When; before the last review it is 1.</param>
+    /// <param name="at">The time to evaluate. Before the last review, the probability is 1.</param>
     public double Retrievability(MemoryState state, DateTimeOffset at) =>
         _model.Retrievability(WholeDays(state, at), state.Stability);
 
-    /// <summary>The state after a review.</summary>
+    /// <summary>Applies a review and returns the new memory state.</summary>
     /// <param name="before">The state before it; null for the first.</param>
     /// <param name="recall">How well it was remembered.</param>
-    /// <param name="at">When. Where a clock went back, no time has passed.</param>
+    /// <param name="at">The review time. If the clock moved backward, the elapsed time is zero.</param>
     /// <param name="fuzzSeed">
-    /// Names the thing reviewed, to move its date by some days, so that things learned together do not stay together;
-    /// null for the exact date.
+    /// A per-item seed that jitters the due date to spread out items learned together, or null for the exact date.
     /// </param>
     /// <exception cref="ArgumentOutOfRangeException">
     /// The recall is unknown, or the next review would be after the year 9999.
@@ -73,8 +72,8 @@ public sealed class SpacedRepetition
     }
 
     /// <summary>
-    /// The state after a review, without learning steps: what is missed is due tomorrow, and what is right at once in
-    /// two days at the earliest. Asking it again on the same day is no review, unless it's missed for the first time.
+    /// Applies a review without learning steps. A miss is due tomorrow, and a correct first answer in two days at the
+    /// earliest. A same-day repeat counts only if it's the first miss.
     /// </summary>
     internal MemoryState ReviewByDays(MemoryState? before, Recall recall, DateTimeOffset at)
     {

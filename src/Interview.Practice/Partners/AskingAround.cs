@@ -1,6 +1,6 @@
 namespace Interview.Practice.Partners;
 
-/// <summary>For someone whom no one fits: asks three who would, at a time that they haven't marked.</summary>
+/// <summary>Invites three compatible partners, outside their stated hours, for an unmatched user.</summary>
 internal static class AskingAround
 {
     private const int People = 3;
@@ -8,20 +8,19 @@ internal static class AskingAround
     private const int LastHour = 22;
     private const int AfterWork = 17;
 
-    /// <summary>From one try for a person to the next.</summary>
+    /// <summary>The interval between attempts for one unmatched user.</summary>
     public static TimeSpan Every { get; } = TimeSpan.FromHours(6);
 
-    /// <summary>From one question to a person to the next.</summary>
+    /// <summary>The minimum interval between invitations to one user.</summary>
     public static TimeSpan Rest { get; } = TimeSpan.FromDays(1);
 
-    /// <summary>Whether no one who waits fits someone. If one at another level does, they're paired in time.</summary>
+    /// <summary>Determines whether no waiting user is compatible. Other levels count: they pair later.</summary>
     public static bool IsAlone(Seeker seeker, IEnumerable<Seeker> waiting, DateTimeOffset now) =>
         !waiting.Any(other => Fit.Offer(seeker, other, now) is not null);
 
-    /// <summary>The questions for some people, those who have waited longest first. No one gets two.</summary>
-    /// <param name="seekers">Those whom no one fits.</param>
-    /// <param name="others">Those who may get a question now.</param>
-    /// <param name="now">The time.</param>
+    /// <summary>Creates invitations, longest-waiting user first, with at most one per recipient.</summary>
+    /// <param name="seekers">The unmatched users.</param>
+    /// <param name="others">The users who may be invited now.</param>
     public static IReadOnlyList<Offer> Questions(
         IEnumerable<Seeker> seekers, IEnumerable<Seeker> others, DateTimeOffset now)
     {
@@ -44,7 +43,7 @@ internal static class AskingAround
         return questions;
     }
 
-    /// <summary>One of the seeker's times that's in the other's day, and outside of work if possible.</summary>
+    /// <summary>Offers one of the seeker's slots in the other user's daytime, preferably outside work.</summary>
     private static Offer? Question(Seeker seeker, Seeker other, DateTimeOffset now) =>
         (from slot in Fit.Slots(seeker.Free, Fit.Rounds(seeker, other), now + Fit.Notice(seeker, other))
          let start = TimeZoneInfo.ConvertTime(slot.Start, other.Zone)

@@ -1,6 +1,6 @@
 namespace Interview.Practice.Partners;
 
-/// <summary>What happens when, from a match to the end of its rounds.</summary>
+/// <summary>The deadlines and timeouts of a partner match.</summary>
 internal static class Deadlines
 {
     private const int Morning = 8;
@@ -8,37 +8,35 @@ internal static class Deadlines
 
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
 
-    /// <summary>Up to this long before the start, canceling isn't a miss.</summary>
+    /// <summary>The minimum notice for canceling without it counting as a no-show.</summary>
     public static TimeSpan ToCancel { get; } = TimeSpan.FromHours(3);
 
     /// <summary>How long before the start the room opens.</summary>
     public static TimeSpan ToPrepare { get; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>
-    /// A page that's silent for this long is gone. In a background tab, timers fire only once a minute.
-    /// </summary>
+    /// <summary>The heartbeat timeout. In a background tab, timers fire only once a minute.</summary>
     public static TimeSpan Silence { get; } = TimeSpan.FromSeconds(70);
 
-    /// <summary>How long the clock waits for someone who's gone, before the app takes over.</summary>
+    /// <summary>The time that a disconnected user has to return before the app takes over.</summary>
     public static TimeSpan ToReturn { get; } = TimeSpan.FromMinutes(3);
 
-    /// <summary>After this, feedback is shown even if its reader hasn't sent theirs.</summary>
+    /// <summary>The delay after which users see feedback even if they haven't sent their own.</summary>
     public static TimeSpan ToSendFeedback { get; } = TimeSpan.FromDays(1);
 
-    /// <summary>How long two aren't matched again after one of them said no, or didn't answer.</summary>
+    /// <summary>The cooldown before rematching two users after one declined or didn't respond.</summary>
     public static TimeSpan AfterNo { get; } = TimeSpan.FromDays(2);
 
-    /// <summary>The same after they've met.</summary>
+    /// <summary>The cooldown before rematching two users who have met.</summary>
     public static TimeSpan AfterMeeting { get; } = TimeSpan.FromDays(30);
 
-    /// <summary>Until when a question stays open.</summary>
+    /// <summary>Returns the time at which an invitation expires.</summary>
     /// <param name="askedAt">When it's asked.</param>
     /// <param name="start">When they'd meet.</param>
     /// <param name="isEmailed">Whether everyone who has to answer gets an email.</param>
     public static DateTimeOffset AnswerBy(DateTimeOffset askedAt, DateTimeOffset start, bool isEmailed) =>
         new[] { askedAt.AddHours(isEmailed ? 12 : 48), start - Hour }.Min();
 
-    /// <summary>When to ask "Still good?": three hours before, or a day after a miss, and never at night.</summary>
+    /// <summary>Returns when to ask "Still good?": 3 hours ahead (24 after a no-show), never at night.</summary>
     public static DateTimeOffset RemindAt(DateTimeOffset start, TimeZoneInfo zone, bool hasMissed)
     {
         var due = TimeZoneInfo.ConvertTime(start.AddHours(hasMissed ? -24 : -3), zone);
@@ -47,12 +45,12 @@ internal static class Deadlines
     }
 
     /// <summary>
-    /// From when the partner of someone who hasn't said "Still good" can look for someone else. It's never earlier than
-    /// usual, which would give away their misses or their time zone.
+    /// Returns when an unconfirmed user's partner may look for someone else. It's never earlier than usual, which would
+    /// reveal the user's no-shows or time zone.
     /// </summary>
     public static DateTimeOffset ConfirmBy(DateTimeOffset remindAt, DateTimeOffset start) =>
         new[] { remindAt, start - ToCancel }.Max() + Hour;
 
-    /// <summary>When the match of someone who has to say "Still good" is off without it.</summary>
+    /// <summary>Returns when a match is canceled if a required confirmation is missing.</summary>
     public static DateTimeOffset OffAt(DateTimeOffset start) => start - Fit.ShortNotice;
 }

@@ -2,24 +2,24 @@ using System.Collections.Immutable;
 
 namespace Interview.Practice.Partners;
 
-/// <summary>Who fits whom, and when. What someone wants to practice never stands in the way.</summary>
+/// <summary>Determines which users can be partners, and when. Topic preferences never block a match.</summary>
 /// <remarks>src/docs/reference/mocks.md has the rules of this folder in words.</remarks>
 internal static class Fit
 {
     private static readonly TimeSpan HalfHour = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
 
-    /// <summary>The notice for two who share nothing later.</summary>
+    /// <summary>The minimum notice for two users who have no later time in common.</summary>
     public static TimeSpan ShortNotice { get; } = TimeSpan.FromHours(2);
 
-    /// <summary>Whether two may meet at all: a team's members never meet its candidates.</summary>
+    /// <summary>Determines whether two users may meet. A team's members never meet its candidates.</summary>
     public static bool MayMeet(Seeker one, Seeker other) =>
         one.Id != other.Id
         && Share(one.Circles, other.Circles)
         && !Share(one.Teams, other.Applications)
         && !Share(other.Teams, one.Applications);
 
-    /// <summary>How many rounds two would have, if they found a time; 0 if they don't fit.</summary>
+    /// <summary>Returns the number of rounds that two users would have, or 0 if they're incompatible.</summary>
     public static int Rounds(Seeker one, Seeker other) =>
         (one.Languages & other.Languages) != 0
         && MayMeet(one, other)
@@ -28,7 +28,7 @@ internal static class Fit
             ? (one.WantsToAsk && other.WantsToAnswer ? 1 : 0) + (other.WantsToAsk && one.WantsToAnswer ? 1 : 0)
             : 0;
 
-    /// <summary>When two would meet: the longest, then the earliest. Null if they don't fit.</summary>
+    /// <summary>Offers two users their longest, then earliest, slot, or returns null if they can't meet.</summary>
     public static Offer? Offer(Seeker one, Seeker other, DateTimeOffset now)
     {
         if (Rounds(one, other) is not (> 0 and var rounds) || one.Free.And(other.Free) is not { Periods: [_, ..] } both)
@@ -41,15 +41,15 @@ internal static class Fit
             : null;
     }
 
-    /// <summary>Everyone who fits, the best first.</summary>
+    /// <summary>Returns an offer for each compatible partner, best first.</summary>
     public static IEnumerable<Offer> Offers(Seeker seeker, IEnumerable<Seeker> others, DateTimeOffset now) =>
         others.Select(other => Offer(seeker, other, now)).OfType<Offer>().OrderBy(offer => offer.Rank);
 
-    /// <summary>How long before a round both have to hear of it.</summary>
+    /// <summary>Returns the advance notice that two users need for a match.</summary>
     public static TimeSpan Notice(Seeker one, Seeker other) =>
         TimeSpan.FromHours(one.GetsEmails && other.GetsEmails ? 4 : 12);
 
-    /// <summary>The slots in some free time, one for each hour, from some time on.</summary>
+    /// <summary>Returns the hourly slots within free time, starting no sooner than the given time.</summary>
     public static IEnumerable<Slot> Slots(FreeTime free, int rounds, DateTimeOffset earliest) =>
         from period in free.Periods
         let rest = From(period, earliest)
@@ -75,7 +75,7 @@ internal static class Fit
         return period with { Start = new DateTimeOffset(ticks - (ticks % HalfHour.Ticks), TimeSpan.Zero) };
     }
 
-    /// <summary>A loop, since pairing 1,000 people asks this a million times.</summary>
+    /// <summary>Determines whether two arrays overlap. Uses a loop: 1,000 users mean a million calls.</summary>
     private static bool Share<T>(ImmutableArray<T> some, ImmutableArray<T> others)
     {
         for (var place = 0; place < some.Length; place++)

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Practice.Partners;
 
 /// <summary>When someone can meet.</summary>
-/// <param name="Periods">In order, and none touches the next.</param>
+/// <param name="Periods">The periods, sorted and neither overlapping nor adjacent.</param>
 internal sealed record FreeTime(ImmutableArray<Period> Periods)
 {
     private static readonly TimeSpan HalfHour = TimeSpan.FromMinutes(30);
@@ -11,7 +11,7 @@ internal sealed record FreeTime(ImmutableArray<Period> Periods)
     public static FreeTime None { get; } = new([]);
 
     /// <summary>
-    /// Hours as clocks in a zone show them. One they skip doesn't exist, and one they repeat counts twice.
+    /// Creates free time from local hours. Hours skipped by DST are dropped, and repeated hours count twice.
     /// </summary>
     public static FreeTime Of(IEnumerable<DateTime> hours, TimeZoneInfo zone)
     {
@@ -37,7 +37,7 @@ internal sealed record FreeTime(ImmutableArray<Period> Periods)
         return new FreeTime([.. periods]);
     }
 
-    /// <summary>When both can.</summary>
+    /// <summary>Returns the intersection with another user's free time.</summary>
     public FreeTime And(FreeTime other)
     {
         ImmutableArray<Period> common = [];
@@ -56,7 +56,7 @@ internal sealed record FreeTime(ImmutableArray<Period> Periods)
         return common.IsEmpty ? None : new FreeTime(common);
     }
 
-    /// <summary>What's left beside some periods that are taken.</summary>
+    /// <summary>Returns the free time minus the booked periods.</summary>
     public FreeTime Without(IEnumerable<Period> taken) => taken.Aggregate(this, (free, one) =>
         free.And(new([new(DateTimeOffset.MinValue, one.Start), new(one.End, DateTimeOffset.MaxValue)])));
 

@@ -1,9 +1,8 @@
 namespace Interview.Practice.Partners;
 
-/// <summary>Two people who could meet.</summary>
-/// <param name="Seeker">For whom it was found.</param>
-/// <param name="Partner">The other one.</param>
-/// <param name="Slot">When.</param>
+/// <summary>A proposed match between two users.</summary>
+/// <param name="Seeker">The user looking for a partner.</param>
+/// <param name="Partner">The proposed partner.</param>
 internal sealed record Offer(Seeker Seeker, Seeker Partner, Slot Slot)
 {
     /// <summary>The last time at which both could start.</summary>
@@ -12,9 +11,9 @@ internal sealed record Offer(Seeker Seeker, Seeker Partner, Slot Slot)
     /// <summary>How many levels they're apart.</summary>
     public int Gap => Math.Abs(Seeker.Level - Partner.Level);
 
-    /// <summary>Less is better: the nearest level, the longer rounds, the earliest time, the longer wait.</summary>
+    /// <summary>The ascending sort key: closest level, longest rounds, earliest time, longest wait.</summary>
     public (int, int, DateTimeOffset, DateTimeOffset) Rank => (Gap, -Slot.Minutes, Slot.Start, Partner.Since);
 
-    /// <summary>Whether the app makes it by itself: people of different levels first wait for their own.</summary>
+    /// <summary>Determines whether to match automatically now. Mixed levels first wait for a closer match.</summary>
     public bool IsDue(DateTimeOffset now) => Gap == 0 || now >= LastStart.AddHours(Gap == 1 ? -24 : -12);
 }

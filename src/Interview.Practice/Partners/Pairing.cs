@@ -1,11 +1,11 @@
 namespace Interview.Practice.Partners;
 
-/// <summary>Pairs those who wait, so that few are left over.</summary>
+/// <summary>Pairs waiting users so that few remain unmatched.</summary>
 internal static class Pairing
 {
     /// <summary>
-    /// The person with the fewest to choose from goes first, or else the one who has waited longest, and gets their
-    /// best offer. That repeats until no two fit.
+    /// Repeatedly gives the user with the fewest options their best offer, until no compatible pair remains. Ties go to
+    /// the longest wait.
     /// </summary>
     public static IReadOnlyList<Offer> Pair(IReadOnlyList<Seeker> seekers, DateTimeOffset now)
     {
@@ -33,7 +33,7 @@ internal static class Pairing
         return pairs;
     }
 
-    /// <summary>For each of them, the places of those who fit.</summary>
+    /// <summary>Returns the indexes of each user's compatible partners.</summary>
     private static List<int>[] Fitting(IReadOnlyList<Seeker> seekers, DateTimeOffset now)
     {
         var fitting = seekers.Select(_ => new List<int>()).ToArray();

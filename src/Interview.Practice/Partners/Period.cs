@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Practice.Partners;
 
-/// <summary>A stretch of time, without its end.</summary>
+/// <summary>A time interval with an exclusive end.</summary>
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct Period(DateTimeOffset Start, DateTimeOffset End)
 {

@@ -1,23 +1,23 @@
 namespace Interview.Practice.Partners;
 
-/// <summary>How someone has kept their last ten matches, and what follows. Only they see it.</summary>
-/// <param name="Kept">How many they kept.</param>
-/// <param name="Count">Of how many.</param>
-/// <param name="Misses">The misses that still count: five kept in a row clear all earlier ones.</param>
-/// <param name="OnlyNowUntil">Until when they can't book ahead; null if they can.</param>
+/// <summary>A user's private attendance record for their last ten matches, and any restrictions.</summary>
+/// <param name="Kept">The number of matches attended.</param>
+/// <param name="Count">The number of matches considered.</param>
+/// <param name="Misses">The no-shows that still count. Attending five matches in a row clears them.</param>
+/// <param name="OnlyNowUntil">The time until which the user can't book ahead, or null if unrestricted.</param>
 internal sealed record Reliability(int Kept, int Count, int Misses, DateTimeOffset? OnlyNowUntil)
 {
     private const int Window = 10;
     private const int ToClear = 5;
     private const int DaysOnlyNow = 14;
 
-    /// <summary>Whether they get one match at a time, which is off unless they say "Still good".</summary>
+    /// <summary>Whether the user is limited to one match at a time, which is canceled unless confirmed.</summary>
     public bool MustConfirm => Misses >= 2;
 
-    /// <summary>Whether they can book another match, beside so many.</summary>
+    /// <summary>Determines whether the user can book another match, given the number already booked.</summary>
     public bool CanBook(int booked) => OnlyNowUntil is null && !(MustConfirm && booked > 0);
 
-    /// <summary>Reads it off the matches that were kept or missed.</summary>
+    /// <summary>Computes the record from attended and missed matches.</summary>
     public static Reliability Of(IEnumerable<(DateTimeOffset At, bool IsKept)> matches, DateTimeOffset now)
     {
         var last = matches.OrderBy(match => match.At).TakeLast(Window).ToList();

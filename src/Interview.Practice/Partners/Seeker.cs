@@ -3,10 +3,10 @@ using System.Collections.Immutable;
 namespace Interview.Practice.Partners;
 
 /// <summary>Someone who'd practice with a partner.</summary>
-/// <param name="Id">Who.</param>
+/// <param name="Id">The user's ID.</param>
 /// <param name="Level">0 for mid-level, 1 for senior, 2 for staff.</param>
-/// <param name="Free">When they can, without what's <see cref="Taken"/>.</param>
-/// <param name="Since">Since when they've waited.</param>
+/// <param name="Free">The user's availability, excluding <see cref="Taken"/>.</param>
+/// <param name="Since">The time at which the user started waiting.</param>
 internal sealed record Seeker(Guid Id, int Level, FreeTime Free, DateTimeOffset Since)
 {
     /// <summary>A bit for each language that they speak.</summary>
@@ -25,7 +25,7 @@ internal sealed record Seeker(Guid Id, int Level, FreeTime Free, DateTimeOffset 
     /// <summary>The hiring teams that have them as a candidate.</summary>
     public ImmutableArray<Guid> Applications { get; init; } = [];
 
-    /// <summary>Whom they've just met, or turned down, or never want to meet again.</summary>
+    /// <summary>The IDs of users who were recently met, declined, or blocked.</summary>
     public ImmutableHashSet<Guid> Avoids { get; init; } = [];
 
     /// <summary>The times of their other matches.</summary>

@@ -18,14 +18,14 @@ internal readonly record struct Slot(DateTimeOffset Start, int Rounds, int Minut
     private const int Step = 5;
     private const int Shortest = 10;
 
-    /// <summary>No one is late before this is over.</summary>
+    /// <summary>The grace period before a user counts as late.</summary>
     public static TimeSpan Grace { get; } = TimeSpan.FromMinutes(5);
 
     public DateTimeOffset End => Start.AddMinutes(Rounds * (Minutes + Break));
 
     public Period Period => new(Start, End);
 
-    /// <summary>The longest that fits into some time; null for less than an hour.</summary>
+    /// <summary>Returns the longest slot that fits in a period, or null if it's under an hour.</summary>
     public static Slot? Within(Period free, int rounds) => free.Length.TotalHours switch
     {
         < 1 => null,
@@ -33,7 +33,7 @@ internal readonly record struct Slot(DateTimeOffset Start, int Rounds, int Minut
         _ => new Slot(free.Start, rounds, Long),
     };
 
-    /// <summary>How long each round is if they begin at some time: the end stays. Null once that's too short.</summary>
+    /// <summary>Returns the minutes per round for a late start with a fixed end, or null if too few.</summary>
     public int? MinutesFrom(DateTimeOffset begin)
     {
         var each = ((int)Math.Ceiling((End - begin).TotalMinutes) / Rounds) - Break;

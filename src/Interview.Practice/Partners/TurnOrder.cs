@@ -5,18 +5,16 @@ namespace Interview.Practice.Partners;
 /// <summary>Who interviews first, and on what.</summary>
 internal static class TurnOrder
 {
-    /// <summary>Whether the first of two who interview each other begins.</summary>
+    /// <summary>Determines whether the first user takes the first turn as interviewer.</summary>
     public static bool AsksFirst(Experience one, Experience other) =>
         (one.OwesInterview, one.Level, one.Interviews).CompareTo((other.OwesInterview, other.Level, other.Interviews))
         >= 0;
 
     /// <summary>
-    /// What someone chose, or else the most asked design that's new to them, and known to the partner.
+    /// Returns the candidate's choice, or the top design that's new to them and known to the partner.
     /// </summary>
-    /// <param name="candidate">Who is interviewed.</param>
-    /// <param name="interviewer">Who interviews.</param>
     /// <param name="designs">All designs, the most asked first.</param>
-    /// <param name="taken">The task of the other round: the candidate gets its answers.</param>
+    /// <param name="taken">The other round's design, whose answers the candidate will see.</param>
     public static string Task(
         Experience candidate, Experience interviewer, IReadOnlyList<string> designs, string? taken) =>
         designs.FirstOrDefault(design => design == candidate.Wish) ?? designs
@@ -26,8 +24,7 @@ internal static class TurnOrder
             .First();
 }
 
-/// <summary>What someone brings to a match.</summary>
-/// <param name="Level">Their level.</param>
+/// <summary>A user's interview experience and preferences, for assigning turns and designs.</summary>
 /// <param name="Interviews">How often they've interviewed a partner.</param>
 internal sealed record Experience(int Level, int Interviews)
 {

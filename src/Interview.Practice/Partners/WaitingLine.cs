@@ -1,15 +1,15 @@
 namespace Interview.Practice.Partners;
 
-/// <summary>Those who want a partner right now.</summary>
+/// <summary>The matching rules for users queued for an immediate partner.</summary>
 internal static class WaitingLine
 {
-    /// <summary>After this, the app interviews.</summary>
+    /// <summary>The maximum wait before the app acts as the interviewer.</summary>
     public static TimeSpan Patience { get; } = TimeSpan.FromMinutes(3);
 
-    /// <summary>How long both have to say yes.</summary>
+    /// <summary>The time that both users have to accept a match.</summary>
     public static TimeSpan ToAnswer { get; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>How many levels away someone's partner may be: one more after each minute.</summary>
+    /// <summary>Returns the allowed level difference, which grows by one per minute of waiting.</summary>
     public static int Reach(DateTimeOffset since, DateTimeOffset now) => Math.Max(0, (int)(now - since).TotalMinutes);
 
     /// <summary>

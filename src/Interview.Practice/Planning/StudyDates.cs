@@ -2,15 +2,15 @@ using System.Collections.Immutable;
 
 namespace Interview.Practice.Planning;
 
-/// <summary>When to do each day of a study plan: one after the other, on the weekdays that a learner chose.</summary>
-/// <param name="First">The date to begin on, or after.</param>
+/// <summary>Maps the days of a study plan to consecutive dates on the learner's chosen weekdays.</summary>
+/// <param name="First">The earliest start date.</param>
 /// <param name="Week">The weekdays to study on; at least one.</param>
 /// <param name="Until">
-/// The date to be done by even if two days of the plan fall on one date; null to move the end instead.
+/// The deadline, met by putting two plan days on one date if needed, or null to let the end slip.
 /// </param>
 public sealed record StudyDates(DateOnly First, Weekdays Week, DateOnly? Until = null)
 {
-    /// <summary>The most days of a plan that fall on one date.</summary>
+    /// <summary>The maximum number of plan days per date.</summary>
     private const int MostADate = 2;
 
     /// <summary>The weekdays to study on.</summary>
@@ -18,11 +18,11 @@ public sealed record StudyDates(DateOnly First, Weekdays Week, DateOnly? Until =
         ? Week & Weekdays.All
         : throw new ArgumentException("There must be a weekday to study on.", nameof(Week));
 
-    /// <summary>The dates of a plan in which nothing is done or missed.</summary>
+    /// <summary>Returns the original dates, before any day is completed or missed.</summary>
     /// <param name="days">How many days the plan has.</param>
     public ImmutableArray<DateOnly> Planned(int days) => [.. StudyDays(First).Take(days)];
 
-    /// <summary>The dates as they are today.</summary>
+    /// <summary>Returns the current date of each plan day, rescheduling after missed days.</summary>
     /// <param name="finished">For each day of the plan the date on which it was finished, or null.</param>
     /// <param name="today">The date where the learner is.</param>
     /// <returns>
@@ -37,7 +37,7 @@ public sealed record StudyDates(DateOnly First, Weekdays Week, DateOnly? Until =
             : moved;
     }
 
-    /// <summary>Whether what is left can be done by a date with two days of the plan on some dates.</summary>
+    /// <summary>Determines whether the remaining days fit before a deadline, at up to two per date.</summary>
     /// <param name="finished">For each day of the plan the date on which it was finished, or null.</param>
     /// <param name="today">The date where the learner is.</param>
     /// <param name="until">The last date.</param>
@@ -79,7 +79,7 @@ public sealed record StudyDates(DateOnly First, Weekdays Week, DateOnly? Until =
         return [.. finished.Select(done => done ?? dates[next++ * dates.Count / left])];
     }
 
-    /// <summary>When to make up for what was missed: not on a date on which something is done already.</summary>
+    /// <summary>Returns the first makeup date: today, or tomorrow if a plan day was finished today.</summary>
     private static DateOnly FirstFree(IReadOnlyList<DateOnly?> finished, DateOnly today) =>
         finished.Contains(today) ? today.AddDays(1) : today;
 

@@ -4,10 +4,10 @@ namespace Interview.Practice.Ratings;
 /// <remarks>M. E. Glickman, "Example of the Glicko-2 system", 2013, where the steps are numbered.</remarks>
 public static class Glicko2
 {
-    /// <summary>Points for one unit of the scale that the formulas use.</summary>
+    /// <summary>The rating points per unit of the internal Glicko-2 scale.</summary>
     internal const double Scale = 173.7178;
 
-    /// <summary>The rating after some games; after none, it is only less sure than before.</summary>
+    /// <summary>Returns the rating after a set of games. With no games, only the deviation grows.</summary>
     /// <param name="player">The rating before them.</param>
     /// <param name="games">The games, which count as played at the same time.</param>
     /// <param name="days">Days since the last games, from 0. A day is the rating period of the paper.</param>
@@ -33,11 +33,11 @@ public static class Glicko2
         return new Rating(player.Value + (Scale * variance * surprise), Scale * Math.Sqrt(variance), volatility);
     }
 
-    /// <summary>The chance that a learner answers right, from 0 to 1; the less is known, the nearer to 0.5.</summary>
+    /// <summary>Returns the probability of a correct answer. Uncertain ratings pull it toward 0.5.</summary>
     /// <param name="learner">The learner's rating.</param>
     /// <param name="question">The question's rating.</param>
     /// <remarks>M. E. Glickman, "The Glicko system", 1999, formula for the expected outcome.</remarks>
-    /// <exception cref="ArgumentOutOfRangeException">A rating cannot be.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">A rating is invalid.</exception>
     public static double ChanceToBeRight(Rating learner, Rating question)
     {
         Check(learner, nameof(learner));
@@ -67,7 +67,7 @@ public static class Glicko2
         return (precision, surprise);
     }
 
-    /// <summary>The less sure the other rating is, the less it says: g in the paper, from 0 to 1.</summary>
+    /// <summary>Returns g in the paper: a weight from 0 to 1 that discounts uncertain opponents.</summary>
     private static double Weight(double deviation) =>
         1 / Math.Sqrt(1 + (3 * deviation * deviation / (Math.PI * Math.PI)));
 

@@ -1,13 +1,13 @@
 namespace Interview.Practice.Ratings;
 
 /// <summary>Rates learners and questions against each other: an answer is a game that one of the two wins.</summary>
-/// <remarks>Only a first try counts: later ones know what was wrong.</remarks>
+/// <remarks>Only first attempts count, because retries benefit from feedback.</remarks>
 public static class QuestionRating
 {
     /// <summary>The points from one level to the next: each makes the odds to be right three times smaller.</summary>
     private static readonly double LevelStep = Glicko2.Scale * Math.Log(3);
 
-    /// <summary>The most that one answer changes a question by: a quarter of a level.</summary>
+    /// <summary>The maximum change to a question's rating per answer: a quarter of a level.</summary>
     /// <remarks>One learner who guessed, or misread, must not make an easy question a hard one.</remarks>
     private static readonly double MostChange = LevelStep / 4;
 
@@ -18,7 +18,7 @@ public static class QuestionRating
     /// </remarks>
     private const double LeastDeviation = 45;
 
-    /// <summary>What a question is rated before anybody answered it.</summary>
+    /// <summary>Returns the initial rating for a question of a given level.</summary>
     /// <param name="level">How hard its author takes it to be, from 1 to 5.</param>
     /// <remarks>
     /// Level 3 is where a newcomer of 1500 is right half of the time. As each level divides the odds by three, the
@@ -33,11 +33,11 @@ public static class QuestionRating
         return new Rating(Rating.Start.Value + ((level - 3) * LevelStep), LevelStep, 0.01);
     }
 
-    /// <summary>Both ratings after an answer, each changed by what the other was before.</summary>
+    /// <summary>Returns both updated ratings, each computed from the other's previous value.</summary>
     /// <param name="learner">The learner's rating.</param>
     /// <param name="question">The question's rating.</param>
     /// <param name="score">The plain score of the answer, from 0 to 1.</param>
-    /// <param name="daysAway">Days since the learner's last answer, from 0: the longer, the less is known.</param>
+    /// <param name="daysAway">The days since the learner's last answer, at least 0. More days add uncertainty.</param>
     /// <exception cref="ArgumentOutOfRangeException">An argument is outside its range.</exception>
     public static (Rating Learner, Rating Question) AfterAnswer(
         Rating learner, Rating question, double score, double daysAway)

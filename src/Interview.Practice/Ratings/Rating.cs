@@ -2,16 +2,18 @@ using System.Runtime.InteropServices;
 
 namespace Interview.Practice.Ratings;
 
-/// <summary>How able a learner is, or how hard a question; both on one scale, so that they can be compared.</summary>
-/// <param name="Value">1500 for a newcomer; 191 more is three times the odds to be right.</param>
-/// <param name="Deviation">How unsure the value is: in 95 of 100 cases the truth is within two of these.</param>
-/// <param name="Volatility">How much the truth itself changes in a day, on the scale of Glicko-2; above 0.</param>
+/// <summary>A learner's ability or a question's difficulty, on a common Glicko-2 scale.</summary>
+/// <param name="Value">
+/// The rating: 1500 for a new learner. Each 191 points triples the odds of a correct answer.
+/// </param>
+/// <param name="Deviation">The uncertainty: the true rating is within two deviations with 95% probability.</param>
+/// <param name="Volatility">The daily fluctuation of the true rating, on the Glicko-2 scale. Must be positive.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct Rating(double Value, double Deviation, double Volatility)
 {
-    /// <summary>Of a learner who has answered nothing yet. The first answers change it a lot.</summary>
+    /// <summary>The initial rating of a new learner. The first answers change it quickly.</summary>
     public static Rating Start { get; } = new(1500, MostDeviation, 0.09);
 
-    /// <summary>As much as is unknown about a newcomer: nobody becomes less known than that.</summary>
+    /// <summary>The maximum deviation, which is that of a new learner.</summary>
     internal const double MostDeviation = 500;
 }

@@ -8,7 +8,7 @@ internal static class VolatilityStep
     /// <summary>The volatility after some games.</summary>
     /// <param name="before">The volatility before them.</param>
     /// <param name="deviation">The player's deviation.</param>
-    /// <param name="variance">How much the games leave open: v in the paper.</param>
+    /// <param name="variance">The estimated variance from the games alone: v in the paper.</param>
     /// <param name="improvement">What the games alone would change the rating by: delta in the paper.</param>
     /// <param name="tau">How fast the volatility changes.</param>
     public static double After(double before, double deviation, double variance, double improvement, double tau)
@@ -34,7 +34,7 @@ internal static class VolatilityStep
         return Math.Exp(Root(Slope, start, far) / 2);
     }
 
-    /// <summary>The Illinois algorithm: regula falsi that halves the weight of an end which stays.</summary>
+    /// <summary>Finds a root by the Illinois algorithm: regula falsi, halving a retained endpoint's weight.</summary>
     private static double Root(Func<double, double> slope, double a, double b)
     {
         var (atA, atB) = (slope(a), slope(b));

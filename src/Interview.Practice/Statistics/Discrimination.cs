@@ -1,6 +1,8 @@
 namespace Interview.Practice.Statistics;
 
-/// <summary>Whether those who do well on the rest of the test do well on a question, too.</summary>
-/// <param name="Index">The correlation of both, from -100 to 100 %; null where all have the same marks.</param>
-/// <param name="Efficiency">The same, as a part of what the marks allow; at most 100 %, null as above.</param>
+/// <summary>How well scores on a question correlate with scores on the rest of the test.</summary>
+/// <param name="Index">The correlation, from -100% to 100%, or null if the scores don't vary.</param>
+/// <param name="Efficiency">
+/// The index as a percentage of the maximum possible for these scores, or null if they don't vary.
+/// </param>
 public sealed record Discrimination(double? Index, double? Efficiency);

@@ -1,13 +1,15 @@
 namespace Interview.Practice.Statistics;
 
-/// <summary>What the marks of some people say about a question of a test.</summary>
-/// <param name="Count">How many people.</param>
-/// <param name="Facility">The average mark in percent of the highest; null without people or marks.</param>
-/// <param name="StandardDeviation">How far the marks are from their average, in marks; null for one person.</param>
+/// <summary>The item analysis statistics for one question of a test.</summary>
+/// <param name="Count">The number of test takers.</param>
+/// <param name="Facility">The mean score as a percentage of the maximum, or null without test takers or points.</param>
+/// <param name="StandardDeviation">The standard deviation in points, or null for fewer than two people.</param>
 /// <param name="EffectiveWeight">
-/// How much of the difference between people comes from this question, in percent; null where it makes them more alike.
+/// The question's percentage contribution to the spread of totals, or null if it reduces the spread.
 /// </param>
-/// <param name="UncheckedDiscrimination">The discrimination for any number of people; of a few, it is chance.</param>
+/// <param name="UncheckedDiscrimination">
+/// The discrimination regardless of sample size. For small samples, it's noise.
+/// </param>
 public sealed record ItemStatistics(
     int Count,
     double? Facility,
@@ -15,7 +17,7 @@ public sealed record ItemStatistics(
     double? EffectiveWeight,
     Discrimination UncheckedDiscrimination)
 {
-    /// <summary>How many people it takes to say anything about the discrimination.</summary>
+    /// <summary>The minimum number of test takers for reporting discrimination.</summary>
     public const int LeastForDiscrimination = 10;
 
     /// <summary>The discrimination to show; null for fewer than 10 people.</summary>

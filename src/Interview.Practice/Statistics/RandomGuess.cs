@@ -1,9 +1,9 @@
 namespace Interview.Practice.Statistics;
 
-/// <summary>What somebody scores on average who knows nothing: a facility near it says that nobody knew.</summary>
+/// <summary>Computes the expected score from guessing. A facility near it means that no one knew.</summary>
 public static class RandomGuess
 {
-    /// <summary>The average score of picking one option, true and false among them.</summary>
+    /// <summary>Returns the expected score from guessing on a single-choice or true/false question.</summary>
     /// <param name="scores">The score of each option; at least one.</param>
     /// <exception cref="ArgumentException">There is no option.</exception>
     public static double OfOne(ReadOnlySpan<double> scores)
@@ -34,7 +34,7 @@ public static class RandomGuess
             picked.Item * wrongs.Index().Sum(mistaken => mistaken.Item * score(picked.Index, mistaken.Index)));
     }
 
-    /// <summary>The chance of each number of picks, where a coin decides on every option.</summary>
+    /// <summary>Returns the probability of each number of picks, given a coin flip per option.</summary>
     private static double[] Chances(int options, string name)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(options, name);

@@ -1,15 +1,15 @@
 namespace Interview.Practice.Statistics;
 
-/// <summary>The marks of some people, and what they say about all others; null where they are too few.</summary>
+/// <summary>Population estimates from a sample of scores. Each is null if the sample is too small.</summary>
 internal sealed class Sample
 {
-    /// <summary>What is left of a covariance of 0 when marks such as 0.1 are added.</summary>
+    /// <summary>The threshold below which a covariance is floating-point noise.</summary>
     private const double Rounding = 1e-12;
 
     private readonly double[] _deviations;
     private readonly double[] _sorted;
 
-    /// <summary>Takes the marks, always of the same people in the same order.</summary>
+    /// <summary>Creates a sample. Samples to be compared must list the same people in the same order.</summary>
     public Sample(double[] marks)
     {
         Mean = marks.Length == 0 ? null : marks.Average();
@@ -29,12 +29,12 @@ internal sealed class Sample
 
     public double? StandardDeviation => Root(Variance);
 
-    /// <summary>Above 0 where a few have much more than the rest: the third k-statistic, scaled.</summary>
+    /// <summary>The skewness: the scaled third k-statistic, positive for a long upper tail.</summary>
     public double? Skewness => Count < 3
         ? null
         : Ratio(Count * Powers(3) / ((Count - 1) * (Count - 2)), Variance * StandardDeviation);
 
-    /// <summary>Above 0 where more are far off than in a normal distribution: the fourth one, scaled.</summary>
+    /// <summary>The excess kurtosis: the scaled fourth k-statistic, positive for heavy tails.</summary>
     public double? Kurtosis => Count < 4
         ? null
         : Ratio(
@@ -47,13 +47,13 @@ internal sealed class Sample
     /// <summary>A fraction; null where it would divide by 0.</summary>
     public static double? Ratio(double? part, double? whole) => whole == 0 ? null : part / whole;
 
-    /// <summary>A square root; null of what is below 0.</summary>
+    /// <summary>Returns the square root, or null for a negative value.</summary>
     public static double? Root(double? square) => square >= 0 ? Math.Sqrt(square.Value) : null;
 
-    /// <summary>How far both go together: above 0 where who has more here has more there.</summary>
+    /// <summary>Returns the sample covariance, or null for fewer than two scores.</summary>
     public double? Covariance(Sample other) => Covariance(_deviations, other._deviations);
 
-    /// <summary>The covariance if the best here were the best there, the second the second, and so on.</summary>
+    /// <summary>Returns the maximum possible covariance, with both samples sorted.</summary>
     public double? GreatestCovariance(Sample other) => Covariance(_sorted, other._sorted);
 
     private static double? Covariance(double[] one, double[] other)

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Practice.Statistics;
 
-/// <summary>What the marks of some people say about a test. What cannot be computed is null, never 0.</summary>
+/// <summary>The score statistics of a test. Values that can't be computed are null, never 0.</summary>
 /// <remarks>
 /// The figures of Moodle's quiz report: "Quiz statistics calculations" in its documentation for developers. Marks are
 /// those of first attempts, as people learn from a test.
@@ -22,41 +22,41 @@ public sealed record TestStatistics
         ErrorRatio = 100 * Sample.Root(1 - consistency);
     }
 
-    /// <summary>How many people.</summary>
+    /// <summary>The number of test takers.</summary>
     public int Count { get; }
 
-    /// <summary>The questions, in the order of the test.</summary>
+    /// <summary>The statistics of each question, in test order.</summary>
     public ImmutableArray<ItemStatistics> Items { get; }
 
-    /// <summary>The average total, in marks.</summary>
+    /// <summary>The mean total, in points.</summary>
     public double? Mean { get; }
 
-    /// <summary>The total that half of the people reach, in marks.</summary>
+    /// <summary>The median total, in points.</summary>
     public double? Median { get; }
 
-    /// <summary>How far the totals are from their average, in marks; from 2 people.</summary>
+    /// <summary>The standard deviation of the totals, in points. Requires at least 2 people.</summary>
     public double? StandardDeviation { get; }
 
-    /// <summary>Below 0 where a few did much worse than the rest; from 3 people.</summary>
+    /// <summary>The skewness, negative if a few scored far below the rest. Requires at least 3 people.</summary>
     public double? Skewness { get; }
 
-    /// <summary>Above 0 where more did very well or very badly than in a normal distribution; from 4 people.</summary>
+    /// <summary>The excess kurtosis, positive for heavy tails. Requires at least 4 people.</summary>
     public double? Kurtosis { get; }
 
-    /// <summary>Cronbach's alpha in percent, at most 100: how far all questions measure the same.</summary>
+    /// <summary>Cronbach's alpha in percent, at most 100: how well the questions measure one ability.</summary>
     public double? InternalConsistency { get; }
 
-    /// <summary>How much of the standard deviation is chance, in percent; over 100 for a bad test.</summary>
+    /// <summary>The standard error as a percentage of the standard deviation. Over 100 for a bad test.</summary>
     public double? ErrorRatio { get; }
 
-    /// <summary>How far a total may be from what the person can do, in marks.</summary>
+    /// <summary>The standard error of measurement of a total, in points.</summary>
     public double? StandardError => ErrorRatio * StandardDeviation / 100;
 
-    /// <summary>Computes all figures.</summary>
-    /// <param name="highest">The highest mark of each question, from 0.</param>
+    /// <summary>Computes the statistics from each person's per-question scores.</summary>
+    /// <param name="highest">The maximum score of each question, at least 0.</param>
     /// <param name="people">The marks of each person, one for each question; 0 where it was not answered.</param>
     /// <exception cref="ArgumentException">
-    /// A highest mark is below 0 or endless, or a person lacks a mark, has too many, or one outside its range.
+    /// A maximum is negative or not finite, or a person's scores are out of range or the wrong count.
     /// </exception>
     public static TestStatistics Of(IReadOnlyList<double> highest, IReadOnlyList<IReadOnlyList<double>> people)
     {
@@ -79,7 +79,7 @@ public sealed record TestStatistics
         100 * Sample.Ratio(item.Covariance(rest), item.StandardDeviation * rest.StandardDeviation),
         100 * Sample.Ratio(item.Covariance(rest), item.GreatestCovariance(rest)));
 
-    /// <summary>1 where the questions rise and fall together, 0 where each goes its own way.</summary>
+    /// <summary>Returns Cronbach's alpha: 1 if the questions vary together, and 0 if they're independent.</summary>
     /// <remarks>L. J. Cronbach, "Coefficient alpha and the internal structure of tests", Psychometrika, 1951.</remarks>
     private static double? Alpha(Sample[] items, Sample total)
     {

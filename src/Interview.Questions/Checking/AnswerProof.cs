@@ -6,10 +6,10 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions.Checking;
 
-/// <summary>Proves the answers of the bank by running what they claim.</summary>
+/// <summary>Verifies the bank's answers by running their claims in the simulator.</summary>
 public static class AnswerProof
 {
-    // Facts are the same for every seed; a run needs one all the same.
+    // Facts don't depend on the seed, but a run requires one.
     private const ulong Seed = 0;
 
     /// <summary>Runs every claim of the bank, in the order of the questions.</summary>
@@ -18,7 +18,7 @@ public static class AnswerProof
         .. bank.Questions.Concat(bank.ReservedQuestions).SelectMany(Claims),
     ];
 
-    /// <summary>All faults of the bank, refuted claims among them, by file and line.</summary>
+    /// <summary>Returns all errors in the bank, including refuted claims, sorted by file and line.</summary>
     public static ImmutableArray<Fault> Lint(QuestionBank bank) => Fault.InOrder(bank.AllFaults
         .Concat(bank.Questions.Where(question => question is not CodeQuestion).SelectMany(Faults))
         .Concat(bank.Exercises.AsParallel().SelectMany(Faults))
@@ -29,10 +29,10 @@ public static class AnswerProof
         .Concat(bank.RefutedClaims));
 
     /// <summary>
-    /// What only runs show to be wrong with a question: refuted claims, a drill without a solution, too few variants,
-    /// an exercise that the judge contradicts.
+    /// Returns the errors that only running a question reveals: refuted claims, an unsolvable drill, too few variants,
+    /// or an exercise that the judge contradicts.
     /// </summary>
-    /// <param name="question">A question of any bank; of one that varies, every variant is run.</param>
+    /// <param name="question">A question from any bank. For a family, every variant is run.</param>
     public static ImmutableArray<Fault> Lint(Question question) => Fault.InOrder(Faults(question));
 
     // A claim that cannot be run is already among the faults of the bank.
@@ -51,7 +51,7 @@ public static class AnswerProof
         ? Checked(question).Append(Drilled(drill))
         : Checked(question);
 
-    /// <summary>What is refuted in any variant; where nothing is, the claims of one stand for all.</summary>
+    /// <summary>Returns the claims refuted in any variant or, if none are, the first variant's claims.</summary>
     private static IEnumerable<ProvedClaim> OfAll(Family family)
     {
         var variants = family.Variants.Select(variant => Of(variant).ToList()).ToList();
