@@ -4,11 +4,10 @@ using Interview.Questions.Kinds.Drills;
 
 namespace Interview.Questions;
 
-/// <summary>What the bank covers, and where it is thin.</summary>
+/// <summary>Measures how well the bank's questions and guides cover each topic.</summary>
 public static class Coverage
 {
-    /// <summary>What each module covers, in the order of <c>topics.yaml</c>.</summary>
-    /// <param name="bank">The bank.</param>
+    /// <summary>Returns each module's coverage, in the order of <c>topics.yaml</c>.</summary>
     public static ImmutableArray<ModuleCoverage> Of(QuestionBank bank)
     {
         var guides = bank.Guides.Select(guide => guide.Topic).ToHashSet(StringComparer.Ordinal);
@@ -29,7 +28,7 @@ public static class Coverage
         question is DrillQuestion or CodeQuestion or { Check: not null } or { Family: not null };
 }
 
-/// <summary>What a module covers.</summary>
+/// <summary>The question and guide coverage of a module.</summary>
 /// <param name="Module">The module.</param>
 /// <param name="Topics">Its topics in the order of teaching.</param>
 public sealed record ModuleCoverage(Module Module, ImmutableArray<TopicCoverage> Topics)
@@ -45,7 +44,7 @@ public sealed record ModuleCoverage(Module Module, ImmutableArray<TopicCoverage>
         .. Questions.Select(question => question.Kind).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal),
     ];
 
-    /// <summary>What it lacks, a sentence each; first the module, then its topics.</summary>
+    /// <summary>Descriptions of missing coverage: first the module's, then its topics'.</summary>
     public ImmutableArray<string> Gaps =>
     [
         .. Kinds.Length < KindsFewest
@@ -55,7 +54,7 @@ public sealed record ModuleCoverage(Module Module, ImmutableArray<TopicCoverage>
     ];
 }
 
-/// <summary>What the bank has on a topic.</summary>
+/// <summary>The question and guide coverage of a topic.</summary>
 /// <param name="Topic">The topic.</param>
 /// <param name="HasGuide">Whether a guide explains it.</param>
 /// <param name="Questions">The questions about it.</param>
@@ -64,7 +63,7 @@ public sealed record TopicCoverage(Topic Topic, bool HasGuide, ImmutableArray<Qu
     private const int QuestionsFewest = 2;
     private const int LevelNeeded = 3;
 
-    /// <summary>What it lacks, a sentence each.</summary>
+    /// <summary>Descriptions of the topic's missing coverage.</summary>
     public IEnumerable<string> Gaps
     {
         get

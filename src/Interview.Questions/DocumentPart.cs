@@ -6,7 +6,7 @@ namespace Interview.Questions;
 /// <summary>A part of a page of text.</summary>
 public abstract record DocumentPart
 {
-    /// <summary>Its words without marks, for search.</summary>
+    /// <summary>The plain text, for search.</summary>
     public abstract string Plain { get; }
 }
 
@@ -18,20 +18,20 @@ public sealed record TextPart(RichText Text) : DocumentPart
     public override string Plain => Text.Plain;
 }
 
-/// <summary>A scenario's run, shown in place.</summary>
+/// <summary>An embedded scenario run.</summary>
 /// <param name="Link">The scenario with its values, such as <c>quorum?n=3&amp;w=2</c>.</param>
-/// <param name="Caption">What the author calls it.</param>
+/// <param name="Caption">The figure's caption.</param>
 public sealed record FigurePart(string Link, string Caption) : DocumentPart
 {
     /// <inheritdoc/>
     public override string Plain => Caption;
 }
 
-/// <summary>Who sends what to whom, written line by line.</summary>
-/// <param name="Trace">The messages and events; an arrival has no words of its own.</param>
+/// <summary>A sequence diagram.</summary>
+/// <param name="Trace">The messages and events. Receive events have no text.</param>
 public sealed record SequencePart(Trace Trace) : DocumentPart
 {
-    /// <summary>What is sent and what happens, in order: the picture in words.</summary>
+    /// <summary>The diagram's text alternative: one sentence per message or event, in order.</summary>
     public IEnumerable<string> Sentences =>
         from happened in Trace.Events.Index()
         where happened.Item.Text.Length > 0
@@ -43,8 +43,8 @@ public sealed record SequencePart(Trace Trace) : DocumentPart
     public override string Plain => string.Join('\n', Sentences);
 }
 
-/// <summary>Boxes that are joined by arrows.</summary>
-/// <param name="Paths">The ways through them.</param>
+/// <summary>A flow diagram of boxes connected by arrows.</summary>
+/// <param name="Paths">The paths through the boxes.</param>
 public sealed record FlowPart(ImmutableArray<FlowPath> Paths) : DocumentPart
 {
     /// <inheritdoc/>
@@ -52,7 +52,7 @@ public sealed record FlowPart(ImmutableArray<FlowPath> Paths) : DocumentPart
         string.Join('\n', Paths.Select(path => $"{string.Join(", ", path.Boxes)}: {path.Words}"));
 }
 
-/// <summary>A way from box to box.</summary>
+/// <summary>A path through a flow diagram.</summary>
 /// <param name="Boxes">The names of the boxes, at least two.</param>
-/// <param name="Words">What the way stands for; may be empty.</param>
+/// <param name="Words">The path's label. May be empty.</param>
 public sealed record FlowPath(ImmutableArray<string> Boxes, string Words);

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Questions;
 
 /// <summary>A term of <c>glossary.yaml</c>.</summary>
-/// <param name="Name">The term, as it stands in a sentence.</param>
+/// <param name="Name">The term as it's written within a sentence.</param>
 /// <param name="Says">What it means, in one or two sentences.</param>
 /// <param name="Topic">The slug of the topic whose guide tells more.</param>
 /// <param name="Also">Other forms of the term, such as its plural.</param>

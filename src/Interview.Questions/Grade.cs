@@ -2,18 +2,18 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions;
 
-/// <summary>What a response is worth, and what to say to it.</summary>
+/// <summary>The score and feedback for a response.</summary>
 /// <param name="Score">From 0 (wrong) to 1 (right).</param>
-/// <param name="Remarks">What the response stands for, wrong picks above all; may be empty.</param>
+/// <param name="Remarks">The feedback on parts of the response, mainly wrong picks. May be empty.</param>
 public sealed record Grade(double Score, ImmutableArray<Remark> Remarks)
 {
-    /// <summary>What the simulator found out, a sentence or two each; shown also where the response is right.</summary>
+    /// <summary>The simulator's findings, a sentence or two each. Shown even for a correct response.</summary>
     public ImmutableArray<RichText> Findings { get; init; } = [];
 
-    /// <summary>Whether it couldn't be decided. Then the score says nothing: it's neither right nor wrong.</summary>
+    /// <summary>Whether grading was inconclusive, in which case the score is meaningless.</summary>
     public bool IsUndecided { get; init; }
 
-    /// <summary>A mark with what was found out; an empty text says nothing.</summary>
+    /// <summary>Creates a grade with findings, omitting empty ones.</summary>
     internal static Grade Of(double score, params IEnumerable<string> findings) => new(score, [])
     {
         Findings = [.. findings.Where(words => words.Length > 0).Select(RichText.Of)],
@@ -23,10 +23,10 @@ public sealed record Grade(double Score, ImmutableArray<Remark> Remarks)
 /// <summary>A comment on a part of a response.</summary>
 /// <param name="About">The part, such as the option that was picked.</param>
 /// <param name="Misconception">The named misconception behind it, or null.</param>
-/// <param name="Feedback">What repairs it.</param>
+/// <param name="Feedback">The corrective feedback.</param>
 public sealed record Remark(RichText About, string? Misconception, RichText Feedback)
 {
-    /// <summary>A comment on a wrong answer; none where the question says nothing about it.</summary>
+    /// <summary>Creates the remark for a wrong answer, or none if the question has no feedback for it.</summary>
     internal static ImmutableArray<Remark> Of(RichText about, string misconception, RichText feedback) =>
         misconception.Length > 0 ? [new Remark(about, misconception, feedback)]
         : feedback.Plain.Length > 0 ? [new Remark(about, Misconception: null, feedback)]

@@ -2,11 +2,11 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions;
 
-/// <summary>What a learner reads about a topic, from <c>guides/&lt;module&gt;/&lt;topic&gt;.md</c>.</summary>
+/// <summary>A topic's study guide, from <c>guides/&lt;module&gt;/&lt;topic&gt;.md</c>.</summary>
 /// <param name="Topic">The topic's slug, such as <c>replication/quorum</c>, which is also the path of the file.</param>
 /// <param name="Summary">One sentence that says what it is.</param>
-/// <param name="Sources">Where the text can be checked; at least one.</param>
-/// <param name="Parts">The text, with pictures between; its headings stand in it.</param>
+/// <param name="Sources">The supporting citations. There is at least one.</param>
+/// <param name="Parts">The text, including its headings, interleaved with diagrams.</param>
 public sealed record Guide(
     string Topic, string Summary, ImmutableArray<Citation> Sources, ImmutableArray<DocumentPart> Parts)
 {
@@ -16,10 +16,10 @@ public sealed record Guide(
     /// <summary>Whether it teaches its topic from the start, as the guides that matter most do.</summary>
     internal bool IsLong { get; init; }
 
-    /// <summary>How many words it has, pictures left out.</summary>
+    /// <summary>The word count, excluding diagrams.</summary>
     internal int Words { get; init; }
 
-    /// <summary>The text as its page shows it: the opening, and then what stands under each heading.</summary>
+    /// <summary>The sections in page order: the introduction, then one per heading.</summary>
     internal ImmutableArray<GuidePassage> Passages { get; init; } = [];
 
     /// <summary>The sentences of its section "Say".</summary>

@@ -1,9 +1,9 @@
 namespace Interview.Questions;
 
-/// <summary>Where a frozen question comes from: today's bank, or the text that was kept.</summary>
+/// <summary>Provides current questions, and restores earlier versions from stored snapshots.</summary>
 public interface IQuestionSource
 {
-    /// <summary>The questions of today, always in the same order; none where a source can't list them.</summary>
+    /// <summary>The current questions in a stable order, or none if the source can't list them.</summary>
     IEnumerable<Question> Questions => [];
 
     /// <summary>
@@ -14,14 +14,14 @@ public interface IQuestionSource
     /// <summary>The questions that only assessments ask. <see cref="Find"/> never returns one.</summary>
     internal IEnumerable<Question> ReservedQuestions => [];
 
-    /// <summary>The question of today with a given id, or null.</summary>
+    /// <summary>Returns the current version of a question, or null if it doesn't exist.</summary>
     /// <param name="id">An id such as <c>replication/quorum-overlap</c>.</param>
     Question? Find(string id);
 
-    /// <summary>Reads a question as it was when a session froze it, with the topics and sources of today.</summary>
+    /// <summary>Parses a session's snapshot of a question, using the current topics and sources.</summary>
     /// <param name="id">The question's id.</param>
     /// <param name="source">The file's text at that time.</param>
-    /// <exception cref="FormatException">The text is no question; the message says where.</exception>
+    /// <exception cref="FormatException">The text isn't a valid question. The message gives the location.</exception>
     Question Restore(string id, string source);
 
     /// <summary>The text that a round stores when it starts, or null if there is no such mock or exercise.</summary>

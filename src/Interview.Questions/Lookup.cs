@@ -9,19 +9,19 @@ public sealed class Lookup
     {
     }
 
-    /// <summary>The file name without the ending.</summary>
+    /// <summary>The file name without its extension.</summary>
     public required string Slug { get; init; }
 
-    /// <summary>What people search for.</summary>
+    /// <summary>The page title, which is its main search phrase.</summary>
     public required string Title { get; init; }
 
-    /// <summary>Other searches that should find it; may be empty.</summary>
+    /// <summary>Alternative search phrases. May be empty.</summary>
     public required ImmutableArray<string> Also { get; init; }
 
-    /// <summary>Its place in lists, from 1.</summary>
+    /// <summary>The one-based position in lists.</summary>
     public required int Rank { get; init; }
 
-    /// <summary>What it is, in a paragraph.</summary>
+    /// <summary>The introductory paragraph.</summary>
     public required RichText Lead { get; init; }
 
     /// <summary>The picture or table beside the lead.</summary>
@@ -33,7 +33,7 @@ public sealed class Lookup
     /// <summary>What interviewers ask next, with the answers.</summary>
     public required ImmutableArray<(string Heading, RichText Text)> FollowUps { get; init; }
 
-    /// <summary>A sentence to say.</summary>
+    /// <summary>A recommended sentence to say in an interview.</summary>
     public required RichText Say { get; init; }
 
     /// <summary>A sentence to avoid, and why.</summary>
@@ -48,6 +48,6 @@ public sealed class Lookup
     /// <summary>The slugs of mock interviews that use it.</summary>
     public required ImmutableArray<string> Designs { get; init; }
 
-    /// <summary>Where the text can be checked; at least one.</summary>
+    /// <summary>The supporting citations. There is at least one.</summary>
     public required ImmutableArray<Citation> Sources { get; init; }
 }

@@ -1,14 +1,14 @@
 namespace Interview.Questions;
 
-/// <summary>A mistaken belief that wrong answers stand for; several questions may find out the same one.</summary>
+/// <summary>A mistaken belief that wrong answers reveal. Several questions may test for the same one.</summary>
 /// <param name="Name">What those who hold it would say, such as "Overlap is linearizability".</param>
 /// <param name="Module">The slug of the module that it belongs to.</param>
-/// <param name="Repair">What is true in its place, and why.</param>
+/// <param name="Repair">The correction and its explanation.</param>
 public sealed record Misconception(string Name, string Module, RichText Repair)
 {
-    /// <summary>How many questions find it out.</summary>
+    /// <summary>The number of questions that test for this misconception.</summary>
     public int QuestionCount { get; init; }
 
-    /// <summary>The line of <c>misconceptions.yaml</c> on which it stands, from 1.</summary>
+    /// <summary>The entry's one-based line in <c>misconceptions.yaml</c>.</summary>
     internal int Line { get; init; }
 }

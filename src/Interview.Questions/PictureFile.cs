@@ -4,8 +4,8 @@ using Interview.Questions.Rendering;
 namespace Interview.Questions;
 
 /// <summary>
-/// The files of pictures: <c>/pictures/replication/ring.png</c> lies beside the questions of that module, and
-/// <c>/images/ring.png</c> lies in <c>wwwroot</c>.
+/// Maps image URLs to files: <c>/pictures/replication/ring.png</c> is next to that module's questions, and
+/// <c>/images/ring.png</c> is in <c>wwwroot</c>.
 /// </summary>
 public static class PictureFile
 {
@@ -22,24 +22,24 @@ public static class PictureFile
         ],
         StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>The address of a picture beside the questions of a module.</summary>
+    /// <summary>Returns the URL of an image stored with a module's questions.</summary>
     /// <param name="module">The module, such as <c>replication</c>.</param>
     /// <param name="name">The name of the file, such as <c>ring.png</c>.</param>
     public static string AddressOf(string module, string name) => $"{BesideQuestions}{module}/{name}";
 
-    /// <summary>The media type that the ending of a name says, or null where it says no picture.</summary>
+    /// <summary>Returns the media type for a file's extension, or null if it isn't a supported image.</summary>
     /// <param name="name">The name of a file.</param>
     public static string? MediaTypeOf(string name) => MediaTypes.GetValueOrDefault(Path.GetExtension(name));
 
-    /// <summary>The path of the file that an address names, or null where it names no picture of the bank.</summary>
-    /// <param name="content">The content folder; <c>wwwroot</c> lies beside it.</param>
-    /// <param name="address">An address as Markdown has it.</param>
+    /// <summary>Returns the file path for an image URL, or null if it isn't a bank image URL.</summary>
+    /// <param name="content">The content folder, which is a sibling of <c>wwwroot</c>.</param>
+    /// <param name="address">The URL as written in Markdown.</param>
     public static string? PathOf(string content, string address) =>
         MediaTypeOf(address) is null || !Address.IsOwnImage(address) ? null
         : IsBesideQuestions(address) ? Path.Combine(content, "questions", address[BesideQuestions.Length..])
         : Path.Combine(content, "..", "wwwroot", address[1..]);
 
-    /// <summary>Whether an address names a file beside the questions.</summary>
+    /// <summary>Determines whether a URL refers to an image stored with the questions.</summary>
     internal static bool IsBesideQuestions(string address) =>
         address.StartsWith(BesideQuestions, StringComparison.Ordinal);
 }

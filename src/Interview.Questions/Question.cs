@@ -12,7 +12,7 @@ namespace Interview.Questions;
 /// </remarks>
 public abstract record Question
 {
-    /// <summary>A question of which every member is given by its initializer.</summary>
+    /// <summary>Creates a question whose members are set by an object initializer.</summary>
     protected Question()
     {
     }
@@ -44,10 +44,10 @@ public abstract record Question
     /// <summary>The difficulty, from 1 (a first encounter) to 5 (a senior specialist).</summary>
     public required int Level { get; init; }
 
-    /// <summary>Free words to find it by.</summary>
+    /// <summary>The free-form search tags.</summary>
     public required ImmutableArray<string> Tags { get; init; }
 
-    /// <summary>Where the explanation can be checked; at least one.</summary>
+    /// <summary>The supporting citations. There is at least one.</summary>
     public required ImmutableArray<Citation> Sources { get; init; }
 
     /// <summary>
@@ -55,53 +55,51 @@ public abstract record Question
     /// </summary>
     public required string? Scenario { get; init; }
 
-    /// <summary>What the simulator must confirm, or null where nothing can be computed.</summary>
+    /// <summary>The facts that the simulator must confirm, or null if nothing can be computed.</summary>
     public required Check? Check { get; init; }
 
-    /// <summary>What is asked.</summary>
+    /// <summary>The question text.</summary>
     public required RichText Prompt { get; init; }
 
     /// <summary>Why the right answer is right; shown after answering.</summary>
     public required RichText Explanation { get; init; }
 
-    /// <summary>Where the common answer errs, or null where it does not; shown after answering.</summary>
+    /// <summary>The flaw in the commonly given answer, or null if there is none. Shown after answering.</summary>
     public required RichText? CommonAnswer { get; init; }
 
-    /// <summary>
-    /// The file's text with line feeds; what a session keeps, so that a later edit changes no answered question.
-    /// </summary>
+    /// <summary>The file's text with LF line endings. Sessions store it so edits don't affect past answers.</summary>
     public required string Source { get; init; }
 
     /// <summary>SHA-256 of <see cref="Source"/> as UTF-8, in lower-case hexadecimal.</summary>
     public required string ContentHash { get; init; }
 
-    /// <summary>Where to look, then the first step; empty where none are written.</summary>
+    /// <summary>The hints: where to look, then the first step. May be empty.</summary>
     public ImmutableArray<RichText> Hints { get; init; } = [];
 
     /// <summary>Whether it's textbook knowledge that interviews don't ask: plans and exams leave it out.</summary>
     public bool IsBackground { get; init; }
 
-    /// <summary>The family of which this is one variant, or null where the file makes this question only.</summary>
+    /// <summary>The family of this variant, or null for a standalone question.</summary>
     public Family? Family { get; init; }
 
-    /// <summary>The seed that drew it from its family; 0 where there is none.</summary>
+    /// <summary>The seed that drew this variant, or 0 for a standalone question.</summary>
     public ulong Seed { get; init; }
 
-    /// <summary>How many options can be shown in any order; 0 where there are none.</summary>
+    /// <summary>The number of options that can be shuffled, or 0 if there are none.</summary>
     public virtual int OptionCount => 0;
 
-    /// <summary>How often it can be tried with sense; fewer where a wrong answer gives the right one away.</summary>
+    /// <summary>The maximum number of attempts. It's lower if wrong answers give away the correct one.</summary>
     public virtual int MostTries => 3;
 
     /// <summary>The right answer as text with the format of <see cref="Describe"/>.</summary>
     public abstract RichText RightAnswer { get; }
 
-    /// <summary>The variant that a seed draws; this question itself where it has no family.</summary>
+    /// <summary>Returns the variant for a seed, or this question if it has no family.</summary>
     /// <param name="seed">Any number; the same one draws the same variant.</param>
     public Question Draw(ulong seed) => Family?.Draw(seed) ?? this;
 
-    /// <summary>The variant with the values of another text's variant; null where this text has none.</summary>
-    /// <param name="other">A variant of another text of this question, as <see cref="Draw"/> gave it.</param>
+    /// <summary>Returns the variant with the same values as another revision's, or null if there is none.</summary>
+    /// <param name="other">A variant of another revision of this question, from <see cref="Draw"/>.</param>
     public Question? DrawLike(Question other) => (Family, other.Family) switch
     {
         (null, null) => this,
@@ -109,30 +107,30 @@ public abstract record Question
         _ => null,
     };
 
-    /// <summary>Reads what a learner submitted; anybody can send anything.</summary>
+    /// <summary>Validates an untrusted submission and converts it to its canonical form.</summary>
     /// <param name="submitted">The submitted text.</param>
     /// <returns>The canonical response, or what is wrong with it and what to do.</returns>
     public abstract ResponseReading Read(string submitted);
 
-    /// <summary>What <see cref="Read"/> gives today where an earlier version misread a number.</summary>
+    /// <summary>Corrects a stored response whose number an earlier <see cref="Read"/> misparsed.</summary>
     /// <param name="response">A canonical response that an earlier version gave.</param>
     /// <exception cref="ArgumentException">The response is not canonical.</exception>
     public virtual string Reread(string response) => response;
 
     /// <summary>
-    /// Computes what marking needs and can be kept. It may take a second the first time, so it is called before a
-    /// transaction begins; <see cref="Mark"/> and <see cref="RightAnswer"/> do it themselves where nobody did.
+    /// Precomputes and caches grading data. The first call may take a second, so make it before starting a transaction.
+    /// Otherwise, <see cref="Mark"/> and <see cref="RightAnswer"/> compute it on demand.
     /// </summary>
     public virtual void Prepare()
     {
     }
 
-    /// <summary>Marks a response.</summary>
+    /// <summary>Grades a response.</summary>
     /// <param name="response">A canonical response, as <see cref="Read"/> gave it.</param>
     /// <exception cref="ArgumentException">The response is not canonical.</exception>
     public abstract Grade Mark(string response);
 
-    /// <summary>A response in words, for reviews.</summary>
+    /// <summary>Formats a response for display in reviews.</summary>
     /// <param name="response">A canonical response, as <see cref="Read"/> gave it.</param>
     /// <exception cref="ArgumentException">The response is not canonical.</exception>
     public abstract RichText Describe(string response);
@@ -145,10 +143,10 @@ public abstract record Question
     /// <inheritdoc/>
     public override int GetHashCode() => StringComparer.Ordinal.GetHashCode(ContentHash);
 
-    /// <summary>The id: a log line never carries a right answer.</summary>
+    /// <summary>Returns only the ID, to keep answers out of logs.</summary>
     public sealed override string ToString() => Id;
 
-    /// <summary>Stops a response that <see cref="Read"/> did not give.</summary>
+    /// <summary>Throws if a response isn't in the canonical form that <see cref="Read"/> returns.</summary>
     private protected void RequireCanonical(string response)
     {
         if (Read(response).Response != response)

@@ -11,11 +11,11 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions;
 
-/// <summary>The content folder, read: good files are usable, bad ones are faults.</summary>
+/// <summary>The parsed content folder. Valid files are available, and invalid ones are reported.</summary>
 /// <remarks>
-/// A file with a fault of its own is left out. What is wrong between files (a link that leads nowhere, a check that
-/// names no fact) is a fault too, but the file stays. Where <c>topics.yaml</c> or <c>sources.yaml</c> has a fault, the
-/// questions that name what it lacks stay as well, so that one slip empties no bank.
+/// A file with its own errors is skipped. Cross-file errors, such as a broken link or an unknown fact, are reported,
+/// but the file is kept. If <c>topics.yaml</c> or <c>sources.yaml</c> has errors, questions that refer to missing
+/// entries are also kept, so one typo can't empty the bank.
 /// </remarks>
 public sealed class QuestionBank : IQuestionSource
 {
@@ -65,7 +65,7 @@ public sealed class QuestionBank : IQuestionSource
     /// <summary>The coding exercises among <see cref="Questions"/>.</summary>
     public ImmutableArray<CodeQuestion> Exercises => _exercises.Value;
 
-    /// <summary>The quizzes, by slug, each with its good questions; one without any is left out.</summary>
+    /// <summary>The quizzes that have valid questions, sorted by slug. Invalid questions are omitted.</summary>
     public ImmutableArray<Quiz> Quizzes => _quizzes.Value;
 
     /// <summary>The topics in the order of <c>topics.yaml</c>.</summary>
@@ -74,10 +74,10 @@ public sealed class QuestionBank : IQuestionSource
     /// <summary>The documents of <c>docs/</c>, by slug.</summary>
     public ImmutableArray<Document> Docs => _docs.Value;
 
-    /// <summary>The words beside the scenarios, from <c>scenarios/</c>, by slug.</summary>
+    /// <summary>The scenarios' explanatory text from <c>scenarios/</c>, sorted by slug.</summary>
     public ImmutableArray<ScenarioText> Scenarios { get; }
 
-    /// <summary>How the scenarios are told on their stage, by slug.</summary>
+    /// <summary>The stories that narrate the scenarios, sorted by slug.</summary>
     public ImmutableArray<ScenarioStory> Stories { get; }
 
     /// <summary>The mock interviews of <c>mocks/</c>, by slug.</summary>
@@ -95,7 +95,7 @@ public sealed class QuestionBank : IQuestionSource
     /// <summary>What candidates claim about their designs, in the order of <c>claims.yaml</c>.</summary>
     public ImmutableArray<Claim> Claims => _content.Claims;
 
-    /// <summary>The guides, one a topic, by slug.</summary>
+    /// <summary>The guides, one per topic, sorted by slug.</summary>
     public ImmutableArray<Guide> Guides => _guides.Value;
 
     /// <summary>The pages of <c>lookups/</c>, by rank.</summary>
@@ -114,8 +114,7 @@ public sealed class QuestionBank : IQuestionSource
     public ImmutableArray<Misconception> Misconceptions => _misconceptions.Value;
 
     /// <summary>
-    /// What is wrong in the folder, by file and line; empty if all is good. Claims are not run here: see
-    /// <see cref="AnswerProof"/>.
+    /// The content errors, sorted by file and line. Claims aren't run here: see <see cref="AnswerProof"/>.
     /// </summary>
     public ImmutableArray<Fault> Faults => _faults.Value;
 
@@ -145,10 +144,10 @@ public sealed class QuestionBank : IQuestionSource
     /// <summary>The figures in mock interviews that their simulated runs contradict.</summary>
     internal IEnumerable<Fault> RefutedMocks => _content.Mocks.All.SelectMany(MockChecks.Refuted);
 
-    /// <summary>What the interviewers of the mock interviews answer and listen for.</summary>
+    /// <summary>The interviewer scripts for the mock interviews.</summary>
     internal MockScripts Scripts => _scripts.Value;
 
-    /// <summary>The claims whose examples end otherwise in their simulated runs.</summary>
+    /// <summary>The errors for claims whose examples the simulator contradicts.</summary>
     internal IEnumerable<Fault> RefutedClaims => Claims.SelectMany(ClaimChecks.Refuted);
 
     /// <summary>Reads a content folder.</summary>
@@ -162,8 +161,7 @@ public sealed class QuestionBank : IQuestionSource
     /// are added by name.
     /// </remarks>
     /// <param name="folders">The paths of the folders, the bank itself first.</param>
-    /// <param name="manual">A content folder whose <c>docs/</c> stand in for those that the others lack, or
-    /// null.</param>
+    /// <param name="manual">A content folder whose <c>docs/</c> supply any missing documents, or null.</param>
     /// <exception cref="ArgumentOutOfRangeException">There is no folder.</exception>
     /// <exception cref="DirectoryNotFoundException">One of the folders is missing.</exception>
     public static QuestionBank Load(IReadOnlyList<string> folders, string? manual)
@@ -204,25 +202,23 @@ public sealed class QuestionBank : IQuestionSource
     /// <param name="slug">A slug such as <c>replication/quorum</c>.</param>
     public Topic? FindTopic(string slug) => _topics.GetValueOrDefault(slug);
 
-    /// <summary>A topic's guide as an open question, to say it aloud; null where there is no guide.</summary>
+    /// <summary>Converts a topic's guide to an open question to answer aloud, or returns null if it has none.</summary>
     /// <param name="topic">A slug such as <c>replication/quorum</c>.</param>
     public Question? GuideAsQuestion(string topic) =>
         FindTopic(topic) is { } found && Guides.FirstOrDefault(guide => guide.Topic == topic) is { } guide
             ? GuideQuestion.Of(guide, found, _content.Registers.Forgiving)
             : null;
 
-    /// <summary>What all pages call the settings of a scenario and their values: the words of its story.</summary>
-    /// <param name="scenario">The scenario.</param>
+    /// <summary>Returns the display names of a scenario's settings and values, from its story.</summary>
     public SettingWords WordsOf(IScenario scenario) => _content.Registers.WordsOf(scenario);
 
     /// <summary>
-    /// Reads a question as it was when a session froze it, with the topics and sources of today. A topic or source
-    /// that is gone since then does not stop it: the name stands for it. A prompt and an answer are enough: what else
-    /// the bank asks for, such as sources, may be missing.
+    /// Parses a session's snapshot of a question, using the current topics and sources. A deleted topic or source is
+    /// represented by its name. Only a prompt and an answer are required.
     /// </summary>
     /// <param name="id">The question's id.</param>
     /// <param name="source">The file's text at that time.</param>
-    /// <exception cref="UnreadableQuestionException">The text is no question.</exception>
+    /// <exception cref="UnreadableQuestionException">The text isn't a valid question.</exception>
     public Question Restore(string id, string source)
     {
         if (Find(id) is { } current && current.Source == source)

@@ -3,10 +3,10 @@ using System.Collections.Immutable;
 namespace Interview.Questions;
 
 /// <summary>A fixed list of questions, from <c>quizzes/&lt;slug&gt;.md</c>.</summary>
-/// <param name="Slug">The name in addresses.</param>
+/// <param name="Slug">The identifier used in URLs.</param>
 /// <param name="Title">The name that a learner sees.</param>
-/// <param name="Introduction">What it covers and for whom.</param>
-/// <param name="TimeLimit">The time for an exam.</param>
+/// <param name="Introduction">The introductory text, including the intended audience.</param>
+/// <param name="TimeLimit">The time limit in exam mode.</param>
 /// <param name="Sections">The parts in their order; each has at least one question.</param>
 public sealed record Quiz(
     string Slug, string Title, RichText Introduction, TimeSpan TimeLimit, ImmutableArray<QuizSection> Sections)

@@ -1,6 +1,6 @@
 namespace Interview.Questions;
 
-/// <summary>Letters above and below the line, as in 2¹⁰: where Markdown has them, and how text says them.</summary>
+/// <summary>Recognizes Markdown superscripts and subscripts, and formats them as plain text, as in 2¹⁰.</summary>
 public static class ScriptText
 {
     private const string Plain = "0123456789+-=()n";
@@ -11,24 +11,23 @@ public static class ScriptText
     private const string Signs = "+-−=/.,()′∞";
     private const string AfterBase = ")]*`";
 
-    /// <summary>An exponent, or the end of an ordinal such as 1st, as plain text.</summary>
-    /// <param name="text">The letters.</param>
+    /// <summary>Formats an exponent or an ordinal suffix, as in 1st, as plain text.</summary>
+    /// <param name="text">The superscript or subscript text.</param>
     public static string Raised(string text) =>
         text.Trim() is "st" or "nd" or "rd" or "th" ? text : Write(text, Superscripts, '^');
 
-    /// <summary>An index or the base of a logarithm as plain text.</summary>
-    /// <param name="text">The letters.</param>
+    /// <summary>Formats a subscript, such as an index or a logarithm's base, as plain text.</summary>
+    /// <param name="text">The superscript or subscript text.</param>
     public static string Lowered(string text) => Write(text, Subscripts, '_');
 
     /// <summary>
-    /// Whether Markdown reads letters between two marks as raised (<c>2^n^</c>) or lowered (<c>x~i~</c>). A power such
-    /// as <c>x^2+y^2</c> and a rough number such as <c>~5</c> stay what they are: the letters follow a word, have no
-    /// blank, and end where no other number begins.
+    /// Determines whether delimited text is a superscript (<c>2^n^</c>) or subscript (<c>x~i~</c>). It must follow a
+    /// word, contain no spaces, and not precede a number, so <c>x^2+y^2</c> and <c>~5</c> stay literal.
     /// </summary>
-    /// <param name="isRaised">Whether the marks are carets.</param>
-    /// <param name="before">What stands before the first mark.</param>
-    /// <param name="letters">What stands between the marks.</param>
-    /// <param name="after">What stands after the second mark.</param>
+    /// <param name="isRaised">True for a superscript, or false for a subscript.</param>
+    /// <param name="before">The character before the opening delimiter.</param>
+    /// <param name="letters">The text between the delimiters.</param>
+    /// <param name="after">The character after the closing delimiter.</param>
     public static bool Fits(bool isRaised, char before, string letters, char after) =>
         (char.IsLetterOrDigit(before) || AfterBase.Contains(before) || before == (isRaised ? '~' : '^'))
         && letters.Length is > 0 and <= Longest
@@ -36,7 +35,7 @@ public static class ScriptText
         && letters.Any(char.IsLetterOrDigit)
         && !char.IsDigit(after) && after != '(' && !(isRaised && char.IsLetter(after));
 
-    /// <summary>Whether a letter may stand between the marks.</summary>
+    /// <summary>Determines whether a character is allowed in a superscript or subscript.</summary>
     internal static bool IsPart(char letter) => char.IsLetterOrDigit(letter) || Signs.Contains(letter);
 
     private static string Write(string text, string letters, char mark)

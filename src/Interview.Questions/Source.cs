@@ -1,6 +1,6 @@
 namespace Interview.Questions;
 
-/// <summary>A work that explanations rest on.</summary>
+/// <summary>A published work that explanations cite.</summary>
 /// <param name="Key">The key in <c>sources.yaml</c>, such as <c>gifford-1979</c>.</param>
 /// <param name="Authors">Who wrote it.</param>
 /// <param name="Title">Its title.</param>

@@ -2,12 +2,12 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions;
 
-/// <summary>A way through the bank in days, from <c>plans/&lt;slug&gt;.md</c>.</summary>
-/// <param name="Slug">The name in addresses.</param>
+/// <summary>A day-by-day study plan, from <c>plans/&lt;slug&gt;.md</c>.</summary>
+/// <param name="Slug">The identifier used in URLs.</param>
 /// <param name="Title">The name that a learner sees.</param>
 /// <param name="Summary">One sentence for lists.</param>
 /// <param name="Weekdays">The days of the week that suit it; a learner may choose others.</param>
-/// <param name="Introduction">For whom it is and how to use it.</param>
+/// <param name="Introduction">The introductory text, including the intended audience.</param>
 /// <param name="Days">The days in their order.</param>
 public sealed record StudyPlan(
     string Slug,
@@ -23,7 +23,7 @@ public sealed record StudyPlan(
 /// <param name="Read">The slugs of the topics whose guides to read.</param>
 /// <param name="Answer">The ids of the questions and the slugs of the quizzes to answer.</param>
 /// <param name="Run">The scenarios to run, with their values, such as <c>quorum?n=3</c>.</param>
-/// <param name="Do">What to do besides, or null.</param>
+/// <param name="Do">Additional instructions, or null if there are none.</param>
 public sealed record StudyDay(
     string Title,
     int Minutes,

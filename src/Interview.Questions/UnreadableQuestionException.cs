@@ -1,9 +1,9 @@
 namespace Interview.Questions;
 
-/// <summary>A text is no question.</summary>
-/// <param name="fault">What is wrong with it, and where.</param>
+/// <summary>The exception that's thrown when text can't be parsed as a question.</summary>
+/// <param name="fault">The parse error and its location.</param>
 public sealed class UnreadableQuestionException(Fault fault) : FormatException(fault.ToString())
 {
-    /// <summary>What is wrong with it, and where.</summary>
+    /// <summary>The parse error and its location.</summary>
     public Fault Fault { get; } = fault;
 }

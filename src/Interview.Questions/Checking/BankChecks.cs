@@ -9,10 +9,7 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions.Checking;
 
-/// <summary>
-/// Finds what no file shows by itself. None of these faults makes a file unusable: a question with a broken link is
-/// still a question.
-/// </summary>
+/// <summary>Finds cross-file errors. None makes a file unusable: a question with a broken link still works.</summary>
 internal sealed class BankChecks(BankContent content)
 {
     /// <summary>Everything that a link may lead to.</summary>
@@ -178,7 +175,7 @@ internal sealed class BankChecks(BankContent content)
         return faults;
     }
 
-    /// <summary>A bank that has words for scenarios has them for each.</summary>
+    /// <summary>Reports scenarios without a text file, unless the bank has none at all.</summary>
     private IEnumerable<Fault> MissingTexts() =>
         from scenario in content.Scenarios.All.IsEmpty ? [] : ScenarioCatalog.All
         where content.Scenarios.Find(scenario.Id) is null
@@ -209,7 +206,7 @@ internal sealed class BankChecks(BankContent content)
             .Where(same => same.Skip(1).Any())
             .SelectMany(same => same.Select(read => RepeatedId(read, same)));
 
-    /// <summary>The address of an exercise has only the last part of its id.</summary>
+    /// <summary>Reports duplicate exercise names, since an exercise's URL uses only the last part of its ID.</summary>
     private IEnumerable<Fault> RepeatedNames() =>
         from same in content.Questions.All.Where(read => read.Question is CodeQuestion)
             .GroupBy(read => ((CodeQuestion)read.Question!).Name, StringComparer.Ordinal)

@@ -3,7 +3,7 @@ namespace Interview.Questions.Checking;
 /// <summary>How often the options with a cue, such as giving a reason, include the key.</summary>
 /// <param name="Cue">The name of the cue.</param>
 /// <param name="Questions">The number of questions in which it sets some options apart.</param>
-/// <param name="Keys">In how many of them one of those options is the key.</param>
+/// <param name="Keys">The number of those questions in which a cued option is correct.</param>
 /// <param name="ExpectedKeys">The same number for keys that are chosen at random.</param>
 /// <param name="StandardDeviation">How much that number varies by chance.</param>
 internal sealed record CueResult(string Cue, int Questions, int Keys, double ExpectedKeys, double StandardDeviation)
@@ -11,7 +11,7 @@ internal sealed record CueResult(string Cue, int Questions, int Keys, double Exp
     /// <summary>Whether such options are the key at most half as often as expected, and not by chance.</summary>
     public bool RulesOut => IsSignificant && Keys <= ExpectedKeys / 2;
 
-    /// <summary>Whether the same holds for the other options.</summary>
+    /// <summary>Whether uncued options are correct at most half as often as expected, and not by chance.</summary>
     public bool RulesOutOthers => IsSignificant && Questions - Keys <= (Questions - ExpectedKeys) / 2;
 
     private bool IsSignificant => Math.Abs(Keys - ExpectedKeys) > 2.5 * StandardDeviation;

@@ -5,7 +5,7 @@ internal static class FamilyChecks
 {
     private const int FewestVariants = 8;
 
-    /// <summary>Reports a family of which a learner would soon have seen every variant.</summary>
+    /// <summary>Reports a family with too few variants.</summary>
     public static IEnumerable<Fault> Faults(Question question)
     {
         if (question.Family is { } family && family.Variants.Count() is var count and < FewestVariants)

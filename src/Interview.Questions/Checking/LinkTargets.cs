@@ -4,7 +4,7 @@ using Interview.Questions.Rendering;
 
 namespace Interview.Questions.Checking;
 
-/// <summary>Where links of the bank can lead.</summary>
+/// <summary>The valid targets of links in the bank's content.</summary>
 /// <param name="Questions">The ids of all question files.</param>
 /// <param name="Quizzes">The slugs of all quiz files.</param>
 /// <param name="Docs">The slugs of all documents.</param>
@@ -13,7 +13,7 @@ namespace Interview.Questions.Checking;
 /// <param name="Lookups">The slugs of all lookups.</param>
 /// <param name="Topics">The slugs of all topics; each has a page among the guides.</param>
 /// <param name="Content">The content folders.</param>
-/// <param name="WebRoot">The folder of served files, or null where it is not at hand.</param>
+/// <param name="WebRoot">The static files folder, or null if it's unavailable.</param>
 internal sealed record LinkTargets(
     FrozenSet<string> Questions,
     FrozenSet<string> Quizzes,
@@ -25,7 +25,7 @@ internal sealed record LinkTargets(
     ContentFolders Content,
     string? WebRoot)
 {
-    /// <summary>Pages whose address no file of the bank decides.</summary>
+    /// <summary>The fixed routes, which don't depend on content files.</summary>
     private static readonly FrozenSet<string> Pages = FrozenSet.Create(
         StringComparer.Ordinal,
         "/", "/questions", "/questions/import", "/questions/export", "/scenarios", "/history", "/docs", "/guides",
@@ -34,7 +34,7 @@ internal sealed record LinkTargets(
         "/try/programs", "/teams", "/api", "/api/v1/openapi.json", "/api/v1/openapi-3.0.json", "/lookup",
         "/interview-day", "/code", "/try/code", "/mock/code", "/sandbox", "/embed", "/partners", "/partners/now");
 
-    /// <summary>Reports a link that leads nowhere, and a picture that no words describe.</summary>
+    /// <summary>Reports a broken link or an image without alt text.</summary>
     public void Check(LinkUse link, FaultList faults)
     {
         if (link.IsUntold)

@@ -2,7 +2,7 @@ using Interview.Questions.Kinds.Numeric;
 
 namespace Interview.Questions.Checking;
 
-/// <summary>Finds named mistakes of a number that nobody could tell apart.</summary>
+/// <summary>Finds named numeric mistakes that have the same value.</summary>
 internal static class MistakeValues
 {
     /// <summary>Reports two mistakes with one value, in the question or in any variant of its family.</summary>

@@ -2,7 +2,7 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Checking;
 
-/// <summary>Finds what a study plan names and nobody can open.</summary>
+/// <summary>Finds broken references in a study plan.</summary>
 internal static class PlanChecks
 {
     /// <summary>Reports each topic, question, quiz and scenario that does not exist.</summary>

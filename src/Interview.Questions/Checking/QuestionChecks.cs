@@ -4,12 +4,10 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions.Checking;
 
-/// <summary>Holds what a question says about scenarios against the scenarios; runs none.</summary>
+/// <summary>Validates a question's scenario references without running the scenarios.</summary>
 internal static class QuestionChecks
 {
-    /// <summary>
-    /// Reports a scenario link or a check that names what does not exist or cannot be set, and formulas left as text.
-    /// </summary>
+    /// <summary>Reports invalid names or settings in a scenario link or check, and unevaluated formulas.</summary>
     public static void Check(Question question, int scenarioLine, FaultList faults)
     {
         foreach (var problem in question.Scenario is { } link ? ScenarioLink.Problems(link) : [])

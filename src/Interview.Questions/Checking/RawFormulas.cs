@@ -3,12 +3,12 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Checking;
 
-/// <summary>Finds formulas that nothing computes: learners would read them as they are written.</summary>
+/// <summary>Finds formulas that aren't evaluated, which learners would see as raw text.</summary>
 internal static class RawFormulas
 {
     private const string Start = "{=";
 
-    /// <summary>Reports each.</summary>
+    /// <summary>Reports each unevaluated formula in a question.</summary>
     public static void Check(Question question, FaultList faults)
     {
         var text = question.Family is null ? question.Source : VariantText.WithoutHoles(question.Source);

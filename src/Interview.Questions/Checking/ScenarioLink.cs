@@ -6,10 +6,10 @@ namespace Interview.Questions.Checking;
 /// <summary>A scenario with values, as the bank writes it: <c>quorum?n=3&amp;w=2</c>.</summary>
 internal static class ScenarioLink
 {
-    /// <summary>Where the pages of scenarios are.</summary>
+    /// <summary>The URL prefix of scenario pages.</summary>
     public const string Folder = "/scenarios/";
 
-    /// <summary>What is wrong with such a link, a sentence each; nothing where it works.</summary>
+    /// <summary>Returns the error messages for a scenario link, or none if it's valid.</summary>
     public static ImmutableArray<string> Problems(string link)
     {
         var (id, query) = Parts(link);
@@ -18,7 +18,7 @@ internal static class ScenarioLink
             : [$"There is no scenario \"{id}\"."];
     }
 
-    /// <summary>The scenario and its settings; for a link without problems.</summary>
+    /// <summary>Parses a valid link into its scenario and settings.</summary>
     public static (IScenario Scenario, Settings Settings) Read(string link)
     {
         var (id, query) = Parts(link);
@@ -26,7 +26,7 @@ internal static class ScenarioLink
         return (scenario, Settings.Read(scenario, query).Settings);
     }
 
-    /// <summary>The run that the scenario's page shows under the link; null for a link with problems.</summary>
+    /// <summary>Returns the run that the linked page shows, or null if the link is invalid.</summary>
     public static ScenarioRun? RunOf(string link) =>
         Problems(link).IsEmpty && Read(link) is var (scenario, settings) ? scenario.Run(settings, seed: 1) : null;
 

@@ -5,11 +5,10 @@ using Interview.Questions.Kinds.TrueFalse;
 
 namespace Interview.Questions.Checking;
 
-/// <summary>Plays guessers who know nothing of the subject, and only look at how the options are written.</summary>
+/// <summary>Simulates test-wise guessers, who pick options by wording without knowing the subject.</summary>
 /// <remarks>
-/// A guesser picks the option that shows its cue most; where several do, one of them at random. Of a claim to judge, it
-/// takes one that shows the cue for true, or for false where the cue speaks against it. The result is the expected
-/// share of right answers, so nothing is drawn.
+/// A guesser picks the option with the strongest cue, breaking ties at random. For a true/false statement, the cue
+/// suggests true or false, depending on the guesser. Results are expected values, so they're deterministic.
 /// </remarks>
 public static class TestWiseGuessing
 {
@@ -32,8 +31,7 @@ public static class TestWiseGuessing
         new("words of the question", (text, prompt) => Shared(text, prompt), SpeaksForTrue: true),
     ];
 
-    /// <summary>What each guesser gains: on all public questions, on each kind, and on the reserved ones.</summary>
-    /// <param name="bank">The bank.</param>
+    /// <summary>Scores each guesser on all public questions, on each kind, and on reserved questions.</summary>
     public static ImmutableArray<GuesserResult> Play(QuestionBank bank)
     {
         var groups = bank.Questions.Where(question => question is ChoiceQuestion or TrueFalseQuestion)
@@ -134,21 +132,21 @@ public static class TestWiseGuessing
     private static IEnumerable<string> Words(string text) =>
         text.Split(Separators, StringSplitOptions.RemoveEmptyEntries).Where(word => word.Length >= ShortestWord);
 
-    /// <summary>Someone who goes by one cue.</summary>
+    /// <summary>A guessing strategy based on one cue.</summary>
     /// <param name="Name">What it looks for.</param>
-    /// <param name="Cue">How much of that a text shows, given the question's text.</param>
+    /// <param name="Cue">Returns the cue's strength, given an option's text and the prompt.</param>
     /// <param name="SpeaksForTrue">Whether it takes a claim with the cue to be true.</param>
     private sealed record Guesser(string Name, Func<string, string, double> Cue, bool SpeaksForTrue);
 }
 
-/// <summary>How a guesser did who knows nothing of the subject.</summary>
-/// <param name="Guesser">What it picks, such as "longest option".</param>
+/// <summary>The performance of a guessing strategy that uses no subject knowledge.</summary>
+/// <param name="Guesser">The strategy's name, such as "longest option".</param>
 /// <param name="Kind">The kind of question, <c>reserved</c>, or null for all public questions.</param>
-/// <param name="Questions">How many it answered.</param>
-/// <param name="Chance">The share that anybody gets by picking at random.</param>
-/// <param name="Right">The share that it gets.</param>
+/// <param name="Questions">The number of questions answered.</param>
+/// <param name="Chance">The expected accuracy of random guessing.</param>
+/// <param name="Right">The expected accuracy of the strategy.</param>
 public sealed record GuesserResult(string Guesser, string? Kind, int Questions, double Chance, double Right)
 {
-    /// <summary>What it gains over chance, from -1 to 1; below 0 where the cue misleads.</summary>
+    /// <summary>The accuracy gained over chance, from -1 to 1. Negative if the cue misleads.</summary>
     public double Gain => Right - Chance;
 }

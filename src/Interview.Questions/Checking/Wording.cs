@@ -5,7 +5,7 @@ using Interview.Questions.Reading;
 namespace Interview.Questions.Checking;
 
 /// <summary>Finds words in a content folder that a native writer of the field would not use.</summary>
-/// <remarks>It advises: no file is skipped for its wording.</remarks>
+/// <remarks>Findings are advisory: no file is skipped for its wording.</remarks>
 public static class Wording
 {
     private const RegexOptions Plain =
@@ -52,7 +52,7 @@ public static class Wording
     private static readonly Regex Data = new(
         @"^\s*(- )?(answer|tolerance|value|expect):|^\s*- \w+-(\w+-)*\d{4}|> Terms:", Plain);
 
-    /// <summary>The advice for a folder, by file and line.</summary>
+    /// <summary>Returns wording suggestions for a content folder, sorted by file and line.</summary>
     /// <param name="folder">The content folder.</param>
     /// <remarks>Titles of works in <c>sources.yaml</c>, code and addresses stay as they are.</remarks>
     public static ImmutableArray<Fault> Advice(string folder) =>

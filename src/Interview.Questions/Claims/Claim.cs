@@ -8,9 +8,9 @@ namespace Interview.Questions.Claims;
 /// <param name="Title">What it is about, in a few words.</param>
 /// <param name="Says">The claim, as a sentence.</param>
 /// <param name="Scenario">The scenario whose runs can break it.</param>
-/// <param name="Claimed">What the candidate states of the design, in the order in which to show it.</param>
-/// <param name="Varied">What a search changes beside it.</param>
-/// <param name="Invariant">The promise that has to hold; null where all of the scenario have to.</param>
+/// <param name="Claimed">The settings that the candidate specifies, in display order.</param>
+/// <param name="Varied">The other settings, which the counterexample search varies.</param>
+/// <param name="Invariant">The invariant that must hold, or null for all of the scenario's invariants.</param>
 /// <param name="Asks">How the interviewer opens the follow-up; null where the run speaks for itself.</param>
 /// <param name="Holds">An example of a design with which the claim holds.</param>
 /// <param name="Breaks">An example of a design with which a run breaks it.</param>
@@ -26,14 +26,14 @@ public sealed record Claim(
     Settings Holds,
     Settings Breaks)
 {
-    /// <summary>The most runs that there are to look at for one design.</summary>
+    /// <summary>The maximum number of runs to search for one design.</summary>
     public const int MostRuns = 500;
 
-    /// <summary>The line of <c>claims.yaml</c> on which it stands, from 1.</summary>
+    /// <summary>The claim's one-based line in <c>claims.yaml</c>.</summary>
     internal int Line { get; init; }
 }
 
-/// <summary>A setting that a search changes.</summary>
-/// <param name="Name">The name in addresses.</param>
+/// <summary>A scenario setting that the counterexample search varies.</summary>
+/// <param name="Name">The setting's name in URLs.</param>
 /// <param name="Values">The values to try, the mildest first.</param>
 public sealed record VariedSetting(string Name, ImmutableArray<string> Values);

@@ -1,9 +1,9 @@
 namespace Interview.Questions.Claims;
 
-/// <summary>Holds the examples of a claim against the simulator: a claim has to be able to go both ways.</summary>
+/// <summary>Verifies in the simulator that one of a claim's examples holds and the other fails.</summary>
 internal static class ClaimChecks
 {
-    /// <summary>Runs both examples; a fault for each that ends otherwise.</summary>
+    /// <summary>Runs both examples, and returns an error for each unexpected outcome.</summary>
     public static IEnumerable<Fault> Refuted(Claim claim)
     {
         if (ClaimSearch.Break(claim, claim.Holds, Claim.MostRuns, CancellationToken.None).Counterexample is { } found)

@@ -3,21 +3,22 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions.Claims;
 
-/// <summary>What came of a search for a run that breaks a claim.</summary>
+/// <summary>The result of searching for a counterexample to a claim.</summary>
 /// <param name="Counterexample">The mildest run that breaks it; null where none was found.</param>
-/// <param name="Tried">How many runs were looked at.</param>
-/// <param name="IsWhole">Whether these were all there are: then a claim without a counterexample holds.</param>
+/// <param name="Tried">The number of runs checked.</param>
+/// <param name="IsWhole">Whether the search was exhaustive, so that no counterexample means the claim holds.</param>
 public sealed record ClaimSearch(Counterexample? Counterexample, int Tried, bool IsWhole)
 {
     /// <summary>Any seed will do: no verdict depends on it.</summary>
     private const ulong Seed = 1;
 
-    /// <summary>Looks for a run that breaks a claim, the mildest circumstances first.</summary>
-    /// <param name="claim">The claim.</param>
+    /// <summary>Searches for a counterexample to a claim, trying the mildest conditions first.</summary>
     /// <param name="design">What the candidate states, as settings of the claim's scenario.</param>
-    /// <param name="budget">The most runs to look at, from 0; <see cref="Claim.MostRuns"/> are always enough.</param>
-    /// <param name="cancel">Ends the search like a budget that is used up.</param>
-    /// <returns>What was found; the same for equal arguments.</returns>
+    /// <param name="budget">
+    /// The maximum number of runs, at least 0. <see cref="Claim.MostRuns"/> is always enough.
+    /// </param>
+    /// <param name="cancel">Stops the search as if the budget were exhausted.</param>
+    /// <returns>The search result, which is deterministic.</returns>
     public static ClaimSearch Break(Claim claim, Settings design, int budget, CancellationToken cancel)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(budget);
@@ -44,7 +45,7 @@ public sealed record ClaimSearch(Counterexample? Counterexample, int Tried, bool
         claim.Scenario.Run(settings, Seed).Verdicts.FirstOrDefault(
             verdict => !verdict.Holds && (claim.Invariant is null || verdict.Invariant == claim.Invariant));
 
-    /// <summary>The design in all circumstances; values that do not go together are left out.</summary>
+    /// <summary>Returns the design with every valid combination of the varied settings.</summary>
     private static IEnumerable<Settings> Variants(Claim claim, Settings design) => claim.Varied
         .Aggregate(
             (IEnumerable<Circumstances>)[new Circumstances([], Changes: 0)],
@@ -66,5 +67,5 @@ public sealed record ClaimSearch(Counterexample? Counterexample, int Tried, bool
 /// <summary>A run that breaks a claim.</summary>
 /// <param name="Address">The scenario with every setting, such as <c>quorum?n=3&amp;w=1&amp;r=1&amp;…</c>.</param>
 /// <param name="Settings">The same settings.</param>
-/// <param name="Verdict">The promise that is broken, and why.</param>
+/// <param name="Verdict">The violated invariant and the reason.</param>
 public sealed record Counterexample(string Address, Settings Settings, InvariantVerdict Verdict);

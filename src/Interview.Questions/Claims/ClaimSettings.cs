@@ -5,10 +5,10 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions.Claims;
 
-/// <summary>Reads what a claim says about its scenario; what the scenario does not have is a fault.</summary>
+/// <summary>Reads a claim's scenario settings, and reports any that the scenario doesn't have.</summary>
 internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList faults)
 {
-    /// <summary>What the candidate states.</summary>
+    /// <summary>Reads the settings that the candidate specifies.</summary>
     public ImmutableArray<Parameter> Claimed()
     {
         var names = fields.Texts("claimed");
@@ -28,7 +28,7 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
         return [.. names.Select(name => Find(name.Value)).OfType<Parameter>().Distinct()];
     }
 
-    /// <summary>What a search changes: any other setting.</summary>
+    /// <summary>Reads the settings that the search varies, which exclude the claimed ones.</summary>
     public ImmutableArray<VariedSetting> Varied(ImmutableArray<Parameter> claimed)
     {
         if (fields.Map("varied") is not { } map)
@@ -52,7 +52,7 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
         return settings;
     }
 
-    /// <summary>The promise that has to hold; null where none is named.</summary>
+    /// <summary>Reads the invariant that must hold, or returns null if none is named.</summary>
     public Invariant? Invariant()
     {
         var name = fields.OptionalText("invariant");
@@ -121,10 +121,10 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
         _ => [],
     };
 
-    /// <summary>What is wrong with a value, whatever the candidate states.</summary>
+    /// <summary>Returns a value's errors that don't depend on the candidate's settings.</summary>
     private ImmutableArray<string> Problems(Parameter parameter, string value)
     {
-        // A number that may not exceed another one is held against the largest that the other one can be.
+        // If another setting bounds this one, validate against that setting's maximum.
         var bounds = scenario.Parameters.OfType<WholeNumber>()
             .Where(other => other.Name == (parameter as WholeNumber)?.AtMost)
             .Select(other => KeyValuePair.Create(other.Name, Text(other.Max)));

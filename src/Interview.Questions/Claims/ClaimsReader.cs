@@ -13,7 +13,7 @@ internal static class ClaimsReader
     private static readonly ImmutableArray<string> Keys =
         ["title", "says", "scenario", "claimed", "varied", "invariant", "asks", "holds", "breaks"];
 
-    /// <summary>The claims without a fault, in their order.</summary>
+    /// <summary>Returns the valid claims, in file order.</summary>
     public static ImmutableArray<Claim> Read(BankFile file)
     {
         if (!file.IsReadable || YamlReader.Read(file.Text, linesBefore: 0, file.Faults) is not { } root)

@@ -3,10 +3,10 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions.Families;
 
-/// <summary>A file from which many questions are made: the same text with other values filled in.</summary>
+/// <summary>A question template that generates variants by substituting values.</summary>
 /// <remarks>
-/// A combination of values whose file has a fault is never drawn. Two options that read the same are a fault, and so is
-/// a mistake that counts as right; thus every variant tells those apart who hold the misconceptions that it names.
+/// Combinations that produce an invalid question are never drawn. That includes identical options and mistakes that
+/// count as correct, so every variant detects the misconceptions that it names.
 /// </remarks>
 public sealed class Family
 {
@@ -22,18 +22,18 @@ public sealed class Family
     /// <summary>Every question that can be drawn; reading them all runs the scenario for each.</summary>
     public IEnumerable<Question> Variants => Enumerable.Range(0, _texts.Length).Select(Variant).OfType<Question>();
 
-    /// <summary>How many combinations of its values there are; some may make no question.</summary>
+    /// <summary>The number of value combinations, including those that produce no valid question.</summary>
     public int Combinations => _texts.Length;
 
-    /// <summary>The line of the file on which the values stand, from 1.</summary>
+    /// <summary>The one-based line where the values are declared.</summary>
     internal int Line { get; }
 
-    /// <summary>Which of the <see cref="Variants"/> a seed draws: an index, the same for equal questions.</summary>
+    /// <summary>Returns the index of the value combination that a seed draws. Equal variants share an index.</summary>
     /// <param name="seed">Any number.</param>
     public int IndexOf(ulong seed) =>
         OptionOrder.Shuffled(seed, _texts.Length).First(index => Variant(index) is not null);
 
-    /// <summary>The question that a seed draws, the same on every machine.</summary>
+    /// <summary>Returns the variant for a seed, which is the same on every machine.</summary>
     /// <param name="seed">Any number.</param>
     public Question Draw(ulong seed) =>
         Order(seed).Select(Variant).OfType<Question>().FirstOrDefault() is { } question
@@ -48,7 +48,7 @@ public sealed class Family
         return same.Select(Variant).FirstOrDefault() is { } question ? question with { Seed = seed } : null;
     }
 
-    /// <summary>The texts in the order in which a seed tries them: the first that makes a question is drawn.</summary>
+    /// <summary>Returns the variant texts in a seed's draw order. The first valid one is used.</summary>
     internal IEnumerable<VariantText> InOrder(ulong seed) => Order(seed).Select(place => _texts[place]);
 
     private ImmutableArray<int> Order(ulong seed) => OptionOrder.Shuffled(seed, _texts.Length);

@@ -15,7 +15,7 @@ internal static class FamilyReader
 
     private const int MostCombinations = 500;
 
-    /// <summary>All combinations of the values that meet the condition; else none and a fault.</summary>
+    /// <summary>Returns all combinations that meet the condition, or reports an error and returns none.</summary>
     /// <param name="template">The text of the file.</param>
     /// <param name="fields">Its keys.</param>
     /// <param name="faults">Where to report what is wrong.</param>

@@ -3,7 +3,7 @@ using NCalc;
 
 namespace Interview.Questions.Families;
 
-/// <summary>Computes what an author writes, such as <c>floor(n / 2) + 1</c>.</summary>
+/// <summary>Evaluates an author's formula, such as <c>floor(n / 2) + 1</c>.</summary>
 internal static class Formula
 {
     private const ExpressionOptions Options =
@@ -11,14 +11,13 @@ internal static class Formula
 
     private const int MaxLength = 200;
 
-    /// <summary>Up to here a <see cref="double"/> holds every whole number.</summary>
+    /// <summary>The limit up to which a <see cref="double"/> represents every integer exactly.</summary>
     private const double MaxExact = 1L << 53;
 
-    /// <summary>One is read in microseconds; a slip inside many parentheses can take the parser ages.</summary>
+    /// <summary>The time limit. Parsing takes microseconds, but a deeply nested typo can stall it.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
-    /// <summary>Why a formula cannot be read, whatever the values are; null where it can.</summary>
-    /// <param name="formula">The formula.</param>
+    /// <summary>Returns a formula's syntax error, or null if it parses.</summary>
     public static string? Problem(string formula)
     {
         if (formula.Length > MaxLength)
@@ -31,8 +30,7 @@ internal static class Formula
         return expression.HasErrors(patience.Token) && expression.Error is { } error ? Reason(error) : null;
     }
 
-    /// <summary>The value as text, or why there is none.</summary>
-    /// <param name="formula">The formula.</param>
+    /// <summary>Evaluates a formula, and returns its value as text or an error.</summary>
     /// <param name="value">The value of a name, a <see cref="decimal"/> or a text; null where it is unknown.</param>
     public static FormulaResult Compute(string formula, Func<string, object?> value)
     {
@@ -58,7 +56,7 @@ internal static class Formula
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            // Whatever the library has against it, the author reads it beside the file and the line.
+            // Report any library error to the author with the file and line.
             return new FormulaResult(null, Reason(e));
         }
     }
@@ -90,7 +88,7 @@ internal static class Formula
             Convert.ToDouble(value, CultureInfo.InvariantCulture),
             Convert.ToDouble(exponent, CultureInfo.InvariantCulture));
 
-        // A decimal made of a double keeps 15 digits; one made of a whole number keeps them all.
+        // Converting a double to decimal keeps 15 digits. Converting an integer keeps them all.
         return Math.Abs(power) <= MaxExact && double.IsInteger(power) ? (long)power : (decimal)power;
     }
 
@@ -110,7 +108,7 @@ internal static class Formula
     };
 }
 
-/// <summary>What came of a formula.</summary>
+/// <summary>The result of evaluating a formula.</summary>
 /// <param name="Text">Its value, or null where it has none.</param>
-/// <param name="Problem">Why it has none, for the middle of a sentence.</param>
+/// <param name="Problem">The error, as a clause to embed in a sentence.</param>
 internal readonly record struct FormulaResult(string? Text, string? Problem);

@@ -3,12 +3,12 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Questions.Families;
 
-/// <summary>Finds where a file is text for readers: there, large numbers have commas between their thousands.</summary>
+/// <summary>Detects prose in a question file, where large numbers get thousands separators.</summary>
 internal static partial class RunningText
 {
     private const decimal FirstGrouped = 1000;
 
-    /// <summary>Whether a place is in a sentence, and not in code, an address or a value that the app reads.</summary>
+    /// <summary>Determines whether a position is in prose rather than code, a URL, or a parsed value.</summary>
     /// <param name="file">The text of the file.</param>
     /// <param name="place">The place in it, from 0.</param>
     public static bool Holds(string file, int place)
@@ -26,8 +26,7 @@ internal static partial class RunningText
             && before[^1] is not ('/' or '=' or '{' or '|');
     }
 
-    /// <summary>A number with commas between its thousands; any other text as it is.</summary>
-    /// <param name="text">The text.</param>
+    /// <summary>Adds thousands separators to a number. Other text is unchanged.</summary>
     public static string Grouped(string text) =>
         decimal.TryParse(
             text,

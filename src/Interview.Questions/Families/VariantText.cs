@@ -6,14 +6,14 @@ namespace Interview.Questions.Families;
 
 /// <summary>The text of a family's file and the values to fill in.</summary>
 /// <param name="Template">The text, in which <c>{n}</c> stands for a value and <c>{= n + 1}</c> is computed.</param>
-/// <param name="Scenario">The scenario of the family, with names in it; null where there is none.</param>
+/// <param name="Scenario">The family's scenario link with placeholders, or null if there is none.</param>
 /// <param name="Varied">The values drawn, by name.</param>
 internal sealed partial record VariantText(
     string Template, string? Scenario, ImmutableSortedDictionary<string, string> Varied)
 {
     private const string Hole = @"\{(=(?<formula>[^{}\n]+(\n[^{}\n]+)*)|(?<name>[a-z][a-z0-9-]*))\}";
 
-    /// <summary>Reports the formulas that no values can make right.</summary>
+    /// <summary>Reports the formulas that have syntax errors.</summary>
     /// <param name="template">The text of a family's file.</param>
     /// <param name="faults">Where to report them.</param>
     public static void CheckFormulas(string template, FaultList faults)
@@ -27,15 +27,15 @@ internal sealed partial record VariantText(
         }
     }
 
-    /// <summary>What is left of a family's text without all that is filled in; it has as many lines.</summary>
+    /// <summary>Removes the placeholders from a template, preserving the line count.</summary>
     /// <param name="template">The text of a family's file.</param>
     public static string WithoutHoles(string template) =>
         Holes().Replace(template, hole => new string('\n', hole.ValueSpan.Count('\n')));
 
-    /// <summary>The text with every value in its place. What has no value is a fault.</summary>
+    /// <summary>Substitutes the values into the template, and reports unresolved placeholders.</summary>
     /// <remarks>
-    /// It has as many lines: those over which a formula was wrapped follow at the end of its paragraph, where an empty
-    /// line more changes nothing.
+    /// The line count is preserved: line breaks within a formula move to the end of its paragraph, where blank lines
+    /// are harmless.
     /// </remarks>
     public string Fill(FaultList faults)
     {
@@ -61,7 +61,7 @@ internal sealed partial record VariantText(
         });
     }
 
-    /// <summary>Whether the values meet a condition; null and a reason where it cannot be computed.</summary>
+    /// <summary>Evaluates a condition against this variant's values.</summary>
     public FormulaResult Meets(string condition) => Formula.Compute(condition, Values().Number);
 
     private static FormulaResult Value(Match hole, VariantValues values) =>
@@ -70,7 +70,7 @@ internal sealed partial record VariantText(
             : new FormulaResult(
                 values.Text(hole.Groups["name"].Value), "it is neither varied nor a fact of the scenario");
 
-    /// <summary>The scenario is set by what is drawn; everything else may use its facts as well.</summary>
+    /// <summary>Resolves names. The scenario link uses only drawn values, while other text can use facts.</summary>
     private VariantValues Values()
     {
         var drawn = new VariantValues(Varied, () => null);
@@ -87,17 +87,17 @@ internal sealed partial record VariantText(
             $"{OnOneLine(hole.Value)} has no value: {problem}.",
             "Correct it, or name it under vary:.");
 
-    /// <summary>A formula may be wrapped like any text, also in a quotation, whose lines begin with a mark.</summary>
+    /// <summary>Unwraps a multiline formula, removing any block quote markers.</summary>
     private static string OnOneLine(string formula) =>
         formula.Contains('\n', StringComparison.Ordinal)
             ? string.Join(' ', formula.Split('\n').Select(line => line.Trim().TrimStart('>', ' ')))
             : formula;
 
-    // No limit in time: what fills a hole may run a scenario. No text can make the patterns themselves slow.
+    // No timeout: a replacement may run a scenario, and no input makes the patterns themselves slow.
     [GeneratedRegex(Hole, RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Holes();
 
-    /// <summary>The same, and the end of each line before an empty one.</summary>
+    /// <summary>Matches placeholders, and line breaks that precede a blank line.</summary>
     [GeneratedRegex(Hole + @"|\n(?=\n)", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex HolesAndBreaks();
 }

@@ -5,7 +5,7 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions.Families;
 
-/// <summary>What the names of a variant stand for: the values drawn, and the facts of its scenario.</summary>
+/// <summary>Resolves a variant's names to drawn values or scenario facts.</summary>
 internal sealed class VariantValues
 {
     private const ulong Seed = 0;
@@ -19,10 +19,10 @@ internal sealed class VariantValues
         _facts = new Lazy<ImmutableArray<Fact>>(() => Run(scenario()));
     }
 
-    /// <summary>What to print for a name, or null where it stands for nothing.</summary>
+    /// <summary>Returns the display text for a name, or null if it's unknown.</summary>
     public string? Text(string name) => _varied.GetValueOrDefault(name) ?? Fact(name)?.Text;
 
-    /// <summary>What to compute with: a number or else a text; null where the name is unknown.</summary>
+    /// <summary>Returns a name's value for formulas, as a number or string, or null if it's unknown.</summary>
     public object? Number(string name) =>
         !_varied.ContainsKey(name) && Fact(name) is FractionValue fraction
             ? (decimal)fraction.Number.ToDouble()

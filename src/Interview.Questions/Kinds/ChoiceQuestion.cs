@@ -12,7 +12,7 @@ namespace Interview.Questions.Kinds;
 /// </remarks>
 public abstract record ChoiceQuestion : Question
 {
-    // The longest response is all nine options; what is longer is no answer of a person.
+    // A real response has at most nine entries, so longer input is rejected.
     private const int MaxSubmitted = 100;
 
     [SetsRequiredMembers]
@@ -31,7 +31,7 @@ public abstract record ChoiceQuestion : Question
     /// <inheritdoc/>
     public override RichText RightAnswer => Together(Options.Where(option => option.IsRight));
 
-    /// <summary>What to say to a response that is not one, such as "Pick one option.".</summary>
+    /// <summary>The message for an invalid response, such as "Pick one option.".</summary>
     private protected abstract string Request { get; }
 
     /// <inheritdoc/>
@@ -62,10 +62,10 @@ public abstract record ChoiceQuestion : Question
     /// <inheritdoc/>
     public override int GetHashCode() => base.GetHashCode();
 
-    /// <summary>Whether so many picks are an answer.</summary>
+    /// <summary>Determines whether a number of picks makes a valid response.</summary>
     private protected abstract bool IsComplete(int picks);
 
-    /// <summary>What some picked options are worth, from 0 to 1.</summary>
+    /// <summary>Returns the score for the picked options, from 0 to 1.</summary>
     private protected abstract double Score(ImmutableArray<ChoiceOption> picked);
 
     private ImmutableArray<ChoiceOption> Picked(string response)
@@ -108,12 +108,12 @@ public abstract record ChoiceQuestion : Question
 }
 
 /// <summary>An option of a choice.</summary>
-/// <param name="Text">What it says.</param>
+/// <param name="Text">The option's text.</param>
 /// <param name="IsRight">Whether it is (one of) the right answer(s).</param>
 /// <param name="Misconception">The named misconception that picking it stands for; null for a right option.</param>
-/// <param name="Feedback">What to say to one who picks it, or null.</param>
+/// <param name="Feedback">The feedback for picking this option, or null if there is none.</param>
 public sealed record ChoiceOption(RichText Text, bool IsRight, string? Misconception, RichText? Feedback)
 {
-    /// <summary>What it says, and not whether it is right.</summary>
+    /// <summary>Returns the option's text without revealing whether it's correct.</summary>
     public override string ToString() => Text.Plain;
 }

@@ -12,12 +12,12 @@ namespace Interview.Questions.Kinds;
 /// <param name="Feedback">What to say.</param>
 internal sealed record Comment(string? Misconception, RichText Feedback)
 {
-    /// <summary>How a misconception is written.</summary>
+    /// <summary>The hint that shows authors the misconception syntax.</summary>
     public const string Advice = "Add the line > Misconception: its name. What is true instead.";
 
     private const string Mark = "Misconception:";
 
-    /// <summary>Reads a quote: a misconception, if it begins so, is named up to the first full stop.</summary>
+    /// <summary>Parses a block quote. A leading misconception name ends at the first period.</summary>
     public static Comment Take(QuoteBlock quote, QuestionFile file)
     {
         string? name = null;
@@ -36,7 +36,7 @@ internal sealed record Comment(string? Misconception, RichText Feedback)
             name, string.IsNullOrEmpty(name) ? feedback : file.Feedback(name, feedback, file.Body.LineOf(quote)));
     }
 
-    // Takes the words out of the tree up to and with the first full stop that a blank, a line end or nothing follows.
+    // Removes and returns the text through the first period that ends a sentence.
     private static string TakeName(ContainerInline words)
     {
         var name = new StringBuilder();

@@ -3,10 +3,10 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Kinds;
 
-/// <summary>A kind of question: how its file is written.</summary>
+/// <summary>The file format and parser of one question kind.</summary>
 internal interface IQuestionKind
 {
-    /// <summary>The name behind <c>kind:</c>.</summary>
+    /// <summary>The value of the <c>kind:</c> key.</summary>
     string Name { get; }
 
     /// <summary>The keys that this kind has besides those of every question.</summary>
@@ -15,12 +15,10 @@ internal interface IQuestionKind
     /// <summary>The headings that its files need besides those of every question.</summary>
     ImmutableArray<string> Sections => [];
 
-    /// <summary>Whether its own sections say why: it needs no "Why", and they may have lower headings.</summary>
+    /// <summary>Whether the kind's own sections replace "Why" and may contain subheadings.</summary>
     bool ExplainsItself => false;
 
-    /// <summary>
-    /// Makes the question; what comes back beside a fault is thrown away, and it is null where nothing can be made.
-    /// </summary>
+    /// <summary>Creates the question, or returns null if it can't. The result is discarded on any error.</summary>
     Question? Read(QuestionFile file);
 
     /// <summary>Whether a file can omit one of the kind's sections.</summary>

@@ -3,10 +3,10 @@ using Markdig.Syntax;
 
 namespace Interview.Questions.Kinds;
 
-/// <summary>Takes off the end of a prompt what is answered there: steps, or rows of a table.</summary>
+/// <summary>Extracts the answer block, such as a step list or table, from the end of a prompt.</summary>
 internal static class PromptEnd
 {
-    /// <summary>The last block of a sort, taken out of the prompt; null and a fault where there is none.</summary>
+    /// <summary>Removes and returns the last matching block, or reports an error and returns null.</summary>
     /// <param name="file">The question's file.</param>
     /// <param name="fits">Which blocks of the sort are meant.</param>
     /// <param name="name">What the block is called, such as <c>numbered list</c>.</param>
@@ -42,7 +42,7 @@ internal static class PromptEnd
         }
     }
 
-    /// <summary>Reports texts that are empty or there before.</summary>
+    /// <summary>Reports empty and duplicate texts.</summary>
     public static void CheckTexts(IEnumerable<(RichText Text, int Line)> parts, string part, FaultList faults)
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);

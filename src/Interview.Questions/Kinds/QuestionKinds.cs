@@ -16,7 +16,7 @@ using Interview.Questions.Kinds.TrueFalse;
 
 namespace Interview.Questions.Kinds;
 
-/// <summary>The kinds of question there are.</summary>
+/// <summary>The registry of question kinds.</summary>
 internal static class QuestionKinds
 {
     private static readonly ImmutableArray<IQuestionKind> All =
@@ -26,10 +26,10 @@ internal static class QuestionKinds
         new ClaimKind(), new HistoryKind(), new CodeKind(),
     ];
 
-    /// <summary>The names, for people.</summary>
+    /// <summary>The comma-separated kind names, for messages.</summary>
     public static string Names => string.Join(", ", All.Select(kind => kind.Name));
 
-    /// <summary>The keys that some kind has.</summary>
+    /// <summary>The front matter keys of all kinds.</summary>
     public static ImmutableArray<string> AllKeys { get; } =
         [.. All.SelectMany(kind => kind.Keys).Distinct(StringComparer.Ordinal)];
 

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions.Mocks;
 
-/// <summary>The diagram of a mock interview that has none written: what its flows and sequences show.</summary>
+/// <summary>Derives a diagram from the flows and sequences of a mock interview that has none.</summary>
 internal static class DerivedDiagram
 {
     /// <summary>The last word of a name tells its shape.</summary>

@@ -20,11 +20,11 @@ internal sealed class DiagramBuilder
     public void Say(string sentence) =>
         _steps[^1] = _steps[^1] with { Sentences = [.. _steps[^1].Sentences, sentence] };
 
-    /// <summary>The index of a part, whatever its capitals; -1 where there is none of that name.</summary>
+    /// <summary>Returns a part's index by case-insensitive name, or -1 if there is none.</summary>
     public int Find(string name) =>
         _parts.FindIndex(part => part.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>Mentions a part, and returns its index. The shape counts only where it's new.</summary>
+    /// <summary>Adds a part to the current step and returns its index. An existing part keeps its shape.</summary>
     public int Part(string name, PartShape shape, string note = "", bool isBroken = false)
     {
         if (Find(name) < 0)
@@ -37,7 +37,7 @@ internal sealed class DiagramBuilder
         return index;
     }
 
-    /// <summary>Mentions an arrow. Its style counts only where it's new.</summary>
+    /// <summary>Adds an arrow to the current step. An existing arrow keeps its style.</summary>
     public void Arrow(DiagramArrow arrow, string label = "", bool isBroken = false)
     {
         var index = _arrows.FindIndex(known => (known.From, known.To) == (arrow.From, arrow.To)
@@ -53,7 +53,7 @@ internal sealed class DiagramBuilder
 
     public MockDiagram Build() => new([.. _parts], [.. _arrows], [.. _steps]);
 
-    /// <summary>A step has one mention of a thing, however many of its lines name it.</summary>
+    /// <summary>Adds a mention, merging it with any earlier mention in the current step.</summary>
     private ImmutableArray<DiagramMention> With(ImmutableArray<DiagramMention> known, string words, bool isBroken) =>
         known is [.. var earlier, var last] && last.Step == _steps.Count - 1
             ? earlier.Add(new(last.Step, words.Length > 0 ? words : last.Words, isBroken || last.IsBroken))

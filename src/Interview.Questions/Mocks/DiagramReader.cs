@@ -31,9 +31,9 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
     [GeneratedRegex(@"^(?<name>[^()<>\[\]]+)(\((?<shape>[^()]*)\))?$", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex Box { get; }
 
-    /// <summary>The diagram; each line that cannot be read is a fault.</summary>
+    /// <summary>Parses the diagram, and reports each invalid line.</summary>
     /// <param name="firstLine">The line of the file at which the text begins.</param>
-    /// <param name="text">What stands between the backquotes.</param>
+    /// <param name="text">The content of the fenced block.</param>
     public MockDiagram Read(int firstLine, string text)
     {
         foreach (var (index, line) in text.Split('\n', StringSplitOptions.TrimEntries).Index())

@@ -3,10 +3,10 @@ using Interview.Questions.Rendering;
 
 namespace Interview.Questions.Mocks;
 
-/// <summary>Holds the figures of a mock interview against the runs that they are from.</summary>
+/// <summary>Verifies the numbers in a mock interview against their simulation runs.</summary>
 internal static class MockChecks
 {
-    /// <summary>Runs what the interview names; a fault for each figure that is another.</summary>
+    /// <summary>Runs the interview's scenarios, and returns an error for each number that differs.</summary>
     public static IEnumerable<Fault> Refuted(ReadMock read) =>
         from link in read.Links
         where read.Mock is not null && link.Proof is not null

@@ -3,11 +3,11 @@ using System.Collections.Immutable;
 namespace Interview.Questions.Mocks;
 
 /// <summary>A mock interview with its answers, from <c>mocks/&lt;slug&gt;.md</c>.</summary>
-/// <param name="Slug">The file name without the ending.</param>
+/// <param name="Slug">The file name without its extension.</param>
 /// <param name="Title">What is to be designed or explained.</param>
 /// <param name="Summary">One sentence for lists.</param>
 /// <param name="Also">What else people call it, for search; may be empty.</param>
-/// <param name="Rank">Its place in lists, from 1; null where it comes after those that have one.</param>
+/// <param name="Rank">The one-based position in lists, or null to sort after ranked interviews.</param>
 /// <param name="IsDesign">Whether a whole system is designed; otherwise it is a short round on one subject.</param>
 /// <param name="Topics">The slugs of the topics that it is about, at least one.</param>
 /// <param name="Opening">What the interviewer says first.</param>
@@ -27,16 +27,16 @@ public sealed record MockInterview(
     RichText RedFlags,
     RichText Sources)
 {
-    /// <summary>Its picture: the one that the file has, or else what its flows and sequences show.</summary>
+    /// <summary>The diagram from the file, or else one derived from its flows and sequences.</summary>
     public MockDiagram Diagram { get; init; } = DerivedDiagram.Of(Stages);
 
     /// <summary>The 30-second answer that opens the worked design; may be empty.</summary>
     internal string ShortAnswer { get; init; } = "";
 
-    /// <summary>How long all stages take together.</summary>
+    /// <summary>The total duration of all stages, in minutes.</summary>
     public int Minutes => Stages.Sum(stage => stage.Minutes);
 
-    /// <summary>Whether one of its curveballs runs a scenario.</summary>
+    /// <summary>Determines whether any what-if question runs the given scenario.</summary>
     /// <param name="scenario">The scenario's id.</param>
     public bool Runs(string scenario) =>
         Stages.SelectMany(stage => stage.Prompts).Any(prompt => prompt.Run?.Split('?')[0] == scenario);
@@ -55,7 +55,7 @@ public sealed record MockStage(
     ImmutableArray<MockPrompt> Prompts,
     ImmutableArray<RichText> Rubric);
 
-/// <summary>Something that is asked: by the candidate in the first stage, by the interviewer in later ones.</summary>
+/// <summary>A question from the candidate in the first stage, or from the interviewer in later ones.</summary>
 /// <param name="Question">The question.</param>
 /// <param name="Answer">The answer, or what the run of a curveball shows; null where the levels say it all.</param>
 /// <param name="Levels">What engineers of each level answer; may be empty.</param>
@@ -64,7 +64,7 @@ public sealed record MockStage(
 public sealed record MockPrompt(
     string Question, RichText? Answer, ImmutableArray<LevelAnswer> Levels, string? Run, RichText? More);
 
-/// <summary>What an engineer of some level answers.</summary>
+/// <summary>A typical answer for one seniority level.</summary>
 /// <param name="Level">The level, such as "Senior".</param>
 /// <param name="Answer">What they say or do.</param>
 public sealed record LevelAnswer(string Level, RichText Answer);

@@ -22,11 +22,11 @@ internal sealed record MockPlan(string Kind, ImmutableArray<(string Name, int Mi
     /// <summary>The levels for which answers are written.</summary>
     public static ImmutableArray<string> Levels { get; } = ["Mid-level", "Senior", "Staff"];
 
-    /// <summary>A system is designed in 45 minutes.</summary>
+    /// <summary>The plan for a 45-minute system design interview.</summary>
     public static MockPlan Design { get; } = new(
         "design", [(Clarify, 5), (Sizing, 5), (HighLevelDesign, 12), (DeepDive, 15), (WhatIf, 8)]);
 
-    /// <summary>One subject is explained in 25 minutes.</summary>
+    /// <summary>The plan for a 25-minute round on one subject.</summary>
     public static MockPlan Round { get; } = new(
         "round", [(Clarify, 3), (Answer, 10), (FollowUps, 6), (WhatIf, 6)]);
 

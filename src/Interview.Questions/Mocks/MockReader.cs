@@ -28,9 +28,8 @@ internal sealed class MockReader
         _plan = Plan();
     }
 
-    /// <summary>The interview; none where the file has a fault.</summary>
-    /// <param name="slug">The file name without the ending.</param>
-    /// <param name="file">The file.</param>
+    /// <summary>Parses a mock interview file. The result has no interview if the file has errors.</summary>
+    /// <param name="slug">The file name without its extension.</param>
     /// <param name="registers">The topics that it may name.</param>
     public static ReadMock Read(string slug, BankFile file, Registers registers) =>
         MarkdownFile.Read(file, MarkdownBody.WholePage) is { } markdown
@@ -88,7 +87,7 @@ internal sealed class MockReader
         return null;
     }
 
-    /// <summary>What a step of the diagram can go with: a stage's questions, or the items of its first list.</summary>
+    /// <summary>Counts the anchors for diagram steps: a stage's questions, or its first list's items.</summary>
     private int ItemsIn(Section section) =>
         section.Name is MockPlan.DeepDive or MockPlan.FollowUps or MockPlan.WhatIf
             ? Sections(section.Blocks, PromptHeading).Count()
@@ -126,7 +125,7 @@ internal sealed class MockReader
     private static Section Named(ImmutableArray<Section> sections, string name) =>
         sections.FirstOrDefault(section => section.Name == name) ?? new Section(name, 1, []);
 
-    /// <summary>Reports the first heading that is not the one due, and stages without text.</summary>
+    /// <summary>Reports the first unexpected heading, and any empty sections.</summary>
     private void CheckHeadings(ImmutableArray<Section> sections)
     {
         var due = _plan.Headings;
@@ -285,9 +284,9 @@ internal sealed class MockReader
     private sealed record Section(string Name, int Line, IReadOnlyList<Block> Blocks);
 }
 
-/// <summary>What came of the file of a mock interview.</summary>
-/// <param name="Slug">The file name without the ending.</param>
-/// <param name="File">The file with its faults.</param>
+/// <summary>The result of parsing a mock interview file.</summary>
+/// <param name="Slug">The file name without its extension.</param>
+/// <param name="File">The source file and its errors.</param>
 /// <param name="Mock">The interview, or null where the file has a fault.</param>
 /// <param name="Links">The links in it, and what its curveballs run.</param>
 internal sealed record ReadMock(

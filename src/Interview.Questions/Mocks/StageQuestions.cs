@@ -3,7 +3,7 @@ using Interview.Questions.Reading;
 namespace Interview.Questions.Mocks;
 
 /// <summary>Turns the stages of a mock interview into open questions, to be answered in writing.</summary>
-/// <remarks>Each has a text of its own, so that it can be kept as it was when the interview changes.</remarks>
+/// <remarks>Each question has its own source text, so its snapshot survives edits to the interview.</remarks>
 internal static class StageQuestions
 {
     private const string Module = "mocks";
@@ -76,7 +76,7 @@ internal static class StageQuestions
         .Where(line => line.StartsWith(PromptHeading, StringComparison.Ordinal))
         .Select(line => $"- {line[PromptHeading.Length..]}"));
 
-    /// <summary>A section without headings, which end an answer, and without what proves its figures.</summary>
+    /// <summary>Converts a section to a model answer, without fact checks or headings, which would end it.</summary>
     private static string Answer(string section) => Lines(section
         .Split('\n')
         .Where(line => !line.Contains(Fact, StringComparison.Ordinal))

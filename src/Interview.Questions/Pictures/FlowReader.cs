@@ -8,7 +8,7 @@ internal static class FlowReader
 {
     private const string Arrow = "->";
 
-    /// <summary>The paths; each line that cannot be read is a fault.</summary>
+    /// <summary>Parses a flow diagram, and reports each invalid line.</summary>
     public static FlowPart Read(ImmutableArray<PictureLine> lines, FaultList faults) =>
         new([.. lines.Select(line => Path(line, faults)).OfType<FlowPath>()]);
 

@@ -1,9 +1,9 @@
 namespace Interview.Questions.Pictures;
 
-/// <summary>A line of a picture that is written in words.</summary>
+/// <summary>A source line of a text-based diagram.</summary>
 /// <param name="Line">The line of the file, from 1.</param>
-/// <param name="Before">What stands before the first colon.</param>
-/// <param name="Words">What stands after it; empty where there is no colon.</param>
+/// <param name="Before">The text before the first colon.</param>
+/// <param name="Words">The text after the first colon, or empty if there is none.</param>
 internal sealed record PictureLine(int Line, string Before, string Words)
 {
     /// <summary>Cuts a line at its first colon.</summary>

@@ -5,10 +5,10 @@ using Markdig.Syntax;
 
 namespace Interview.Questions.Pictures;
 
-/// <summary>Reads a picture that is written in words: a block that begins with three backquotes and its name.</summary>
+/// <summary>Reads a text-based diagram from a fenced code block.</summary>
 internal static class PictureReader
 {
-    /// <summary>The picture of a block, or null where the block is none.</summary>
+    /// <summary>Parses a block as a diagram, or returns null if it isn't one.</summary>
     public static DocumentPart? Read(Block block, MarkdownBody body, FaultList faults) =>
         block is not FencedCodeBlock code ? null
         : code.Info switch

@@ -4,7 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Questions.Pictures;
 
-/// <summary>Reads who sends what to whom: a line is a message, a lost message, or an event at one place.</summary>
+/// <summary>Reads a sequence diagram, where each line is a message, a lost message, or a local event.</summary>
 internal static class SequenceReader
 {
     private const string Arrives = "->";
@@ -12,7 +12,7 @@ internal static class SequenceReader
     private const string Forms =
         "Write \"A -> B: words\", \"A x> B: words\" for a message that is lost, or \"A: words\".";
 
-    /// <summary>The run that the lines tell; each that cannot be read is a fault.</summary>
+    /// <summary>Parses the lines into a trace, and reports each invalid line.</summary>
     public static SequencePart Read(ImmutableArray<PictureLine> lines, FaultList faults)
     {
         var steps = lines.Select(line => Step(line, faults)).OfType<SequenceStep>().ToImmutableArray();

@@ -4,12 +4,12 @@ using Interview.Simulation.Traces;
 namespace Interview.Questions.Pictures;
 
 /// <summary>A line of a sequence.</summary>
-/// <param name="Places">Where it happens, or from where to where a message goes.</param>
+/// <param name="Places">The event's participant, or the message's sender and receiver.</param>
 /// <param name="Words">What is sent or happens.</param>
 /// <param name="IsLost">Whether it is a message that does not arrive.</param>
 internal sealed record SequenceStep(ImmutableArray<string> Places, string Words, bool IsLost)
 {
-    /// <summary>Adds its events; an arrival has no words of its own, as the sending tells all.</summary>
+    /// <summary>Adds this step's events to a trace. For a message, only the send event has text.</summary>
     public void AddTo(TraceBuilder trace, ImmutableArray<string> places)
     {
         var lane = places.IndexOf(Places[0]);

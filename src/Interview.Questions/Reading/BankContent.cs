@@ -22,7 +22,7 @@ internal sealed record BankContent
 
     public required ContentFiles<ReadDocument> Docs { get; init; }
 
-    /// <summary>Documents that stand in for missing ones. Their links aren't checked.</summary>
+    /// <summary>The fallbacks for missing documents. Their links aren't checked.</summary>
     public required ContentFiles<ReadDocument>? Manual { get; init; }
 
     public required ContentFiles<ReadScenario> Scenarios { get; init; }

@@ -7,16 +7,16 @@ namespace Interview.Questions.Reading;
 /// <summary>The text of a file of the bank.</summary>
 /// <param name="Path">The path relative to the content folder, with forward slashes.</param>
 /// <param name="Text">The text with line feeds, without a byte order mark; empty where it could not be read.</param>
-/// <param name="Faults">What is wrong with it.</param>
+/// <param name="Faults">The errors found in the file.</param>
 internal sealed partial record BankFile(string Path, string Text, FaultList Faults)
 {
     private static readonly UTF8Encoding Strict =
         new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
-    /// <summary>Whether there is a text to look at.</summary>
+    /// <summary>Whether the file has no errors so far, so that its text can be parsed.</summary>
     public bool IsReadable => Faults.IsEmpty;
 
-    /// <summary>Reads a file; one that is too large, not UTF-8 or not accessible has a fault.</summary>
+    /// <summary>Reads a file, and records an error if it's too large, not UTF-8, or inaccessible.</summary>
     public static BankFile Read(string folder, string path)
     {
         var faults = new FaultList(path);
@@ -41,7 +41,7 @@ internal sealed partial record BankFile(string Path, string Text, FaultList Faul
         }
     }
 
-    /// <summary>A file whose text is at hand; a question in it need not have all that the bank asks for.</summary>
+    /// <summary>Creates a file from text in memory, without the bank's completeness requirements.</summary>
     public static BankFile OfText(string path, string text) =>
         new(path, Normalized(text), new FaultList(path, isForBank: false));
 
@@ -55,14 +55,14 @@ internal sealed partial record BankFile(string Path, string Text, FaultList Faul
             : lines;
     }
 
-    // With a key still held, some keyboards type a no-break space. After one, Markdown sees no heading and no list.
+    // Some keyboards type a nonbreaking space while a modifier is held, which breaks headings and lists.
     [GeneratedRegex(
         @"^[ \t]*[-#*+>][-#*+>\[\]xX \t\u00A0]*", RegexOptions.Multiline | RegexOptions.NonBacktracking)]
     private static partial Regex LineStart();
 
     private static string Decoded(byte[] bytes, FaultList faults)
     {
-        // UTF-16 without a mark has zeros, which UTF-8 lets pass.
+        // UTF-16 without a BOM contains zero bytes, which the UTF-8 decoder would accept.
         var bad = bytes.AsSpan().IndexOf((byte)0);
         if (bad < 0)
         {

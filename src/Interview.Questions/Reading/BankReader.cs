@@ -18,8 +18,7 @@ internal sealed class BankReader
         _folders = folders;
     }
 
-    /// <summary>Reads the files; what is wrong becomes a fault.</summary>
-    /// <param name="folders">The content.</param>
+    /// <summary>Reads the content folders and collects their errors.</summary>
     /// <param name="manual">Another content folder, whose documents are added, or null.</param>
     public static BankContent Read(ContentFolders folders, string? manual) => new BankReader(folders).Read(manual);
 
@@ -70,7 +69,7 @@ internal sealed class BankReader
         Register(Optional("misconceptions.yaml"), MisconceptionsReader.Read, misconception => misconception.Name),
         stories: []);
 
-    /// <summary>Topics that a later folder adds to a module join it, whatever title it gives the module.</summary>
+    /// <summary>Groups topics by module slug, keeping the module's first title across folders.</summary>
     private static Register<Topic> ByModule(Register<Topic> topics)
     {
         var joined = topics.Entries.GroupBy(topic => topic.Module.Slug, StringComparer.Ordinal)
@@ -88,9 +87,7 @@ internal sealed class BankReader
             .OrderBy(story => story.Slug, StringComparer.Ordinal),
     ];
 
-    /// <summary>
-    /// The entries of all folders; where two have the same name, the later one takes the earlier's place.
-    /// </summary>
+    /// <summary>Merges the entries of all folders. A later entry replaces an earlier one of the same name.</summary>
     private Register<T> Register<T>(List<BankFile> files, Func<BankFile, ImmutableArray<T>> read, Func<T, string> name)
     {
         var entries = files.SelectMany(file => read(file))
@@ -102,11 +99,11 @@ internal sealed class BankReader
             files.TrueForAll(file => file.Faults.IsEmpty));
     }
 
-    /// <summary>A register of each folder that has it; without any, it's a fault.</summary>
+    /// <summary>Reads a file from every folder that has it, and records an error if none does.</summary>
     private List<BankFile> Required(string path) =>
         [.. _folders.Having(path).DefaultIfEmpty(_folders.First).Select(folder => BankFile.Read(folder, path))];
 
-    /// <summary>The same for one that a bank need not have.</summary>
+    /// <summary>Reads an optional file from every folder that has it.</summary>
     private List<BankFile> Optional(string path) => _folders.Has(path) ? Required(path) : [];
 
     private ContentFiles<T> Open<T>(string folder, Func<string, BankFile, T> parse)

@@ -5,12 +5,12 @@ using Markdig.Syntax;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>The body of a question, cut at its headings.</summary>
+/// <summary>The body of a question, split into sections.</summary>
 /// <param name="FirstLine">The line on which it begins.</param>
 /// <param name="Prompt">What comes before the first heading.</param>
-/// <param name="Why">What stands under "Why".</param>
-/// <param name="CommonAnswer">What stands under "Where the common answer errs".</param>
-/// <param name="Own">What stands under the headings that only this kind has, by heading.</param>
+/// <param name="Why">The blocks under "Why".</param>
+/// <param name="CommonAnswer">The blocks under "Where the common answer errs".</param>
+/// <param name="Own">The kind-specific sections, keyed by heading.</param>
 internal sealed record BodyParts(
     int FirstLine,
     List<Block> Prompt,
@@ -22,12 +22,11 @@ internal sealed record BodyParts(
     private const string CommonAnswerHeading = "Where the common answer errs";
     private const string HintsHeading = "Hints";
 
-    /// <summary>What stands under "Hints".</summary>
+    /// <summary>The blocks under "Hints".</summary>
     public List<Block> Hints { get; } = [];
 
-    /// <summary>Cuts a body; a missing, empty, repeated or unknown section is a fault.</summary>
-    /// <param name="body">The body.</param>
-    /// <param name="kind">The kind, whose headings are all needed; null where it's unknown.</param>
+    /// <summary>Splits a body into sections, and reports missing, empty, duplicate, or unknown ones.</summary>
+    /// <param name="kind">The kind that defines the additional sections, or null if it's unknown.</param>
     /// <param name="faults">Where to report what is wrong.</param>
     public static BodyParts Of(MarkdownBody body, IQuestionKind? kind, FaultList faults)
     {

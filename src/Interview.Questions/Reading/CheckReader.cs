@@ -5,7 +5,7 @@ namespace Interview.Questions.Reading;
 /// <summary>Reads the <c>check:</c> of a question.</summary>
 internal static class CheckReader
 {
-    /// <summary>The claim, or null where none is made.</summary>
+    /// <summary>Reads the check, or returns null if the question has none.</summary>
     public static Check? Read(Fields question, FaultList faults)
     {
         if (question.Map("check") is not { } map)

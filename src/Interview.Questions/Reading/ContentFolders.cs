@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>Content folders that are read as one: of two files with the same path, the later folder's counts.</summary>
+/// <summary>An overlay of content folders. If two have the same file, the later folder wins.</summary>
 /// <param name="folders">The folders; the first is the bank itself.</param>
 internal sealed class ContentFolders(IEnumerable<string> folders)
 {
@@ -23,13 +23,13 @@ internal sealed class ContentFolders(IEnumerable<string> folders)
     /// <summary>Whether one of the folders has a file.</summary>
     public bool Has(string path) => Having(path).Any();
 
-    /// <summary>The full path of the file that counts; where there is none, of the place where it's missing.</summary>
+    /// <summary>Returns a file's full path in the last folder that has it, or else in the first folder.</summary>
     public string PathOf(string path) => Path.Combine(FolderOf(path), path);
 
-    /// <summary>Reads the file that counts.</summary>
+    /// <summary>Reads a file from the last folder that has it.</summary>
     public BankFile Read(string path) => BankFile.Read(FolderOf(path), path);
 
-    /// <summary>The paths of the files below a folder, from there and without their ending, in ordinal order.</summary>
+    /// <summary>Lists a subfolder's files as relative paths without extensions, in ordinal order.</summary>
     public List<string> Names(string below, string ending) =>
     [
         .. _folders.Select(folder => Path.Combine(folder, below)).Where(Directory.Exists)

@@ -6,16 +6,13 @@ using Markdig.Syntax;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>Cuts a page of text at its figures.</summary>
+/// <summary>Splits a document into text and figures.</summary>
 internal static class DocumentParts
 {
     private const string Folder = "/scenarios/";
 
-    /// <summary>
-    /// The parts in their order. A paragraph that is nothing but a link to a scenario is a figure; where the link does
-    /// not work, it stays a link.
-    /// </summary>
-    /// <param name="body">The text that the blocks are of.</param>
+    /// <summary>Returns the parts in order. A paragraph with only a valid scenario link becomes a figure.</summary>
+    /// <param name="body">The Markdown body that contains the blocks.</param>
     /// <param name="within">The blocks, in order.</param>
     /// <param name="faults">Where to report what is wrong in a picture.</param>
     public static ImmutableArray<DocumentPart> Of(MarkdownBody body, IEnumerable<Block> within, FaultList faults)

@@ -6,7 +6,7 @@ namespace Interview.Questions.Reading;
 /// <summary>Reads a page of text.</summary>
 internal static class DocumentReader
 {
-    /// <summary>The page with the links in it; no page where the file has a fault.</summary>
+    /// <summary>Parses a document and its links. The result has no document if the file has errors.</summary>
     public static ReadDocument Read(string slug, BankFile file)
     {
         if (MarkdownFile.Read(file, MarkdownBody.WholePage) is not { } markdown)
@@ -21,9 +21,9 @@ internal static class DocumentReader
     }
 }
 
-/// <summary>What came of the file of a page.</summary>
-/// <param name="Slug">Its file name without the ending.</param>
-/// <param name="File">The file with its faults.</param>
+/// <summary>The result of parsing a document file.</summary>
+/// <param name="Slug">The file name without its extension.</param>
+/// <param name="File">The source file and its errors.</param>
 /// <param name="Document">The page, or null where the file has a fault.</param>
 /// <param name="Links">The links in it.</param>
 internal sealed record ReadDocument(string Slug, BankFile File, Document? Document, ImmutableArray<LinkUse> Links);

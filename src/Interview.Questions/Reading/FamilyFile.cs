@@ -2,17 +2,16 @@ using Interview.Questions.Families;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>Reads a file that makes many questions.</summary>
+/// <summary>Reads the file of a question family.</summary>
 internal static class FamilyFile
 {
-    /// <summary>The question that seed 0 draws, which stands for all; faults where no combination makes one.</summary>
-    /// <param name="id">The id that its path gives it.</param>
-    /// <param name="file">The file.</param>
+    /// <summary>Returns the representative variant for seed 0, or errors if no combination is valid.</summary>
+    /// <param name="id">The ID derived from the file's path.</param>
     /// <param name="keys">Its front matter.</param>
     /// <param name="read">Reads the file once its values are filled in.</param>
     public static ReadQuestion Read(string id, BankFile file, YamlMap keys, Func<BankFile, ReadQuestion> read)
     {
-        // Which keys are known is checked as a variant is read.
+        // Unknown keys are reported when a variant is parsed.
         var fields = new Fields(keys, file.Faults, keys.Entries.Select(entry => entry.Key));
         var texts = FamilyReader.Read(file.Text, fields, file.Faults);
         var unreadable = file.Faults.Anew();

@@ -3,10 +3,10 @@ using Interview.Questions.Rendering;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>Collects what is wrong in one file.</summary>
+/// <summary>Collects the errors in one file.</summary>
 /// <param name="file">Its path, relative to the content folder.</param>
 /// <param name="isForBank">
-/// Whether it has to have all that the bank asks for; otherwise a prompt and an answer are enough.
+/// Whether the bank's completeness requirements apply. If not, a prompt and an answer are enough.
 /// </param>
 internal sealed class FaultList(string file, bool isForBank = true)
 {
@@ -15,12 +15,12 @@ internal sealed class FaultList(string file, bool isForBank = true)
     /// <summary>Whether nothing is wrong so far.</summary>
     public bool IsEmpty => _faults.Count == 0;
 
-    /// <summary>An empty list for another reading of the same file.</summary>
+    /// <summary>Creates an empty list for parsing the same file again.</summary>
     public FaultList Anew() => new(file, isForBank);
 
     public void Add(int line, string problem, string advice) => _faults.Add(new Fault(file, line, problem, advice));
 
-    /// <summary>Reports something that only the bank asks for, such as a source.</summary>
+    /// <summary>Reports missing content, such as a source, only if the bank's requirements apply.</summary>
     public void AddGap(int line, string problem, string advice)
     {
         if (isForBank)
@@ -37,7 +37,7 @@ internal sealed class FaultList(string file, bool isForBank = true)
         }
     }
 
-    /// <summary>Takes over what is wrong with another reading of the same file.</summary>
+    /// <summary>Adds the errors from another parse of the same file.</summary>
     public void Add(FaultList other) => _faults.AddRange(other._faults);
 
     public ImmutableArray<Fault> ToImmutableArray() => [.. _faults];

@@ -4,18 +4,18 @@ using System.Globalization;
 namespace Interview.Questions.Reading;
 
 /// <summary>
-/// The keys of a map, asked one by one. A value that is missing or of another sort is reported and read as empty, so
-/// that a reader goes on and finds the other faults too.
+/// Provides typed access to a YAML map. Missing or mistyped values are reported and read as empty, so parsing continues
+/// and finds the remaining errors.
 /// </summary>
 internal sealed class Fields
 {
     private readonly YamlMap _map;
     private readonly FaultList _faults;
 
-    /// <summary>Looks at a map, first for keys that have no meaning.</summary>
+    /// <summary>Wraps a map and reports its unknown keys.</summary>
     /// <param name="map">The keys and values.</param>
     /// <param name="faults">Where to report what is wrong.</param>
-    /// <param name="known">The keys that have a meaning here; any other is a fault.</param>
+    /// <param name="known">The allowed keys.</param>
     public Fields(YamlMap map, FaultList faults, IEnumerable<string> known)
     {
         (_map, _faults) = (map, faults);
@@ -33,7 +33,7 @@ internal sealed class Fields
     /// <summary>Whether a key is there.</summary>
     public bool Has(string key) => Entry(key) is not null;
 
-    /// <summary>A value that has to be there.</summary>
+    /// <summary>Returns a required value, or reports an error and returns an empty string.</summary>
     public string Text(string key)
     {
         var text = OptionalText(key);
@@ -45,7 +45,7 @@ internal sealed class Fields
         return text ?? "";
     }
 
-    /// <summary>A value that only the bank asks for; empty where it is missing.</summary>
+    /// <summary>Returns a value that's required only in the bank, or an empty string if it's missing.</summary>
     public string TextForBank(string key)
     {
         if (Entry(key)?.Value is YamlText { Value.Length: > 0 } text)
@@ -75,7 +75,7 @@ internal sealed class Fields
         }
     }
 
-    /// <summary>A whole number that has to be there and lie in a range.</summary>
+    /// <summary>Returns a required integer within a range, or reports an error and returns the minimum.</summary>
     public int Whole(string key, int min, int max)
     {
         var text = Text(key);
@@ -106,7 +106,7 @@ internal sealed class Fields
         return isTrue;
     }
 
-    /// <summary>The single values of a list; empty where the key is missing.</summary>
+    /// <summary>Returns a list's scalar values, or none if the key is missing.</summary>
     public ImmutableArray<YamlText> Texts(string key)
     {
         var texts = List(key).Select(item => item as YamlText).ToImmutableArray();
@@ -118,7 +118,7 @@ internal sealed class Fields
         return [.. texts.OfType<YamlText>().Where(text => text.Value.Length > 0)];
     }
 
-    /// <summary>The entries of a list that have keys of their own; empty where the key is missing.</summary>
+    /// <summary>Returns a list's nested maps, or none if the key is missing.</summary>
     public ImmutableArray<YamlMap> Maps(string key)
     {
         var items = List(key);
@@ -142,7 +142,7 @@ internal sealed class Fields
         return value as YamlMap;
     }
 
-    /// <summary>Reports that a key has to be there.</summary>
+    /// <summary>Reports a missing required key.</summary>
     public void Missing(string key) =>
         _faults.Add(_map.Line, $"The key \"{key}\" is missing.", $"Add {key}: and its value.");
 

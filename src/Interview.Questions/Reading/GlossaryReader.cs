@@ -5,7 +5,7 @@ namespace Interview.Questions.Reading;
 /// <summary>Reads <c>glossary.yaml</c>.</summary>
 internal static class GlossaryReader
 {
-    /// <summary>The terms that are well described, by name.</summary>
+    /// <summary>Returns the valid terms, sorted by name.</summary>
     public static ImmutableArray<GlossaryTerm> Read(BankFile file, Registers registers)
     {
         if (!file.IsReadable || YamlReader.Read(file.Text, linesBefore: 0, file.Faults) is not { } root)

@@ -4,7 +4,7 @@ using Markdig.Syntax;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>Holds a guide to its headings, so that a reader finds the same things at the same place.</summary>
+/// <summary>Enforces the standard headings, so that all guides have the same structure.</summary>
 internal static class GuideHeadings
 {
     public const string TradeOff = "The trade-off";
@@ -13,7 +13,7 @@ internal static class GuideHeadings
     public const string Numbers = "Numbers";
     private const string Incident = "It happened";
 
-    /// <summary>The last heading as guides had it at first; it is still read.</summary>
+    /// <summary>The original wording of the last heading, which is still accepted.</summary>
     private const string AvoidInFull = "Do not say";
 
     private static readonly ImmutableArray<string> OfShort = ["Why it matters", TradeOff, Say, "Don't say"];
@@ -29,7 +29,7 @@ internal static class GuideHeadings
         body.Blocks.OfType<HeadingBlock>()
             .Any(heading => OnlyOfLong.Contains(PlainText.Of([heading]), StringComparer.Ordinal));
 
-    /// <summary>Reports the first heading that is not the one due, and sections without text.</summary>
+    /// <summary>Reports the first unexpected heading, and any empty sections.</summary>
     public static void Check(MarkdownBody body, FaultList faults)
     {
         var blocks = body.Blocks.Where(block => block is not LinkReferenceDefinitionGroup).ToArray();
@@ -66,7 +66,7 @@ internal static class GuideHeadings
         }
     }
 
-    /// <summary>The headings, but for the questions under "When they push back".</summary>
+    /// <summary>Returns the section headings, excluding the questions under "When they push back".</summary>
     public static IEnumerable<HeadingBlock> Sections(IEnumerable<Block> blocks)
     {
         HeadingBlock? open = null;
@@ -79,7 +79,7 @@ internal static class GuideHeadings
         }
     }
 
-    /// <summary>The name of a section in an address, such as <c>dont-say</c>.</summary>
+    /// <summary>Returns a section's URL fragment, such as <c>dont-say</c>.</summary>
     public static string PlaceOf(string heading) => (heading == AvoidInFull ? OfShort[^1] : heading)
         .Replace("'", "", StringComparison.Ordinal).Replace(' ', '-').ToLowerInvariant();
 

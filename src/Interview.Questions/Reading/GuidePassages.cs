@@ -4,13 +4,13 @@ using Markdig.Syntax;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>Cuts a guide at its headings, for its own page.</summary>
+/// <summary>Splits a guide into sections for its page.</summary>
 internal static class GuidePassages
 {
     private const string Bold = "<strong>";
     private const string EndOfBold = "</strong>";
 
-    /// <summary>The passages of a guide that has no fault. It changes the levels of headings in the text.</summary>
+    /// <summary>Splits a valid guide into sections, adjusting its heading levels in place.</summary>
     public static ImmutableArray<GuidePassage> Of(MarkdownBody body, FaultList faults)
     {
         var headings = GuideHeadings.Sections(body.Blocks).ToArray();

@@ -3,7 +3,7 @@ namespace Interview.Questions.Reading;
 /// <summary>Turns a guide into an open question, to say its topic aloud and compare.</summary>
 internal static class GuideQuestion
 {
-    /// <summary>The question; null where the guide's text makes none.</summary>
+    /// <summary>Creates the question, or returns null if the guide doesn't produce a valid one.</summary>
     public static Question? Of(Guide guide, Topic topic, Registers registers)
     {
         var id = $"guides/{topic.Slug.Replace('/', '-')}";

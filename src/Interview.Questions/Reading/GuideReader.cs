@@ -11,9 +11,8 @@ internal static class GuideReader
     private const int MostWords = 350;
     private const int MostWordsOfLong = 900;
 
-    /// <summary>The guide with the links in it; no guide where the file has a fault.</summary>
+    /// <summary>Parses a guide and its links. The result has no guide if the file has errors.</summary>
     /// <param name="topic">The slug of the topic that its path gives it.</param>
-    /// <param name="file">The file.</param>
     /// <param name="registers">The topics and sources.</param>
     /// <param name="terms">The terms that are explained in it.</param>
     public static ReadGuide Read(string topic, BankFile file, Registers registers, TermMarks terms)
@@ -80,8 +79,8 @@ internal static class GuideReader
         text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Count(word => word.Any(char.IsLetterOrDigit));
 }
 
-/// <summary>What came of the file of a guide.</summary>
-/// <param name="File">The file with its faults.</param>
+/// <summary>The result of parsing a guide file.</summary>
+/// <param name="File">The source file and its errors.</param>
 /// <param name="Guide">The guide, or null where the file has a fault.</param>
 /// <param name="Links">The links in it.</param>
 internal sealed record ReadGuide(BankFile File, Guide? Guide, ImmutableArray<LinkUse> Links);

@@ -4,7 +4,7 @@ using Markdig.Syntax;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>Reads a page that people look up.</summary>
+/// <summary>Reads a lookup page.</summary>
 internal static class LookupReader
 {
     private const int LastRank = 999;
@@ -13,7 +13,7 @@ internal static class LookupReader
         "Write a paragraph, a picture or a table, two sections of your choice, and then \"## What they ask next\" "
         + "with a \"###\" for each question, \"## Say\", and \"## Don't say\".";
 
-    /// <summary>The page with what it names; no page where the file has a fault.</summary>
+    /// <summary>Parses a lookup and its references. The result has no page if the file has errors.</summary>
     public static ReadLookup Read(string slug, BankFile file, Registers registers)
     {
         if (MarkdownFile.Read(file, MarkdownBody.WithinPage) is not { Body: var body } markdown)
@@ -80,7 +80,7 @@ internal static class LookupReader
     private static ImmutableArray<string> Values(ImmutableArray<YamlText> texts) =>
         [.. texts.Select(text => text.Value)];
 
-    /// <summary>What comes before the first heading of a level, and then what stands under each.</summary>
+    /// <summary>Splits blocks at a heading level. The first section is the text before any heading.</summary>
     private static List<(string Heading, List<Block> Blocks)> Sections(List<Block> blocks, int level)
     {
         List<(string Heading, List<Block> Blocks)> sections = [("", [])];
@@ -100,9 +100,9 @@ internal static class LookupReader
     }
 }
 
-/// <summary>What came of the file of a lookup.</summary>
-/// <param name="Slug">Its file name without the ending.</param>
-/// <param name="File">The file with its faults.</param>
+/// <summary>The result of parsing a lookup file.</summary>
+/// <param name="Slug">The file name without its extension.</param>
+/// <param name="File">The source file and its errors.</param>
 /// <param name="Lookup">The page, or null where the file has a fault.</param>
 /// <param name="Questions">The questions that it names.</param>
 /// <param name="Scenarios">The scenarios that it names.</param>

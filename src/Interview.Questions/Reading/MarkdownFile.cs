@@ -9,7 +9,7 @@ internal sealed record MarkdownFile(YamlMap FrontMatter, MarkdownBody Body)
 {
     private const string Fence = "---";
 
-    /// <summary>Cuts and parses a file; null and faults where there are no keys.</summary>
+    /// <summary>Parses a file, or reports an error and returns null if it has no readable front matter.</summary>
     public static MarkdownFile? Read(BankFile file, int topHeading)
     {
         if (!file.IsReadable)
@@ -32,7 +32,7 @@ internal sealed record MarkdownFile(YamlMap FrontMatter, MarkdownBody Body)
         return keys is null ? null : new MarkdownFile(keys, body);
     }
 
-    /// <summary>Renders Markdown that stands in the front matter; its links join those of the body.</summary>
+    /// <summary>Renders Markdown from the front matter, and adds its links to the body's.</summary>
     public static RichText Inline(string markdown, int line, MarkdownBody body, FaultList faults)
     {
         var text = MarkdownBody.Parse(markdown, line - 1, MarkdownBody.WithinPage);

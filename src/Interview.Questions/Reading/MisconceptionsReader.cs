@@ -3,10 +3,10 @@ using Interview.Questions.Rendering;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>Reads <c>misconceptions.yaml</c>: modules, in each the names with what repairs them.</summary>
+/// <summary>Reads <c>misconceptions.yaml</c>, which lists names and corrections by module.</summary>
 internal static class MisconceptionsReader
 {
-    /// <summary>The misconceptions that are well described, in their order.</summary>
+    /// <summary>Returns the valid misconceptions, in file order.</summary>
     public static ImmutableArray<Misconception> Read(BankFile file)
     {
         if (!file.IsReadable || YamlReader.Read(file.Text, linesBefore: 0, file.Faults) is not { } root)

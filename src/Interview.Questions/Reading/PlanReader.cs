@@ -8,9 +8,8 @@ internal static class PlanReader
 {
     private const int MostMinutes = 24 * 60;
 
-    /// <summary>The plan with what it names; no plan where the file has a fault.</summary>
-    /// <param name="slug">The file name without the ending.</param>
-    /// <param name="file">The file.</param>
+    /// <summary>Parses a plan and its references. The result has no plan if the file has errors.</summary>
+    /// <param name="slug">The file name without its extension.</param>
     public static ReadPlan Read(string slug, BankFile file)
     {
         if (MarkdownFile.Read(file, MarkdownBody.WithinPage) is not { } markdown)
@@ -73,9 +72,9 @@ internal static class PlanReader
             : null);
 }
 
-/// <summary>What came of the file of a study plan.</summary>
-/// <param name="Slug">Its file name without the ending.</param>
-/// <param name="File">The file with its faults.</param>
+/// <summary>The result of parsing a study plan file.</summary>
+/// <param name="Slug">The file name without its extension.</param>
+/// <param name="File">The source file and its errors.</param>
 /// <param name="Plan">The plan, or null where the file has a fault.</param>
 /// <param name="Topics">The topics that it names.</param>
 /// <param name="Answers">The questions and quizzes that it names.</param>

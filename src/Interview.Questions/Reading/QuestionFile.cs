@@ -4,15 +4,13 @@ using Markdig.Syntax;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>
-/// A question file as its kind sees it: a kind takes out of the prompt what is its own, then makes the head.
-/// </summary>
+/// <summary>The input to a kind's parser, which removes its blocks from the prompt, then builds the head.</summary>
 internal sealed class QuestionFile
 {
     /// <summary>The keys of the front matter.</summary>
     public required Fields Fields { get; init; }
 
-    /// <summary>What is wrong with the file; a question that is made beside a fault is thrown away.</summary>
+    /// <summary>The file's errors. If there are any, the parsed question is discarded.</summary>
     public required FaultList Faults { get; init; }
 
     /// <summary>The body, which renders blocks.</summary>
@@ -27,7 +25,7 @@ internal sealed class QuestionFile
     /// <summary>The first line of the body.</summary>
     public required int BodyLine { get; init; }
 
-    /// <summary>Makes what every kind has, with the prompt that is left.</summary>
+    /// <summary>The factory for the fields common to all kinds, which uses the remaining prompt.</summary>
     public required Func<QuestionFile, QuestionHead> Head { get; init; }
 
     /// <summary>The misconceptions that the question has named so far.</summary>
@@ -36,9 +34,7 @@ internal sealed class QuestionFile
     /// <summary>The topics, sources and misconceptions that it may name.</summary>
     public required Registers Registers { get; init; }
 
-    /// <summary>
-    /// What to say to those who hold a misconception: what this question says, else what the register says of it.
-    /// </summary>
+    /// <summary>Returns the question's own feedback for a misconception, or else the registered correction.</summary>
     public RichText Feedback(string misconception, RichText own, int line)
     {
         Misconceptions.Add(misconception);
@@ -59,6 +55,6 @@ internal sealed class QuestionFile
         return repair ?? own;
     }
 
-    /// <summary>Renders Markdown that stands in the front matter.</summary>
+    /// <summary>Renders Markdown from the front matter.</summary>
     public RichText Text(string markdown, int line) => MarkdownFile.Inline(markdown, line, Body, Faults);
 }

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>What every question has, whatever its kind.</summary>
+/// <summary>The fields common to all question kinds.</summary>
 internal sealed record QuestionHead(
     string Id,
     string Title,

@@ -19,9 +19,8 @@ internal static class QuestionReader
         FamilyReader.Vary, FamilyReader.Where,
     ];
 
-    /// <summary>Reads a file; a question with a fault in its own file is not usable.</summary>
-    /// <param name="id">The id that its path gives it.</param>
-    /// <param name="file">The file.</param>
+    /// <summary>Parses a question file. The result has no question if the file has errors.</summary>
+    /// <param name="id">The ID derived from the file's path.</param>
     /// <param name="registers">The topics and sources.</param>
     public static ReadQuestion Read(string id, BankFile file, Registers registers) =>
         MarkdownFile.Read(file, MarkdownBody.WithinPage) is not { } markdown
@@ -88,7 +87,7 @@ internal static class QuestionReader
             Head = question => Head(id, file.Text, question, parts, registers),
         };
 
-        // Without a kind the head alone is read, for its faults.
+        // If the kind is unknown, still parse the common fields to report their errors.
         if (kind is null)
         {
             _ = question.Head(question);
@@ -147,15 +146,15 @@ internal static class QuestionReader
     }
 }
 
-/// <summary>What came of a question file.</summary>
-/// <param name="Id">The id that its path gives it.</param>
-/// <param name="File">The file with its faults.</param>
+/// <summary>The result of parsing a question file.</summary>
+/// <param name="Id">The ID derived from the file's path.</param>
+/// <param name="File">The source file and its errors.</param>
 /// <param name="DeclaredId">The id in its front matter, or null where there is none.</param>
 /// <param name="IdLine">The line of that id.</param>
 /// <param name="ScenarioLine">The line of its scenario link.</param>
 /// <param name="Question">The question, or null where the file has a fault.</param>
 /// <param name="Links">The links in its texts.</param>
-/// <param name="Misconceptions">The misconceptions that it finds out.</param>
+/// <param name="Misconceptions">The misconceptions that the question tests for.</param>
 internal sealed record ReadQuestion(
     string Id,
     BankFile File,
@@ -166,7 +165,7 @@ internal sealed record ReadQuestion(
     ImmutableArray<LinkUse> Links,
     ImmutableArray<string> Misconceptions)
 {
-    /// <summary>What comes of a file in which nothing could be read.</summary>
+    /// <summary>Creates the result for an unreadable file.</summary>
     public static ReadQuestion Nothing(string id, BankFile file) =>
         new(id, file, DeclaredId: null, IdLine: 1, ScenarioLine: 1, Question: null, [], []);
 }

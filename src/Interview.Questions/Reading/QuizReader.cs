@@ -13,9 +13,8 @@ internal static class QuizReader
 {
     private const int MaxMinutes = 24 * 60;
 
-    /// <summary>The quiz with the links in it; no quiz where its own file has a fault or no question is left.</summary>
-    /// <param name="slug">The file name without the ending.</param>
-    /// <param name="file">The file.</param>
+    /// <summary>Parses a quiz and its links. The result has no quiz if it has errors or no valid questions.</summary>
+    /// <param name="slug">The file name without its extension.</param>
     /// <param name="questions">Every question file, good or bad, by id.</param>
     public static ReadQuiz Read(string slug, BankFile file, ContentFiles<ReadQuestion> questions)
     {
@@ -95,12 +94,12 @@ internal static class QuizReader
     }
 }
 
-/// <summary>What came of a quiz file.</summary>
-/// <param name="Slug">Its file name without the ending.</param>
-/// <param name="File">The file with its faults.</param>
+/// <summary>The result of parsing a quiz file.</summary>
+/// <param name="Slug">The file name without its extension.</param>
+/// <param name="File">The source file and its errors.</param>
 /// <param name="Quiz">The quiz, or null where the file has a fault or no good question.</param>
 /// <param name="Line">The line of its sections.</param>
-/// <param name="LeftOut">Why it lacks a question that it lists.</param>
+/// <param name="LeftOut">The errors for listed questions that were skipped.</param>
 /// <param name="Links">The links in its introduction.</param>
 internal sealed record ReadQuiz(
     string Slug,

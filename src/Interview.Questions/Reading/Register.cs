@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>A file with names that other files may use.</summary>
-/// <param name="Entries">What stands behind the names, in the order of the file.</param>
-/// <param name="ByName">The same by name.</param>
-/// <param name="IsWhole">Whether the file had no fault, so that a name that is not here is wrong.</param>
+/// <summary>A set of named entries, such as topics or sources, that other files refer to.</summary>
+/// <param name="Entries">The entries, in file order.</param>
+/// <param name="ByName">The entries, keyed by name.</param>
+/// <param name="IsWhole">Whether the file had no errors, so that an unknown name is an invalid reference.</param>
 internal sealed record Register<T>(ImmutableArray<T> Entries, FrozenDictionary<string, T> ByName, bool IsWhole);

@@ -7,8 +7,8 @@ namespace Interview.Questions.Reading;
 
 /// <summary>The topics, sources, misconceptions and stories that questions refer to.</summary>
 /// <remarks>
-/// Where a register has faults of its own, a name that it lacks is not held against the question: the fault is
-/// reported once, at its cause, and a name stands in for the rest, so that no question disappears with it.
+/// If a register has errors, unknown names aren't reported against questions. The error is reported once, at its
+/// source, and the name serves as a placeholder so that no question is lost.
 /// </remarks>
 internal sealed class Registers(
     Register<Topic> topics,
@@ -16,7 +16,7 @@ internal sealed class Registers(
     Register<Misconception> misconceptions,
     ImmutableArray<ScenarioStory> stories)
 {
-    /// <summary>For a file that's read without its bank: every name is taken.</summary>
+    /// <summary>Empty registers that accept any name, for parsing a file without its bank.</summary>
     public static Registers None { get; } = new(Unknown<Topic>(), Unknown<Source>(), Unknown<Misconception>(), []);
 
     /// <summary>The topics in their order.</summary>
@@ -28,21 +28,21 @@ internal sealed class Registers(
     /// <summary>The misconceptions in their order.</summary>
     public ImmutableArray<Misconception> Misconceptions => misconceptions.Entries;
 
-    /// <summary>These registers, read so that no question fails for something that is gone from them.</summary>
+    /// <summary>A copy that accepts unknown names, so that removed entries don't invalidate questions.</summary>
     public Registers Forgiving => new(
         topics with { IsWhole = false },
         sources with { IsWhole = false },
         misconceptions with { IsWhole = false },
         stories);
 
-    /// <summary>These registers, with the stories that have the words for settings.</summary>
+    /// <summary>Returns a copy with the stories that provide display names for settings.</summary>
     public Registers With(ImmutableArray<ScenarioStory> told) => new(topics, sources, misconceptions, told);
 
     /// <summary>These registers, for questions that name and explain their own misconceptions.</summary>
     public Registers WithoutMisconceptions() =>
         new(topics, sources, Unknown<Misconception>() with { IsWhole = true }, stories);
 
-    /// <summary>What the story of a scenario calls its settings.</summary>
+    /// <summary>Returns the display names of a scenario's settings, from its story.</summary>
     public SettingWords WordsOf(IScenario scenario) =>
         stories.FirstOrDefault(story => story.Slug == scenario.Id) is { } story ? new(story.Words) : SettingWords.None;
 
@@ -51,7 +51,7 @@ internal sealed class Registers(
             ? new(story.Terms)
             : PhraseReplacer.None;
 
-    /// <summary>The slug of a topic, reported where it is unknown.</summary>
+    /// <summary>Returns the topic slug, and reports an error if it's unknown.</summary>
     public string Topic(string slug, int line, FaultList faults)
     {
         if (slug.Length > 0 && topics.IsWhole && !topics.ByName.ContainsKey(slug))
@@ -62,7 +62,7 @@ internal sealed class Registers(
         return slug;
     }
 
-    /// <summary>The slugs that the key <c>topics</c> of a file names; nothing is a fault.</summary>
+    /// <summary>Reads the slugs under <c>topics</c>, and reports an error if there are none.</summary>
     public ImmutableArray<string> TopicsOf(Fields fields, FaultList faults)
     {
         var written = fields.Texts("topics");
@@ -75,7 +75,7 @@ internal sealed class Registers(
         return [.. written.Select(topic => Topic(topic.Value, topic.Line, faults))];
     }
 
-    /// <summary>What the key <c>sources</c> of a file names; nothing is a fault.</summary>
+    /// <summary>Reads the citations under <c>sources</c>. The bank requires at least one.</summary>
     public ImmutableArray<Citation> Citations(Fields fields, FaultList faults)
     {
         var written = fields.Texts("sources");
@@ -90,14 +90,14 @@ internal sealed class Registers(
     }
 
     /// <summary>
-    /// What repairs a misconception, reported where it is unknown. Without an entry it is null, or an empty text if the
-    /// question is not to blame for that.
+    /// Returns a misconception's correction, and reports an unknown name. Without an entry, returns null, or empty text
+    /// if the register is incomplete.
     /// </summary>
     public RichText? Repair(string misconception, int line, FaultList faults)
     {
         var known = misconceptions.ByName.GetValueOrDefault(misconception);
 
-        // A bank need not have this register; without one, names are free.
+        // This register is optional. Without it, any name is allowed.
         if (known is null && misconceptions is { IsWhole: true, Entries.IsEmpty: false })
         {
             faults.Add(

@@ -6,15 +6,14 @@ using Markdig.Syntax;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>Reads the file of a scenario: the text beside it, and below the heading "Story" its story.</summary>
+/// <summary>Reads a scenario's file: its explanatory text, and the story under the "Story" heading.</summary>
 internal static class ScenarioFileReader
 {
     private const string Story = "Story";
     private const string Lead = "lead";
 
-    /// <summary>The text and the story with the links in them; neither where the file has a fault.</summary>
-    /// <param name="slug">The file name without the ending.</param>
-    /// <param name="file">The file.</param>
+    /// <summary>Parses the text, story, and links. The text and story are omitted if the file has errors.</summary>
+    /// <param name="slug">The file name without its extension.</param>
     /// <param name="registers">The topics that it may name.</param>
     public static ReadScenario Read(string slug, BankFile file, Registers registers)
     {
@@ -25,7 +24,7 @@ internal static class ScenarioFileReader
 
         var fields = new Fields(keys, file.Faults, ["title", "summary", Lead, "topics", .. StoryReader.Keys]);
 
-        // Without the keys of a story, a heading "Story" is one of the text.
+        // Without story keys, "Story" is an ordinary heading.
         var hasStory = StoryReader.Keys.Append(Lead).Any(fields.Has);
         var article = body.Blocks.TakeWhile(block => !hasStory || !BeginsStory(block)).ToArray();
         var setup = article.TakeWhile(block => block is not HeadingBlock).ToArray();
@@ -60,11 +59,11 @@ internal static class ScenarioFileReader
         block is HeadingBlock heading && PlainText.Of(heading.Inline) == Story;
 }
 
-/// <summary>What came of the file of a scenario.</summary>
-/// <param name="Slug">Its file name without the ending.</param>
-/// <param name="File">The file with its faults.</param>
+/// <summary>The result of parsing a scenario file.</summary>
+/// <param name="Slug">The file name without its extension.</param>
+/// <param name="File">The source file and its errors.</param>
 /// <param name="Text">The text beside the scenario, or null where the file has a fault.</param>
-/// <param name="Story">Its story, or null where the file tells none.</param>
+/// <param name="Story">The story, or null if the file has none.</param>
 /// <param name="Links">The links in both.</param>
 internal sealed record ReadScenario(
     string Slug, BankFile File, ScenarioText? Text, ReadStory? Story, ImmutableArray<LinkUse> Links);

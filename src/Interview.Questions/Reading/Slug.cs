@@ -2,7 +2,7 @@ using System.Buffers;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>Names in addresses: lower-case letters, digits and hyphens.</summary>
+/// <summary>Validates URL slugs: lowercase letters, digits, and hyphens.</summary>
 internal static class Slug
 {
     private const int MaxLength = 80;
@@ -10,7 +10,7 @@ internal static class Slug
     private static readonly SearchValues<char> Allowed =
         SearchValues.Create("abcdefghijklmnopqrstuvwxyz0123456789-");
 
-    /// <summary>Whether a text is one name.</summary>
+    /// <summary>Determines whether a text is a valid slug.</summary>
     public static bool Is(ReadOnlySpan<char> text) =>
         text.Length is > 0 and <= MaxLength && !text.ContainsAnyExcept(Allowed);
 

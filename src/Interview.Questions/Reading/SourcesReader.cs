@@ -5,7 +5,7 @@ namespace Interview.Questions.Reading;
 /// <summary>Reads <c>sources.yaml</c>.</summary>
 internal static class SourcesReader
 {
-    /// <summary>The sources that are well described.</summary>
+    /// <summary>Returns the valid sources.</summary>
     public static ImmutableArray<Source> Read(BankFile file)
     {
         if (!file.IsReadable || YamlReader.Read(file.Text, linesBefore: 0, file.Faults) is not { } root)

@@ -5,7 +5,7 @@ namespace Interview.Questions.Reading;
 /// <summary>Reads <c>topics.yaml</c>.</summary>
 internal static class TopicsReader
 {
-    /// <summary>The topics that are well described, in their order.</summary>
+    /// <summary>Returns the valid topics, in file order.</summary>
     public static ImmutableArray<Topic> Read(BankFile file)
     {
         if (!file.IsReadable || YamlReader.Read(file.Text, linesBefore: 0, file.Faults) is not { } root)

@@ -5,7 +5,7 @@ using YamlDotNet.Core.Events;
 
 namespace Interview.Questions.Reading;
 
-/// <summary>Reads YAML into a tree with lines. Anchors are refused: a short text could stand for a huge one.</summary>
+/// <summary>Parses YAML with line numbers. Aliases are rejected because they can expand enormously.</summary>
 internal sealed class YamlReader
 {
     private readonly int _linesBefore;
@@ -21,8 +21,7 @@ internal sealed class YamlReader
         _lines = yaml.TrimEnd('\n').Count('\n') + 1;
     }
 
-    /// <summary>The keys and values of a text, or null and a fault where it has none.</summary>
-    /// <param name="yaml">The text.</param>
+    /// <summary>Parses a YAML mapping, or reports an error and returns null.</summary>
     /// <param name="linesBefore">How many lines of the file come before it.</param>
     /// <param name="faults">Where to report what is wrong.</param>
     public static YamlMap? Read(string yaml, int linesBefore, FaultList faults)
@@ -44,7 +43,7 @@ internal sealed class YamlReader
         }
         catch (InvalidOperationException)
         {
-            // The scanner ends so, without a place, on some brackets that nothing closes.
+            // The scanner throws this, without a position, for some unclosed brackets.
             reader.Unreadable((int)(reader._parser.Current?.Start.Line ?? 1), "a bracket or quote is not closed");
         }
 

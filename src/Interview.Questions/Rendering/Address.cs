@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace Interview.Questions.Rendering;
 
-/// <summary>Decides which addresses may stand in a page.</summary>
+/// <summary>Determines which URLs are allowed in rendered content.</summary>
 internal static class Address
 {
-    /// <summary>The sort of an address whose escapes and entities are already resolved.</summary>
+    /// <summary>Classifies a URL whose escapes and entities are already decoded.</summary>
     /// <remarks>
     /// Browsers skip control characters and blanks inside a scheme and read a backslash as a slash, so an address with
     /// one of them is refused outright: what remains means the same to this method and to every browser.
@@ -27,13 +27,13 @@ internal static class Address
         return address[0] == '/' ? AddressKind.Site : AddressKind.Relative;
     }
 
-    /// <summary>Whether an address names an image of this site.</summary>
+    /// <summary>Determines whether a URL refers to an image on this site.</summary>
     public static bool IsOwnImage(string? address) =>
         KindOf(address) == AddressKind.Site
         && (address!.StartsWith("/images/", StringComparison.Ordinal) || PictureFile.IsBesideQuestions(address))
         && !address.Contains("..", StringComparison.Ordinal);
 
-    /// <summary>The page that <c>/guides/module#topic</c> stands for; null for any other address.</summary>
+    /// <summary>Converts <c>/guides/module#topic</c> to its page's URL, or returns null for any other URL.</summary>
     public static string? PageOfGuide(string address) =>
         address.Split('#') is [var chapter, { Length: > 0 } topic]
         && chapter.Split('/') is ["", "guides", { Length: > 0 }]

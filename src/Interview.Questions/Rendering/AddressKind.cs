@@ -1,20 +1,20 @@
 namespace Interview.Questions.Rendering;
 
-/// <summary>What sort of place an address in the bank leads to.</summary>
+/// <summary>The kind of URL in a content link.</summary>
 internal enum AddressKind
 {
-    /// <summary>Nothing that may stand in a page.</summary>
+    /// <summary>A URL that isn't allowed.</summary>
     Refused,
 
     /// <summary>Another site, by http or https.</summary>
     External,
 
-    /// <summary>A mailbox.</summary>
+    /// <summary>An email address.</summary>
     Mail,
 
     /// <summary>A path of this site, from its root.</summary>
     Site,
 
-    /// <summary>A path below the page that the text happens to be on, or a place on it.</summary>
+    /// <summary>A path or fragment relative to the current page.</summary>
     Relative,
 }

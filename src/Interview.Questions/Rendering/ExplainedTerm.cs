@@ -3,10 +3,7 @@ using Markdig.Renderers.Html;
 
 namespace Interview.Questions.Rendering;
 
-/// <summary>
-/// Writes a term with its explanation. The term can have the focus, so that keys and fingers reach what a mouse does;
-/// the stylesheet unfolds the explanation.
-/// </summary>
+/// <summary>Renders a glossary term with a CSS tooltip. It's focusable for keyboard and touch users.</summary>
 internal sealed class ExplainedTerm : HtmlObjectRenderer<TermInline>
 {
     /// <inheritdoc/>

@@ -1,17 +1,17 @@
 namespace Interview.Questions.Rendering;
 
-/// <summary>A link or an image in a text, to be followed once everything is read.</summary>
+/// <summary>A link or image reference, which is validated after all content is loaded.</summary>
 /// <param name="Line">The line, from 1.</param>
-/// <param name="Address">Where it leads.</param>
-/// <param name="IsUntold">Whether it is an image that no words describe.</param>
+/// <param name="Address">The target URL.</param>
+/// <param name="IsUntold">Whether it's an image without alt text.</param>
 /// <param name="Proof">
 /// The facts of a scenario's run on which the text rests, such as <c>works=both; miss=0</c>; null where none is named.
 /// </param>
 internal sealed record LinkUse(int Line, string Address, bool IsUntold = false, string? Proof = null)
 {
-    /// <summary>How a fact begins in a text: in backquotes, or as the title of a link.</summary>
+    /// <summary>The prefix of a fact assertion, in inline code or a link title.</summary>
     public const string FactKey = "fact: ";
 
-    /// <summary>What stands between two facts.</summary>
+    /// <summary>The separator between facts.</summary>
     public const string And = "; ";
 }

@@ -8,17 +8,17 @@ using Markdig.Syntax.Inlines;
 
 namespace Interview.Questions.Rendering;
 
-/// <summary>A parsed Markdown text: every text of the bank, whatever its file, goes this one way into a page.</summary>
+/// <summary>A parsed Markdown document. All of the bank's text is rendered through this class.</summary>
 /// <remarks>
-/// Raw HTML is text, attributes cannot be given, and <see cref="SafeTree"/> has seen the whole tree before any part of
-/// it can be rendered.
+/// Raw HTML is escaped, custom attributes aren't supported, and <see cref="SafeTree"/> sanitizes the whole tree before
+/// rendering.
 /// </remarks>
 internal sealed class MarkdownBody
 {
-    /// <summary>The level of the highest heading where a page has its own title and sections.</summary>
+    /// <summary>The top heading level for text embedded in a page with its own title and sections.</summary>
     public const int WithinPage = 3;
 
-    /// <summary>The level of the highest heading where the text is the page.</summary>
+    /// <summary>The top heading level for text that makes up a whole page.</summary>
     public const int WholePage = 2;
 
     private static readonly MarkdownPipeline Pipeline = NewPipeline();
@@ -41,14 +41,13 @@ internal sealed class MarkdownBody
     /// <summary>The blocks of the text in order.</summary>
     public List<Block> Blocks { get; }
 
-    /// <summary>What is wrong with the text, with lines of the file.</summary>
+    /// <summary>The errors in the text, with file line numbers.</summary>
     public List<TextFault> Faults { get; } = [];
 
-    /// <summary>The links to be followed, with lines of the file.</summary>
+    /// <summary>The links to validate, with file line numbers.</summary>
     public List<LinkUse> Links { get; } = [];
 
-    /// <summary>Parses a text; one that is too much to parse gives no blocks and one fault.</summary>
-    /// <param name="text">The Markdown.</param>
+    /// <summary>Parses Markdown. Text that exceeds the limits yields no blocks and one error.</summary>
     /// <param name="linesBefore">How many lines of the file come before it.</param>
     /// <param name="topHeading">The level that <c>##</c> gets, and <c>#</c> too: the title is the page's.</param>
     public static MarkdownBody Parse(string text, int linesBefore, int topHeading)
@@ -74,14 +73,14 @@ internal sealed class MarkdownBody
     /// <summary>The line of the file on which a part begins, from 1.</summary>
     public int LineOf(MarkdownObject part) => part.Line + 1 + _linesBefore;
 
-    /// <summary>The address and the words of a paragraph that is one link and nothing else, or null.</summary>
+    /// <summary>Returns the URL and text of a paragraph that contains only a link, or null otherwise.</summary>
     public static (string Address, string Words)? LoneLink(Block block) =>
         block is ParagraphBlock { Inline: { FirstChild: LinkInline { IsImage: false, NextSibling: null } link } }
         && (link.GetDynamicUrl?.Invoke() ?? link.Url) is { } address
             ? (address, PlainText.Of(link))
             : null;
 
-    /// <summary>Renders blocks as blocks.</summary>
+    /// <summary>Renders blocks as block-level HTML.</summary>
     public RichText Render(IReadOnlyList<Block> blocks)
     {
         var html = Written(() =>

@@ -5,7 +5,7 @@ using Markdig.Syntax.Inlines;
 
 namespace Interview.Questions.Rendering;
 
-/// <summary>Writes Markdown without its marks.</summary>
+/// <summary>Converts Markdown to plain text.</summary>
 internal static class PlainText
 {
     /// <summary>The words of some blocks, a line for each block.</summary>

@@ -7,12 +7,12 @@ using Markdig.Syntax.Inlines;
 namespace Interview.Questions.Rendering;
 
 /// <summary>
-/// Goes through a syntax tree before it is rendered and leaves only what may stand in a page. It names what is allowed;
-/// whatever else a later version of the parser may bring is taken out.
+/// Sanitizes a syntax tree before rendering. It uses an allowlist, so inline types from future parser versions are
+/// removed.
 /// </summary>
 internal sealed class SafeTree(int topHeading)
 {
-    /// <summary>What was taken out, with lines from 1.</summary>
+    /// <summary>The errors for removed content, with one-based line numbers.</summary>
     public List<TextFault> Faults { get; } = [];
 
     /// <summary>The links and images that stay.</summary>
@@ -151,7 +151,7 @@ internal sealed class SafeTree(int topHeading)
     private static TextFault RefusedLink(int line, string? address) =>
         new(line + 1, $"The link \"{address}\" is not allowed.", "Use http, https, mailto or a path of this site.");
 
-    // A header without words, as in the corner of a table, heads nothing: readers of a screen meet an empty cell.
+    // Expose an empty header, such as a table's corner, to screen readers as an ordinary cell.
     private static void ReleaseEmptyHeaders(Table table)
     {
         var headers = table.OfType<TableRow>().Where(row => row.IsHeader).SelectMany(row => row.OfType<TableCell>());

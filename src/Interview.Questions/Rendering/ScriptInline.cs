@@ -2,17 +2,16 @@ using Markdig.Syntax.Inlines;
 
 namespace Interview.Questions.Rendering;
 
-/// <summary>Letters above or below the line.</summary>
-/// <param name="isRaised">Whether they stand above.</param>
-/// <param name="letters">What they are.</param>
+/// <summary>A superscript or subscript.</summary>
+/// <param name="isRaised">True for a superscript, or false for a subscript.</param>
 internal sealed class ScriptInline(bool isRaised, string letters) : LeafInline
 {
-    /// <summary>What they are.</summary>
+    /// <summary>The superscript or subscript text.</summary>
     public string Letters => letters;
 
-    /// <summary>The element of HTML.</summary>
+    /// <summary>The HTML tag name.</summary>
     public string Tag => isRaised ? "sup" : "sub";
 
-    /// <summary>The same where a text has no marks.</summary>
+    /// <summary>The plain-text form.</summary>
     public string Plain => isRaised ? ScriptText.Raised(letters) : ScriptText.Lowered(letters);
 }

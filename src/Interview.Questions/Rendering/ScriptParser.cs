@@ -6,7 +6,7 @@ namespace Interview.Questions.Rendering;
 
 /// <summary>Reads <c>2^n^</c> and <c>x~i~</c>.</summary>
 /// <remarks>
-/// The parser's own extension takes any two carets for marks, so that "2^10 slots in 2^4 groups" would change.
+/// Markdig's extension treats any two carets as delimiters, which would break "2^10 slots in 2^4 groups".
 /// </remarks>
 internal sealed class ScriptParser : InlineParser
 {

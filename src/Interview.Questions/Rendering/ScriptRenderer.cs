@@ -3,7 +3,7 @@ using Markdig.Renderers.Html;
 
 namespace Interview.Questions.Rendering;
 
-/// <summary>Writes raised and lowered letters; the text alternative of a picture has no elements.</summary>
+/// <summary>Renders superscripts and subscripts as HTML, or as plain text within alt text.</summary>
 internal sealed class ScriptRenderer : HtmlObjectRenderer<ScriptInline>
 {
     /// <inheritdoc/>

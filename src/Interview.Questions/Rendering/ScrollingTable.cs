@@ -12,7 +12,7 @@ internal sealed class ScrollingTable : HtmlObjectRenderer<Table>
     /// <inheritdoc/>
     protected override void Write(HtmlRenderer renderer, Table table)
     {
-        // Whoever has no mouse scrolls what has the focus.
+        // Focusable, so that keyboard users can scroll it.
         renderer.Write("<div class=\"scroll-box\" tabindex=\"0\">");
         _inner.Write(renderer, table);
         renderer.WriteLine("</div>");

@@ -4,7 +4,7 @@ using Markdig.Renderers.Html;
 
 namespace Interview.Questions.Rendering;
 
-/// <summary>Shows the box of a task list as a character: a check box without a label helps nobody.</summary>
+/// <summary>Renders a task list checkbox as a character, since an unlabeled input isn't accessible.</summary>
 internal sealed class TaskMark : HtmlObjectRenderer<TaskList>
 {
     /// <inheritdoc/>

@@ -8,6 +8,6 @@ internal sealed class TermInline(string word, string id, GlossaryTerm term) : Li
     /// <summary>The id of the explanation, unique on a page.</summary>
     public string Id => id;
 
-    /// <summary>What explains it.</summary>
+    /// <summary>The glossary entry.</summary>
     public GlossaryTerm Term => term;
 }

@@ -12,7 +12,7 @@ internal sealed class TermMarks
     private readonly FrozenDictionary<string, GlossaryTerm> _terms;
     private readonly Regex? _words;
 
-    /// <summary>Prepares the search; a term begins with a capital or a small letter, as its sentence wants.</summary>
+    /// <summary>Builds the search pattern, which ignores the case of each term's first letter.</summary>
     public TermMarks(ImmutableArray<GlossaryTerm> glossary)
     {
         _terms = glossary
@@ -20,7 +20,7 @@ internal sealed class TermMarks
             .DistinctBy(pair => pair.Key, StringComparer.Ordinal)
             .ToFrozenDictionary(StringComparer.Ordinal);
 
-        // Forms that begin alike stand together, so that most words of a text are compared with a letter or two.
+        // Group forms by first letter, so that most words are rejected after a character or two.
         var forms = _terms.Keys
             .GroupBy(form => form[..1], StringComparer.Ordinal)
             .Select(alike => $"(?:{Regex.Escape(alike.Key)}|{Regex.Escape(Capital(alike.Key))})(?:{Rest(alike)})");
@@ -36,7 +36,6 @@ internal sealed class TermMarks
     /// Marks the first mention of each term in a guide, but not in headings, tables, links and code, and not those of
     /// the guide's own topic: it explains them itself.
     /// </summary>
-    /// <param name="blocks">The text.</param>
     /// <param name="topic">The slug of the guide's topic.</param>
     public void Mark(IEnumerable<Block> blocks, string topic)
     {
@@ -91,13 +90,13 @@ internal sealed class TermMarks
         return rest;
     }
 
-    /// <summary>What follows the first letter: the longest first, because the first one that fits is taken.</summary>
+    /// <summary>Builds the pattern after the first letter, longest form first because the first match wins.</summary>
     private static string Rest(IEnumerable<string> forms) =>
         string.Join('|', forms.OrderByDescending(form => form.Length).Select(form => Regex.Escape(form[1..])));
 
     private static string Capital(string form) => form[..1].ToUpperInvariant();
 
-    /// <summary>The form with a small first letter, unless it is an abbreviation or a name of its own.</summary>
+    /// <summary>Lowercases the first letter, unless the second is uppercase, as in an acronym.</summary>
     private static string Key(string form) =>
         form.Length > 1 && char.IsUpper(form[1]) ? form : form[..1].ToLowerInvariant() + form[1..];
 }

@@ -1,27 +1,27 @@
 namespace Interview.Questions.Rendering;
 
 /// <summary>
-/// Looks at a text before a parser does: both parsers take time with the square of the depth of what is open (brackets,
-/// emphasis, quotes and lists in each other) and of the length of a paragraph.
+/// Checks limits before parsing, since both parsers take quadratic time in nesting depth (brackets, emphasis, quotes,
+/// and lists) and paragraph length.
 /// </summary>
 internal static class TextLimits
 {
-    /// <summary>The most characters of a text.</summary>
+    /// <summary>The maximum text length, in characters.</summary>
     public const int MaxLength = 64 * 1024;
 
-    /// <summary>The most characters of a register, which grows with the bank and is read once.</summary>
+    /// <summary>The maximum length of a register file, which grows with the bank and is read once.</summary>
     public const int MaxRegister = 1024 * 1024;
 
-    /// <summary>The most characters between two blank lines.</summary>
+    /// <summary>The maximum number of characters between blank lines.</summary>
     public const int MaxParagraph = 8 * 1024;
 
-    /// <summary>The most brackets open at once; prose and code stay far below.</summary>
+    /// <summary>The maximum bracket nesting depth, far above that of real prose and code.</summary>
     public const int MaxDepth = 40;
 
-    /// <summary>The most asterisks and underscores between two blank lines.</summary>
+    /// <summary>The maximum number of asterisks and underscores between blank lines.</summary>
     public const int MaxMarks = 500;
 
-    /// <summary>What makes a Markdown text too much to parse, or null.</summary>
+    /// <summary>Returns an error if Markdown text exceeds a limit, or null otherwise.</summary>
     public static TextFault? OfMarkdown(string text)
     {
         if (text.Length > MaxLength)
@@ -56,7 +56,7 @@ internal static class TextLimits
         return null;
     }
 
-    /// <summary>What makes a YAML text too much to parse, or null.</summary>
+    /// <summary>Returns an error if YAML text is nested too deeply, or null otherwise.</summary>
     public static TextFault? OfYaml(string text)
     {
         var (line, depth) = (1, 0);
@@ -73,7 +73,7 @@ internal static class TextLimits
         return null;
     }
 
-    /// <summary>The fault of a text whose parts lie too deep within each other.</summary>
+    /// <summary>Creates the error for text that's nested too deeply.</summary>
     public static TextFault TooDeep(int line) =>
         new(line, "The text is nested too deeply.", "Close any open markup, or reduce the nesting.");
 

@@ -5,9 +5,9 @@ namespace Interview.Questions.Scripts;
 
 /// <summary>The questions that come up in nearly every mock, from <c>interviewer/intents.yaml</c>.</summary>
 /// <param name="Intents">The questions, each with an answer for mocks that have none.</param>
-/// <param name="Same">Groups of words that mean the same.</param>
-/// <param name="Replies">What is said where there is no new fact.</param>
-/// <param name="Faults">What is wrong with the file.</param>
+/// <param name="Same">The synonym groups.</param>
+/// <param name="Replies">The interviewer's stock replies for when there is no new information.</param>
+/// <param name="Faults">The errors found in the file.</param>
 internal sealed record CommonIntents(
     ImmutableArray<Intent> Intents,
     ImmutableArray<ImmutableArray<string>> Same,

@@ -2,13 +2,13 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions.Scripts;
 
-/// <summary>When a curveball fits, what a good answer to it has, and how its run is told.</summary>
+/// <summary>The script for a what-if question: when it applies, its expected answer, and its narration.</summary>
 internal sealed record Curveball
 {
-    /// <summary>The parts of which a design needs one; none where it fits every design.</summary>
+    /// <summary>The components of which a design must mention one, or none if it always applies.</summary>
     public Phrases Needs { get; init; } = Phrases.None;
 
-    /// <summary>What names the cause.</summary>
+    /// <summary>The phrases that identify the cause.</summary>
     public Phrases Cause { get; init; } = Phrases.None;
 
     /// <summary>The right and wrong fixes that the candidate chooses from, the mock's own first.</summary>
@@ -17,7 +17,7 @@ internal sealed record Curveball
     /// <summary>The fixes of a script written for data format 3, which were matched by phrase.</summary>
     public ImmutableArray<LegacyFix> LegacyFixes { get; init; } = [];
 
-    /// <summary>What names the price of a fix.</summary>
+    /// <summary>The phrases that identify the cost of a fix.</summary>
     public Phrases Price { get; init; } = Phrases.None;
 
     /// <summary>How a strong candidate states the cause, if the file says.</summary>
@@ -67,9 +67,9 @@ internal enum CurveballPart
     /// <summary>Why it happens.</summary>
     Cause,
 
-    /// <summary>What repairs it.</summary>
+    /// <summary>The fix.</summary>
     Fix,
 
-    /// <summary>What the repair costs.</summary>
+    /// <summary>The cost of the fix.</summary>
     Price,
 }

@@ -16,25 +16,25 @@ internal sealed class MockScript
         _matcher = new(() => matcher(this));
     }
 
-    /// <summary>What candidates may want to know.</summary>
+    /// <summary>The clarifying questions that the interviewer can answer.</summary>
     public ImmutableArray<Intent> Intents { get; init; }
 
-    /// <summary>What estimates should come to.</summary>
+    /// <summary>The expected results of the candidate's estimates.</summary>
     public ImmutableArray<ExpectedNumber> Numbers { get; init; }
 
     /// <summary>All points of the rubric, in its order.</summary>
     public ImmutableArray<RubricPoint> Points { get; init; }
 
-    /// <summary>What the interviewer objects to.</summary>
+    /// <summary>The red flags that the interviewer challenges.</summary>
     public ImmutableArray<RedFlag> Flags { get; init; }
 
-    /// <summary>One for each prompt of the stage before the last.</summary>
+    /// <summary>The deep dives, one per prompt of the next-to-last stage.</summary>
     public ImmutableArray<DeepDive> Dives { get; init; }
 
-    /// <summary>One for each prompt of the last stage.</summary>
+    /// <summary>The what-if scripts, one per prompt of the last stage.</summary>
     public ImmutableArray<Curveball> Curveballs { get; init; }
 
-    /// <summary>What the interviewer says where it has no new fact.</summary>
+    /// <summary>The interviewer's stock replies for when there is no new information.</summary>
     public StockReplies Replies { get; init; } = null!;
 
     /// <summary>Every number in the mock's text.</summary>
@@ -43,10 +43,10 @@ internal sealed class MockScript
     /// <summary>The intent with this id, or null.</summary>
     public Intent? Find(string id) => Intents.FirstOrDefault(intent => intent.Id == id);
 
-    /// <summary>Learns from the examples, which takes a moment, and else happens with the first question.</summary>
+    /// <summary>Trains the matcher now, to avoid a delay on the first question.</summary>
     public void Learn() => Understand("Is it ready, and is it quick?");
 
-    /// <summary>Finds out what a message asks.</summary>
+    /// <summary>Recognizes the intents in a candidate's message.</summary>
     /// <param name="message">One question or several, as typed or spoken.</param>
     /// <param name="before">The last question that was understood, to which "And for writes?" refers.</param>
     public Understanding Understand(string message, string before = "") => _matcher.Value.Understand(message, before);

@@ -7,10 +7,7 @@ using Interview.Questions.Scripts.Matching;
 
 namespace Interview.Questions.Scripts;
 
-/// <summary>
-/// The folder <c>interviewer</c> of a bank, which need not have any of its files. Each is read when it is first needed,
-/// so that the app starts no slower for them.
-/// </summary>
+/// <summary>The optional files in a bank's <c>interviewer</c> folder, loaded lazily for fast startup.</summary>
 internal sealed class MockScripts
 {
     private const string Folder = "interviewer";
@@ -44,7 +41,7 @@ internal sealed class MockScripts
     public Lexicon Lexicon =>
         field ??= new(Optional($"{Folder}/synonyms.txt", "").Text, _vectors.Value ?? WordVectors.None);
 
-    /// <summary>What is wrong with the files, or doesn't agree with the mocks.</summary>
+    /// <summary>The errors in the files, including mismatches with the mock interviews.</summary>
     public IEnumerable<Fault> Faults => _common.Value.Faults
         .Concat(_current.Values.SelectMany(version => version.Parsed.Value.Faults.ToImmutableArray()))
         .Concat(_current.Keys.SelectMany(FaultsOfExamples))

@@ -2,18 +2,17 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions.Scripts;
 
-/// <summary>Stems that stand in a text in this order, with only empty words between them, or any at a gap.</summary>
+/// <summary>A sequence of stems to match. Stop words may come between them, and any words at a gap.</summary>
 /// <param name="Parts">Its stems and gaps.</param>
 internal readonly record struct Phrase(ImmutableArray<string> Parts)
 {
-    /// <summary>More ways to read one phrase than any file has: each slash multiplies them.</summary>
+    /// <summary>The maximum number of expansions of a phrase. Each slash multiplies them.</summary>
     private const int MostReadings = 2000;
 
     /// <summary>Its stems, without the gaps.</summary>
     public IEnumerable<string> Words => Parts.Where(part => part != Stems.Gap);
 
-    /// <summary>All that a written phrase stands for: "was read/seen" is "was read" and "was seen".</summary>
-    /// <param name="written">The phrase.</param>
+    /// <summary>Expands a phrase's alternatives: "was read/seen" becomes "was read" and "was seen".</summary>
     /// <param name="read">Turns words into stems.</param>
     public static IEnumerable<Phrase> Read(string written, Func<string, string[]> read) => written
         .Split(' ', StringSplitOptions.RemoveEmptyEntries)
@@ -24,9 +23,9 @@ internal readonly record struct Phrase(ImmutableArray<string> Parts)
         .Select(text => new Phrase([.. read(text)]))
         .Where(phrase => phrase.Words.Any());
 
-    /// <summary>The places where it begins in a text.</summary>
+    /// <summary>Returns the start index of each match in a text.</summary>
     /// <param name="text">The stems of the text.</param>
-    /// <param name="reach">How many telling words a gap stands for.</param>
+    /// <param name="reach">The maximum number of content words that a gap matches.</param>
     public IEnumerable<int> In(string[] text, int reach)
     {
         var first = Parts[0] == Stems.Gap ? Words.First() : Parts[0];

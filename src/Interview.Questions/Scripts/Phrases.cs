@@ -4,13 +4,13 @@ using System.Collections.Immutable;
 namespace Interview.Questions.Scripts;
 
 /// <summary>
-/// What an interviewer listens for. Any form of a word counts, "a/b" is either, and "…" stands for up to 15 words.
+/// A set of phrases to detect. Any inflection matches, "a/b" matches either word, and "…" matches up to 15 words.
 /// </summary>
 internal sealed class Phrases
 {
     private const int Reach = 15;
 
-    /// <summary>So many words before a phrase, in its clause, can deny it: "I would not use a 301".</summary>
+    /// <summary>The number of preceding words in a clause that can negate a phrase: "I would not use a 301".</summary>
     private const int DenialReach = 3;
 
     private static readonly FrozenSet<string> Denials =
@@ -19,23 +19,23 @@ internal sealed class Phrases
 
     private readonly Lazy<ImmutableArray<Phrase>> _phrases;
 
-    /// <summary>Listens for any of some phrases.</summary>
+    /// <summary>Creates a set that matches any of the given phrases.</summary>
     public Phrases(params IEnumerable<string> written)
     {
         Written = [.. written];
         _phrases = new(() => [.. Written.SelectMany(phrase => Phrase.Read(phrase, Stems.Of))]);
     }
 
-    /// <summary>Hears nothing.</summary>
+    /// <summary>An empty set, which matches nothing.</summary>
     public static Phrases None { get; } = new();
 
     /// <summary>The phrases as they are written.</summary>
     public ImmutableArray<string> Written { get; }
 
-    /// <summary>Whether one of them was said.</summary>
+    /// <summary>Determines whether an utterance contains any of the phrases.</summary>
     public bool AreIn(Utterance said) => Starts(said).Any();
 
-    /// <summary>Whether one of them was said without being denied.</summary>
+    /// <summary>Determines whether an utterance contains any of the phrases without negating it.</summary>
     public bool AreAffirmedIn(Utterance said) =>
         Starts(said).Any(start => !said.ClauseBefore(start).TakeLast(DenialReach).Any(Denials.Contains));
 

@@ -2,28 +2,28 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions.Scripts;
 
-/// <summary>A point of the rubric, and how to hear it.</summary>
+/// <summary>A rubric point, and the rules for detecting it in a candidate's answers.</summary>
 /// <param name="Stage">Its stage, from 0.</param>
 /// <param name="Number">Its place in the stage, from 0.</param>
 /// <param name="Text">What a good candidate does.</param>
 internal sealed record RubricPoint(int Stage, int Number, string Text)
 {
-    /// <summary>What meets it.</summary>
+    /// <summary>The phrases that satisfy the point.</summary>
     public Phrases Heard { get; init; } = Phrases.None;
 
-    /// <summary>The estimates that meet it, all together.</summary>
+    /// <summary>The estimates that together satisfy the point.</summary>
     public ImmutableArray<ExpectedNumber> Numbers { get; init; } = [];
 
-    /// <summary>The ids of the questions that meet it, each by itself.</summary>
+    /// <summary>The IDs of the clarifying questions, any one of which satisfies the point.</summary>
     public ImmutableArray<string> Intents { get; init; } = [];
 
-    /// <summary>What meets it in a curveball; null where that's not how it is met.</summary>
+    /// <summary>The part of a what-if answer that satisfies the point, or null if none does.</summary>
     public CurveballPart? Curveballs { get; init; }
 
     /// <summary>The deep dive that it belongs to, from 0; null where it belongs to the whole stage.</summary>
     public int? Dive { get; init; }
 
-    /// <summary>What to ask while it's open; null where the interviewer doesn't.</summary>
+    /// <summary>The question to ask while the point is unmet, or null if there is none.</summary>
     public string? Ask { get; init; }
 
     /// <summary>How a strong candidate makes the point, if the file says.</summary>
@@ -35,17 +35,17 @@ internal sealed record RubricPoint(int Stage, int Number, string Text)
     /// <summary>What the verdict of a round from data format 3 says if the point wasn't heard.</summary>
     public string? Open { get; init; }
 
-    /// <summary>The topic to read then; null where the file has none.</summary>
+    /// <summary>The topic to recommend if the point is missed, or null if there is none.</summary>
     public string? Read { get; init; }
 }
 
 /// <summary>Something that an interviewer objects to.</summary>
 /// <param name="Text">What the candidate does.</param>
-/// <param name="Heard">What gives it away.</param>
-/// <param name="Unless">What shows that they know better.</param>
+/// <param name="Heard">The phrases that trigger the flag.</param>
+/// <param name="Unless">The phrases that suppress the flag.</param>
 /// <param name="Ask">The objection, as a question.</param>
 /// <param name="Open">What the verdict says after "because" if they stick to it.</param>
-/// <param name="Read">The topic to read then.</param>
+/// <param name="Read">The topic to recommend.</param>
 internal sealed record RedFlag(string Text, Phrases Heard, Phrases Unless, string Ask, string Open, string Read);
 
 /// <summary>The questions of a deep dive.</summary>
@@ -54,11 +54,11 @@ internal sealed record RedFlag(string Text, Phrases Heard, Phrases Unless, strin
 /// <param name="Harder">One after a full answer; may be null.</param>
 internal sealed record DeepDive(string Ask, string? Easier, string? Harder);
 
-/// <summary>What an estimate should come to.</summary>
+/// <summary>The accepted range for a candidate's estimate.</summary>
 /// <param name="Of">What is estimated.</param>
 /// <param name="Unit">What follows the number, such as <c>a second</c> or <c>TB</c>.</param>
-/// <param name="From">The least that's right.</param>
-/// <param name="To">The most.</param>
-/// <param name="Near">What stands in the same sentence; none where the unit says it all.</param>
-/// <param name="IsExact">Whether any other number is off, and not only one that's ten times off.</param>
+/// <param name="From">The minimum accepted value.</param>
+/// <param name="To">The maximum accepted value.</param>
+/// <param name="Near">The phrases expected in the same sentence, or none if the unit is enough.</param>
+/// <param name="IsExact">Whether any other number is wrong, rather than only one that's off by a factor of ten.</param>
 internal sealed record ExpectedNumber(string Of, string Unit, double From, double To, Phrases Near, bool IsExact);

@@ -5,7 +5,7 @@ using Interview.Questions.Scripts.Matching;
 
 namespace Interview.Questions.Scripts;
 
-/// <summary>Reads the script of a mock, and holds it against the mock. An entry that doesn't fit is left out.</summary>
+/// <summary>Reads a mock's script and validates it against the mock, skipping entries that don't match.</summary>
 internal sealed class ScriptReader
 {
     private readonly MockInterview _mock;
@@ -24,9 +24,9 @@ internal sealed class ScriptReader
             _map, _faults, ["same", "answers", "questions", "numbers", "points", "flags", "dives", "curveballs"]);
     }
 
-    /// <summary>The script.</summary>
+    /// <summary>Builds the script from the file and the intents common to all mocks.</summary>
     /// <param name="common">What all mocks share.</param>
-    /// <param name="matcher">Learns its questions, given the groups of words that mean the same.</param>
+    /// <param name="matcher">Creates the question matcher, given the script and the synonym groups.</param>
     public MockScript Read(
         CommonIntents common, Func<MockScript, ImmutableArray<ImmutableArray<string>>, QuestionMatcher> matcher)
     {
@@ -182,7 +182,7 @@ internal sealed class ScriptReader
             Way = entry.Has("way") ? Fact(entry, "way") : null,
         };
 
-    /// <summary>One for each prompt of a stage, from the entry that names its title, or from none.</summary>
+    /// <summary>Reads a value for each prompt of a stage, from the entry with its title if there is one.</summary>
     private ImmutableArray<T> Prompts<T>(MockStage stage, string key, string[] keys, Func<MockPrompt, Fields?, T> read)
     {
         var titles = stage.Prompts.Select(prompt => prompt.Question);
@@ -197,7 +197,7 @@ internal sealed class ScriptReader
     private int? Required(Fields entry, string key, IEnumerable<string> known, string what) =>
         entry.Text(key).Length > 0 ? Named(entry, key, known, what) : null;
 
-    /// <summary>The place of the text of the mock that a key repeats; case and punctuation don't count.</summary>
+    /// <summary>Returns the index of the mock text that a key quotes, ignoring case and punctuation.</summary>
     private int? Named(Fields entry, string key, IEnumerable<string> known, string what)
     {
         if (entry.OptionalText(key) is not { Length: > 0 } text)

@@ -3,13 +3,13 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Questions.Scripts;
 
-/// <summary>Takes a text apart into words, and gives all forms of a word the same stem.</summary>
+/// <summary>Tokenizes and stems text.</summary>
 internal static partial class Stems
 {
-    /// <summary>In a phrase, it stands for some other words.</summary>
+    /// <summary>The wildcard for intervening words in a phrase.</summary>
     public const string Gap = "…";
 
-    /// <summary>The stems of the words that say nothing alone. In a phrase, they count.</summary>
+    /// <summary>The stems of the stop words. They still count when they're part of a phrase.</summary>
     public static FrozenSet<string> Empty { get; } = Of("""
         a an the is are was were be been it its this that these those i i'm i'll i'd we we'd you you'd he she they them
         me us my our your their of in on for with at by from as and or but so if then to do does did done don't have
@@ -24,14 +24,16 @@ internal static partial class Stems
     /// <summary>The stems of a text, in order.</summary>
     public static string[] Of(string text) => [.. Words(text).Select(Stem)];
 
-    /// <summary>Lower case, and without apostrophes: "What's" is "what", and 99.9 stays one word.</summary>
+    /// <summary>
+    /// Splits text into lowercase words without apostrophes: "What's" is "what", and 99.9 stays whole.
+    /// </summary>
     public static string[] Words(string text) =>
     [
         .. Word.Matches(text.ToLowerInvariant().Replace('’', '\''))
             .Select(match => Without(match.Value, "'s", 1).Replace("'", "", StringComparison.Ordinal)),
     ];
 
-    /// <summary>The same for "delete", "deleted", and "deleting".</summary>
+    /// <summary>Returns a word's stem, which is the same for "delete", "deleted", and "deleting".</summary>
     public static string Stem(string word)
     {
         if (word.Length < 4 || char.IsAsciiDigit(word[0]))

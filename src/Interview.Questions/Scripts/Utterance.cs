@@ -3,29 +3,28 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Questions.Scripts;
 
-/// <summary>Something that was said or written, taken apart once.</summary>
-/// <param name="text">The words.</param>
+/// <summary>A spoken or typed message, with cached tokenization.</summary>
 internal sealed partial class Utterance(string text)
 {
     private const string Verb = "do|does|did|is|are|can|could|should|shall|will|would|may|must|has|have|am";
 
-    /// <summary>How a question begins, after any number of "ok so".</summary>
+    /// <summary>The pattern for the start of a question, after filler such as "ok so".</summary>
     public const string Opening = @"((and|so|ok|okay|also|but|or|then|well|hi|alright|um|sorry|for),? ){0,4}"
         + $@"((what|how|who|where|which|why)('?s)?|any|{Verb}|when ({Verb})) ";
 
-    /// <summary>The words.</summary>
+    /// <summary>The original text.</summary>
     public string Text => text;
 
-    /// <summary>How many words it has.</summary>
+    /// <summary>The number of words.</summary>
     public int Length => Stems.Length;
 
     /// <summary>Whether it begins like a question, with or without a question mark.</summary>
     public bool BeginsLikeQuestion => Begins.IsMatch(text.Trim().Replace('’', '\'') + " ");
 
-    /// <summary>Whether it is a question by its beginning or by its end.</summary>
+    /// <summary>Whether the text starts like a question or ends with a question mark.</summary>
     public bool IsQuestion => text.TrimEnd().EndsWith('?') || BeginsLikeQuestion;
 
-    /// <summary>Whether it has only words that say nothing alone, such as "ok so".</summary>
+    /// <summary>Whether the text has only stop words, such as "ok so".</summary>
     public bool IsEmpty => Stems.All(Scripts.Stems.Empty.Contains);
 
     /// <summary>Its sentences and lines that have a word.</summary>
@@ -41,7 +40,7 @@ internal sealed partial class Utterance(string text)
     /// <summary>For each clause, the place of its first stem.</summary>
     private int[] Clauses => field ??= Starts(Pauses.Split(text).Select(clause => Scripts.Stems.Words(clause).Length));
 
-    /// <summary>The stems before a place, back to where its clause begins.</summary>
+    /// <summary>Returns the stems from the start of the clause up to an index.</summary>
     public ArraySegment<string> ClauseBefore(int place)
     {
         var found = Array.BinarySearch(Clauses, place);

@@ -36,7 +36,7 @@ internal sealed class EventNames
             ? [.. Find(before).SelectMany(from => _events[wanted].Where(index => index > from).Take(1)).Distinct()]
             : [.. _events[name]];
 
-    /// <summary>The plainest name that only this event has; null where it has none.</summary>
+    /// <summary>Returns an event's simplest unique name, or null if it has none.</summary>
     public string? Of(int index) => Own(index) ?? (
         from name in _names[index]
         from before in Enumerable.Range(0, index).Reverse().Select(Own).OfType<string>()
@@ -77,7 +77,7 @@ internal sealed class EventNames
         return deeds.OfType<string>();
     }
 
-    /// <summary>A step within a process has none: each new sentence of a trace would share it.</summary>
+    /// <summary>Describes an event's action. Local steps have none, since any added step would share it.</summary>
     private string? Deed(TraceEvent happened) => happened switch
     {
         { Kind: TraceEventKind.Receive, Cause: { } sending } => $"hears from {LaneOf(_trace.Events[sending])}",

@@ -3,9 +3,9 @@ using System.Globalization;
 
 namespace Interview.Questions.Stories;
 
-/// <summary>What a moment says after its <c>@</c>: the name of an event, or its number.</summary>
+/// <summary>A story moment's <c>@</c> reference to an event, by name or number.</summary>
 /// <param name="Text">The name or the number.</param>
-/// <param name="Line">The line on which it stands.</param>
+/// <param name="Line">The line of the reference.</param>
 /// <param name="Moment">The index of its moment.</param>
 internal sealed record EventPointer(string Text, int Line, int Moment)
 {
@@ -13,10 +13,10 @@ internal sealed record EventPointer(string Text, int Line, int Moment)
     public int? Number =>
         int.TryParse(Text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    /// <summary>The events that it can mean; a good one means one.</summary>
+    /// <summary>Returns the matching events. A valid reference matches exactly one.</summary>
     public ImmutableArray<int> FindIn(EventNames names) =>
         Number is not { } number ? names.Find(Text) : number < names.Count ? [number] : [];
 
-    /// <summary>The one event that it means, or null.</summary>
+    /// <summary>Returns the matching event's index, or null unless exactly one matches.</summary>
     public int? EventIn(EventNames names) => FindIn(names) is [var only] ? only : null;
 }

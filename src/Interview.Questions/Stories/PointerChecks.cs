@@ -3,7 +3,7 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Stories;
 
-/// <summary>Holds the events that the moments of a situation point at against its run.</summary>
+/// <summary>Validates a situation's event references against its run.</summary>
 /// <param name="read">The situation.</param>
 /// <param name="names">The names in its run.</param>
 /// <param name="faults">Where to report what is wrong.</param>
@@ -11,7 +11,7 @@ internal sealed class PointerChecks(ReadSituation read, EventNames names, FaultL
 {
     private readonly ImmutableArray<int?> _events = [.. read.Pointers.Select(pointer => pointer.EventIn(names))];
 
-    /// <summary>Adds what is wrong.</summary>
+    /// <summary>Reports unknown, ambiguous, and out-of-order event references.</summary>
     public void Run()
     {
         foreach (var (index, pointer) in read.Pointers.Index())

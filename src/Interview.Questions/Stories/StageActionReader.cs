@@ -9,7 +9,7 @@ internal static class StageActionReader
     private const string Heal = "heal";
     private const string Outline = "outline ";
 
-    /// <summary>The action, or null where the text is none.</summary>
+    /// <summary>Parses an action, or returns null if the text is invalid.</summary>
     /// <param name="text">The text between backquotes.</param>
     public static StageAction? Read(string text)
     {

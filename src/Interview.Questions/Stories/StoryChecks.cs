@@ -5,13 +5,13 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions.Stories;
 
-/// <summary>Holds a story against its stage and against the scenario.</summary>
+/// <summary>Validates a story against its stage and its scenario.</summary>
 internal static class StoryChecks
 {
     private const int MostInRow = 5;
     private const int MostInCircle = 16;
 
-    /// <summary>Adds what is wrong with the story of a file.</summary>
+    /// <summary>Reports a story's errors without running its scenario.</summary>
     public static void Check(ReadStory read, IScenario scenario, FaultList faults)
     {
         if (read.Invariant is { } name && scenario.Invariants.All(invariant => invariant.Name != name))
@@ -37,7 +37,7 @@ internal static class StoryChecks
         }
     }
 
-    /// <summary>Runs the situations; a fault for each that the simulator tells otherwise.</summary>
+    /// <summary>Runs each situation, and returns an error wherever the simulator contradicts the story.</summary>
     public static IEnumerable<Fault> Refuted(ReadStory read)
     {
         var faults = new FaultList(read.File.Path);

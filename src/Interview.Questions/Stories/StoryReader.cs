@@ -22,7 +22,7 @@ internal sealed class StoryReader
     private readonly string _slug;
     private readonly ImmutableArray<StageRow> _stage;
 
-    /// <summary>Reads from a file of its own, or from that of the scenario.</summary>
+    /// <summary>Creates a reader for a story in its own file or in the scenario's file.</summary>
     public StoryReader(string slug, BankFile file, MarkdownBody body, Fields fields)
     {
         (_slug, _file, _body, _fields) = (slug, file, body, fields);
@@ -36,9 +36,8 @@ internal sealed class StoryReader
         "controls", "legend", "challenges",
     ];
 
-    /// <summary>The story in a file of its own, below <c>stories/</c>; none where the file has a fault.</summary>
-    /// <param name="slug">The file name without the ending.</param>
-    /// <param name="file">The file.</param>
+    /// <summary>Parses a file in <c>stories/</c>. The result has no story if the file has errors.</summary>
+    /// <param name="slug">The file name without its extension.</param>
     public static ReadStory ReadFile(string slug, BankFile file)
     {
         if (MarkdownFile.Read(file, MarkdownBody.WithinPage) is not var (keys, body))
@@ -52,7 +51,7 @@ internal sealed class StoryReader
         return read with { Links = [.. body.Links] };
     }
 
-    /// <summary>The story that some blocks tell; none where the file has a fault.</summary>
+    /// <summary>Parses a story from Markdown blocks. The result has no story if the file has errors.</summary>
     public ReadStory Read(string title, string summary, IReadOnlyList<Block> blocks)
     {
         var sections = Sections(blocks).ToLookup(section => section.Name is Say or Avoid);
@@ -161,13 +160,13 @@ internal sealed class StoryReader
     private sealed record Section(string Name, int Line, IReadOnlyList<Block> Blocks);
 }
 
-/// <summary>What came of a story.</summary>
-/// <param name="Slug">The name of its file without the ending.</param>
-/// <param name="File">The file with its faults.</param>
+/// <summary>The result of parsing a story.</summary>
+/// <param name="Slug">The file name without its extension.</param>
+/// <param name="File">The source file and its errors.</param>
 /// <param name="Story">The story, or null where the file has a fault.</param>
 /// <param name="Invariant">The invariant that its promise stands for, or null.</param>
-/// <param name="Situations">The situations, to be held against their runs.</param>
-/// <param name="Links">The links in it, where the file is its own.</param>
+/// <param name="Situations">The situations, for validation against their runs.</param>
+/// <param name="Links">The links, if the story has its own file.</param>
 internal sealed record ReadStory(
     string Slug,
     BankFile File,
@@ -176,8 +175,7 @@ internal sealed record ReadStory(
     ImmutableArray<ReadSituation> Situations,
     ImmutableArray<LinkUse> Links);
 
-/// <summary>A situation as it stands in its file.</summary>
-/// <param name="Situation">The situation.</param>
+/// <summary>A parsed situation, with its source line and the data for validating it.</summary>
 /// <param name="Line">The line of its heading.</param>
 /// <param name="Link">The scenario with its settings.</param>
 /// <param name="Fact">A fact and its value, where they decide instead of an invariant.</param>

@@ -5,7 +5,7 @@ using Interview.Simulation.Scenarios.Drills;
 
 namespace Interview.Questions.Kinds.Claim;
 
-/// <summary>Reads which promise is claimed to hold, and what may be tried against it.</summary>
+/// <summary>Reads a claim drill: the claimed invariant and the allowed ways to refute it.</summary>
 internal sealed class ClaimKind : IQuestionKind
 {
     public const string KindName = "claim";

@@ -6,12 +6,12 @@ using Interview.Simulation.Scenarios.Drills;
 namespace Interview.Questions.Kinds.Claim;
 
 /// <summary>
-/// A claim to believe or to refute: the score is 1 for believing a true one, or for a run that refutes a false one.
+/// A claim to accept or refute. Accepting a true claim, or submitting a run that refutes a false one, scores 1.
 /// </summary>
 /// <remarks>The canonical response is <see cref="Holds"/> or the text of the run's link.</remarks>
 public sealed record ClaimQuestion : DrillQuestion
 {
-    /// <summary>The response of one who believes the claim.</summary>
+    /// <summary>The response that accepts the claim as true.</summary>
     public const string Holds = "holds";
 
     [SetsRequiredMembers]
@@ -27,7 +27,7 @@ public sealed record ClaimQuestion : DrillQuestion
     /// <inheritdoc/>
     public override string Sort => "Claim";
 
-    /// <summary>What is claimed, and the judge of it.</summary>
+    /// <summary>The drill that defines the claim and checks responses.</summary>
     public ClaimDrill Drill { get; }
 
     /// <inheritdoc/>

@@ -6,16 +6,16 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Kinds.Cloze;
 
-/// <summary>A text with gaps to fill; the score is the share of gaps that are filled right.</summary>
+/// <summary>A fill-in-the-blank question. The score is the fraction of gaps filled correctly.</summary>
 /// <remarks>
-/// The canonical response is what stands in the gaps, with bars between; a gap may be left open: <c>term||vote</c>.
+/// The canonical response is the gap values separated by vertical bars. A gap may be empty: <c>term||vote</c>.
 /// </remarks>
 public sealed record ClozeQuestion : Question
 {
-    /// <summary>What stands between the texts of two gaps in a response.</summary>
+    /// <summary>The separator between gap values in a response.</summary>
     public const char Separator = '|';
 
-    /// <summary>A gap in the prompt's HTML; nothing that an author writes can become this.</summary>
+    /// <summary>The HTML placeholder for a gap. Authored text can't produce it.</summary>
     public const string GapHtml = GapStart + Blank + GapEnd;
 
     internal const string GapStart = "<span class=\"gap\">";
@@ -38,7 +38,7 @@ public sealed record ClozeQuestion : Question
     /// <summary>The gaps in the order of the text.</summary>
     public ImmutableArray<Gap> Gaps { get; }
 
-    /// <summary>The words to choose from, by alphabet; empty where the learner writes.</summary>
+    /// <summary>The word list in alphabetical order, or empty if answers are typed.</summary>
     public ImmutableArray<string> Words { get; }
 
     /// <inheritdoc/>
@@ -82,7 +82,7 @@ public sealed record ClozeQuestion : Question
     /// <inheritdoc/>
     public override int GetHashCode() => base.GetHashCode();
 
-    /// <summary>A text as it is kept, or null where it is none for a gap.</summary>
+    /// <summary>Normalizes a gap's value, or returns null if it's invalid.</summary>
     private string? Clean(string text)
     {
         var clean = string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));

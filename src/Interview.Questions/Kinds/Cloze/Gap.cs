@@ -4,8 +4,8 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Kinds.Cloze;
 
-/// <summary>A gap in a text.</summary>
-/// <param name="Answers">What fits; the first is shown as the right answer.</param>
+/// <summary>A blank in a cloze question.</summary>
+/// <param name="Answers">The accepted answers. The first is displayed as the correct one.</param>
 public sealed record Gap(ImmutableArray<string> Answers)
 {
     /// <summary>The longest text for a gap, in characters.</summary>
@@ -14,10 +14,10 @@ public sealed record Gap(ImmutableArray<string> Answers)
     /// <summary>The word after the gap, which may be the unit of a number in it; empty where there is none.</summary>
     internal string NextWord { get; init; } = "";
 
-    /// <summary>Whether a text fits; case, blanks, hyphens and the way a number is written do not matter.</summary>
+    /// <summary>Determines whether an answer is accepted, ignoring case, spaces, hyphens, and number format.</summary>
     public bool Takes(string text) => Answers.Any(answer => IsSame(answer, text) || IsSameNumber(answer, text));
 
-    /// <summary>Not what fits.</summary>
+    /// <summary>Returns the type name, to avoid revealing the answers.</summary>
     public override string ToString() => nameof(Gap);
 
     /// <summary>Reads answers with bars between them.</summary>
@@ -38,7 +38,7 @@ public sealed record Gap(ImmutableArray<string> Answers)
         return new Gap([.. answers]);
     }
 
-    /// <summary>Whether two texts differ in case, blanks and hyphens at most.</summary>
+    /// <summary>Determines whether two texts are equal, ignoring case, spaces, and hyphens.</summary>
     internal static bool IsSame(string a, string b) => Bare(a).Equals(Bare(b), StringComparison.OrdinalIgnoreCase);
 
     private bool IsSameNumber(string answer, string text)

@@ -11,7 +11,7 @@ namespace Interview.Questions.Kinds.Cloze;
 /// <summary>Takes the right answers out of a prompt and leaves a blank for each.</summary>
 internal static partial class GapReader
 {
-    /// <summary>The gaps in the order of the text.</summary>
+    /// <summary>Replaces the prompt's gaps with blanks, and returns them in order.</summary>
     public static ImmutableArray<Gap> Take(QuestionFile file)
     {
         var gaps = ImmutableArray.CreateBuilder<Gap>();
@@ -35,7 +35,7 @@ internal static partial class GapReader
         return gaps.ToImmutable();
     }
 
-    /// <summary>Words with no mark between them; the parser may have cut them anywhere.</summary>
+    /// <summary>Returns runs of text without markup, which the parser may have split anywhere.</summary>
     private static IEnumerable<List<Inline>> Runs(Block block)
     {
         foreach (var container in block.Descendants().Prepend(block).OfType<LeafBlock>()

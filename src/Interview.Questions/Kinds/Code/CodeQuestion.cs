@@ -7,7 +7,7 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Kinds.Code;
 
-/// <summary>An exercise: the answer is Python, which has to hold under every order that the check tries.</summary>
+/// <summary>A coding exercise whose Python answer must pass under every interleaving that's checked.</summary>
 /// <remarks>
 /// The canonical response is the code with line feeds, and one at its end. Judging takes up to a few seconds, so
 /// callers with a database judge first, outside any transaction, and store the verdict.
@@ -29,13 +29,13 @@ public sealed record CodeQuestion : Question
     /// <summary>The last part of the id, such as <c>blocking-queue</c>.</summary>
     public string Name => Id[(Id.LastIndexOf('/') + 1)..];
 
-    /// <summary>How long it takes in an interview.</summary>
+    /// <summary>The expected time in an interview, in minutes.</summary>
     public int Minutes { get; internal init; }
 
     /// <summary>The code that the editor starts with.</summary>
     public string Start { get; }
 
-    /// <summary>The check, and what the code has to do without.</summary>
+    /// <summary>The check, and the names that the code isn't allowed to use.</summary>
     public Exercise Exercise { get; }
 
     /// <summary>The solutions, at least one; the first is the model.</summary>
@@ -56,11 +56,10 @@ public sealed record CodeQuestion : Question
     /// <summary>The mutants of the model solution that are correct, each with the reason.</summary>
     internal ImmutableArray<string> EquivalentMutants { get; init; } = [];
 
-    /// <summary>The lines of the file with the opening fences of the start and the check.</summary>
+    /// <summary>The lines of the opening fences of the starter code and the check.</summary>
     internal (int Start, int Check) Lines { get; init; }
 
-    /// <summary>What a verdict is worth: 1 if the code holds, 0 if it doesn't, and null for unknown.</summary>
-    /// <param name="verdict">The verdict.</param>
+    /// <summary>Returns 1 if the code passes, 0 if it fails, or null if the verdict is unknown.</summary>
     public static double? ScoreOf(Verdict verdict) => verdict switch
     {
         Verdict.Holds => 1,
@@ -73,7 +72,7 @@ public sealed record CodeQuestion : Question
     /// <exception cref="OperationCanceledException">It was canceled.</exception>
     public Judgment Judge(string code, CancellationToken cancel = default) => CodeJudge.Judge(code, Exercise, cancel);
 
-    /// <summary>The one named mistake that fails in the same way; null if none does, or several.</summary>
+    /// <summary>Returns the named mistake that fails in the same way, or null unless exactly one does.</summary>
     /// <remarks>Mistakes are judged the first time that they're needed, so this can take as long as judging.</remarks>
     /// <param name="judgment">What <see cref="Judge"/> said about some code.</param>
     /// <exception cref="OperationCanceledException">It was canceled.</exception>
@@ -82,7 +81,9 @@ public sealed record CodeQuestion : Question
             && _mistakes.GetOrAdd(mistake, named => Judge(named.Code, cancel)).FailsLike(judgment))
         .ToList() is [var only] ? only : null;
 
-    /// <summary>Judges the solutions, the mistakes, and the start; gives what contradicts the file.</summary>
+    /// <summary>
+    /// Judges the solutions, mistakes, and starter code, and returns an error per unexpected verdict.
+    /// </summary>
     /// <exception cref="OperationCanceledException">It was canceled.</exception>
     public ImmutableArray<Fault> Prove(CancellationToken cancel = default) =>
         Fault.InOrder(ExerciseProof.Faults(this, cancel));

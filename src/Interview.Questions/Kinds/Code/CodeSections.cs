@@ -57,7 +57,7 @@ internal sealed class CodeSections(QuestionFile file)
         ];
     }
 
-    /// <summary>What stands under each lower heading.</summary>
+    /// <summary>Reads one named mistake per subheading.</summary>
     public ImmutableArray<CodeMistake> NamedMistakes()
     {
         var blocks = file.Sections[Mistakes];
@@ -77,7 +77,7 @@ internal sealed class CodeSections(QuestionFile file)
            select PlainText.Of([.. item]),
     ];
 
-    /// <summary>What to say, and the follow-up, which begins with its question in bold.</summary>
+    /// <summary>Reads the talking points and the follow-up, which starts with its question in bold.</summary>
     public (RichText? Say, CodeFollowUp? FollowUp) Talk()
     {
         var blocks = file.Sections[Say];

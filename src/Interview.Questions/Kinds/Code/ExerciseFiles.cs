@@ -7,10 +7,10 @@ namespace Interview.Questions.Kinds.Code;
 public static class ExerciseFiles
 {
     /// <summary>Reads an exercise; its topic and its sources aren't looked up.</summary>
-    /// <param name="path">Where the text is from, for faults.</param>
+    /// <param name="path">The path to use in error messages.</param>
     /// <param name="text">Its Markdown.</param>
     /// <returns>The exercise, or null for a question of another kind.</returns>
-    /// <exception cref="UnreadableQuestionException">The text is no question.</exception>
+    /// <exception cref="UnreadableQuestionException">The text isn't a valid question.</exception>
     public static CodeQuestion? Read(string path, string text)
     {
         var declared = MarkdownFile.Read(BankFile.OfText(path, text), MarkdownBody.WithinPage)

@@ -3,16 +3,16 @@ using Interview.Judge;
 
 namespace Interview.Questions.Kinds.Code;
 
-/// <summary>Proves that each solution holds, each mistake gets its verdict, and the start doesn't hold.</summary>
+/// <summary>Verifies that solutions pass, mistakes get their verdicts, and the starter code fails.</summary>
 internal static partial class ExerciseProof
 {
-    /// <summary>What the judge contradicts, with lines of the file.</summary>
+    /// <summary>Returns an error, with its line in the file, for each unexpected verdict.</summary>
     public static IEnumerable<Fault> Faults(CodeQuestion exercise, CancellationToken cancel)
     {
         var model = exercise.Judge(exercise.Solutions[0].Code, cancel);
         if (model is { Verdict: Verdict.Refused, Place: { Source: Judge.Source.Check } place })
         {
-            // It would be the verdict of all other code, too.
+            // With a broken check, all other code would get the same verdict.
             return [Of(exercise, exercise.Lines.Check + place.Line, $"The check can't be run. {Why(model)}", "")];
         }
 
@@ -64,7 +64,7 @@ internal static partial class ExerciseProof
         _ => [],
     };
 
-    /// <summary>The judge's message, which counts the lines of the code, while a fault counts the file's.</summary>
+    /// <summary>Rewords the judge's message, whose line numbers refer to the code rather than the file.</summary>
     private static string Why(Judgment judgment)
     {
         var why = judgment is { Verdict: Verdict.Refused, Place: not null }

@@ -6,8 +6,8 @@ namespace Interview.Questions.Kinds.Code;
 /// <summary>How well an exercise's check catches small changes to its model solution.</summary>
 /// <param name="Killed">How many mutants fail.</param>
 /// <param name="Undecided">How many get no verdict, as with an endless loop.</param>
-/// <param name="Equivalent">How many hold, and are listed in the exercise as correct.</param>
-/// <param name="Survivors">Those that hold, and aren't listed with a reason.</param>
+/// <param name="Equivalent">The number of mutants that pass and are listed as equivalent.</param>
+/// <param name="Survivors">The mutants that pass and aren't listed with a reason.</param>
 /// <param name="StaleEntries">The exercise's entries that match no mutant that holds.</param>
 internal sealed record MutationReport(
     int Killed, int Undecided, int Equivalent, IReadOnlyList<string> Survivors, IReadOnlyList<string> StaleEntries)

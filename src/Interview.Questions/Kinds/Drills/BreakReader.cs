@@ -6,7 +6,7 @@ using Interview.Simulation.Scenarios.Drills;
 
 namespace Interview.Questions.Kinds.Drills;
 
-/// <summary>Reads what is to be broken, and with what.</summary>
+/// <summary>Reads the invariant that a drill asks to break, and the allowed faults or settings.</summary>
 internal static class BreakReader
 {
     public const string MaySet = "may-set";
@@ -15,9 +15,8 @@ internal static class BreakReader
 
     private static readonly ImmutableArray<string> Faults = ["drop", "duplicate", "crash", "partition", "pause"];
 
-    /// <summary>The drill, or null and a fault.</summary>
-    /// <param name="file">The file.</param>
-    /// <param name="key">The key that names the promise.</param>
+    /// <summary>Reads the drill, or reports an error and returns null.</summary>
+    /// <param name="key">The key that names the invariant.</param>
     public static BreakDrill? Read(QuestionFile file, string key)
     {
         var (name, limits) = (file.Fields.Text(key), Limits(file));

@@ -5,7 +5,7 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions.Kinds.Drills;
 
-/// <summary>A question that the simulator marks: no answer stands in its file.</summary>
+/// <summary>A question that the simulator grades, so its file contains no answer.</summary>
 public abstract record DrillQuestion : Question
 {
     [SetsRequiredMembers]
@@ -15,10 +15,10 @@ public abstract record DrillQuestion : Question
         Line = line;
     }
 
-    /// <summary>The sort of drill in a learner's words, such as "Break it".</summary>
+    /// <summary>The display name of the drill type, such as "Break it".</summary>
     public abstract string Sort { get; }
 
-    /// <summary>What the settings are called, where the answer is a run or settings.</summary>
+    /// <summary>The display names of the settings, for answers that are runs or settings.</summary>
     public SettingWords SettingWords { get; internal init; } = SettingWords.None;
 
     internal PhraseReplacer Phrases { get; init; } = PhraseReplacer.None;
@@ -32,17 +32,17 @@ public abstract record DrillQuestion : Question
     /// <inheritdoc/>
     public override int GetHashCode() => base.GetHashCode();
 
-    /// <summary>Runs what the question claims about itself: above all, that it can be answered.</summary>
+    /// <summary>Verifies the drill in the simulator, mainly that it has a solution.</summary>
     internal abstract DrillProof Prove();
 
-    /// <summary>A response that cannot be taken.</summary>
+    /// <summary>Creates the result for an invalid response.</summary>
     private protected static ResponseReading Problem(string sentence) => new(Response: null, sentence);
 }
 
-/// <summary>What the simulator says about a drill.</summary>
-/// <param name="Claim">What was looked at, such as a promise by its name.</param>
-/// <param name="Expected">What a good drill needs.</param>
-/// <param name="Actual">What came out.</param>
+/// <summary>The result of verifying a drill in the simulator.</summary>
+/// <param name="Claim">The subject of the check, such as an invariant's name.</param>
+/// <param name="Expected">The required outcome.</param>
+/// <param name="Actual">The actual outcome.</param>
 /// <param name="Holds">Whether the drill is good.</param>
-/// <param name="Advice">What to do where it is not.</param>
+/// <param name="Advice">The suggested fix if the drill is invalid.</param>
 internal sealed record DrillProof(string Claim, string Expected, string Actual, bool Holds, string Advice);

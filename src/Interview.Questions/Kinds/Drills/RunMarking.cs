@@ -7,13 +7,13 @@ using Interview.Simulation.Scenarios.Drills;
 
 namespace Interview.Questions.Kinds.Drills;
 
-/// <summary>Marks a run that was handed in, and says how it compares with the shortest one.</summary>
+/// <summary>Grades a submitted run and compares it with the shortest one.</summary>
 internal static class RunMarking
 {
-    /// <summary>Larger numbers of runs say less than their share.</summary>
+    /// <summary>The number of runs from which a percentage is shown instead of counts.</summary>
     private const int MostSpelled = 1_000_000;
 
-    /// <summary>1 for a run that the simulator confirms, else 0, with the reason.</summary>
+    /// <summary>Scores 1 if the simulator accepts the run and 0 otherwise, with the reason.</summary>
     public static Grade Mark(BreakDrill drill, RunId run, PhraseReplacer phrases)
     {
         if (drill.Refuse(run) is { } reason)
@@ -28,14 +28,14 @@ internal static class RunMarking
             : Grade.Of(0, explanation, judged.Breaks ? OverBudget(drill.Limits, judged) : string.Empty);
     }
 
-    /// <summary>Computes what marking needs.</summary>
+    /// <summary>Precomputes the data needed for grading.</summary>
     public static void Prepare(BreakDrill drill)
     {
         _ = drill.Search;
         _ = (drill as RunDrill)?.Runs;
     }
 
-    /// <summary>What was looked at, such as "12 states".</summary>
+    /// <summary>Formats the size of the search, such as "12 states".</summary>
     public static string Looked(BreakDrill drill) => drill is RunDrill
         ? RunWords.Counted(drill.Search.Tried, "state", "states")
         : RunWords.Counted(drill.Search.Tried, "setting", "settings");

@@ -8,10 +8,10 @@ namespace Interview.Questions.Kinds.Drills;
 /// <summary>A run as a response: the text of its link.</summary>
 internal static class RunResponse
 {
-    // What a promise says is the same for every seed, so that a run has one text.
+    // Verdicts don't depend on the seed, so fix it to give each run one canonical form.
     private const ulong Seed = 1;
 
-    /// <summary>Reads a submitted run; one that is none of this drill is refused with the reason.</summary>
+    /// <summary>Parses a submitted run, and rejects it with a reason if it doesn't fit the drill.</summary>
     public static ResponseReading Read(BreakDrill drill, string submitted)
     {
         RunId run;

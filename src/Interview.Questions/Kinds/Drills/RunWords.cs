@@ -7,7 +7,7 @@ using Interview.Simulation.Scenarios.Drills;
 
 namespace Interview.Questions.Kinds.Drills;
 
-/// <summary>Puts runs into words, with a link under which they can be played.</summary>
+/// <summary>Describes runs in text, with a replay link.</summary>
 internal static class RunWords
 {
     private const int MostShown = 30;

@@ -5,10 +5,10 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions.Kinds.Drills;
 
-/// <summary>Reads the scenario of a drill: without it, there is nothing to mark by.</summary>
+/// <summary>Reads a drill's scenario, which is required for grading.</summary>
 internal static class ScenarioReader
 {
-    /// <summary>The scenario with its settings, or null and a fault.</summary>
+    /// <summary>Returns the scenario and its settings, or reports an error and returns null.</summary>
     public static (IScenario Scenario, Settings Settings)? Read(QuestionFile file)
     {
         var (link, line) = (file.Fields.Text("scenario"), file.Fields.LineOf("scenario"));
@@ -26,7 +26,7 @@ internal static class ScenarioReader
         return problems.IsEmpty ? ScenarioLink.Read(link) : null;
     }
 
-    /// <summary>Reports a name that the scenario does not have, with those that it has.</summary>
+    /// <summary>Reports a name that the scenario doesn't have, and lists the valid names.</summary>
     public static void Unknown(QuestionFile file, string key, string name, string what, IEnumerable<string> known) =>
         file.Faults.Add(
             file.Fields.LineOf(key), $"There is no {what} \"{name}\".", $"There are {string.Join("; ", known)}.");

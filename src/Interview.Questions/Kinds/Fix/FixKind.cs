@@ -6,7 +6,7 @@ using Interview.Simulation.Scenarios.Drills;
 
 namespace Interview.Questions.Kinds.Fix;
 
-/// <summary>Reads what can be switched on, what has to hold then, and what still has to work.</summary>
+/// <summary>Reads a fix drill: its mitigations, required invariants, and progress conditions.</summary>
 internal sealed class FixKind : IQuestionKind
 {
     public const string KindName = "fix";

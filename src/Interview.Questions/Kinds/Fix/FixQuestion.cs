@@ -8,13 +8,13 @@ using Interview.Simulation.Scenarios.Drills;
 namespace Interview.Questions.Kinds.Fix;
 
 /// <summary>
-/// Mitigations to switch on: the score is 1 for a smallest set under which everything holds and the work gets done, a
-/// half for a larger one, and 0 otherwise.
+/// A drill to choose mitigations. A smallest set that keeps the invariants and completes the work scores 1, a larger
+/// such set 0.5, and any other 0.
 /// </summary>
-/// <remarks>The canonical response is the places of the mitigations, ascending, with commas: <c>0,2</c>.</remarks>
+/// <remarks>The canonical response is the mitigation indexes, ascending and comma-separated: <c>0,2</c>.</remarks>
 public sealed record FixQuestion : DrillQuestion
 {
-    // The longest response is all mitigations; what is longer is no answer of a person.
+    // A real response lists at most all mitigations, so longer input is rejected.
     private const int MaxSubmitted = 100;
 
     [SetsRequiredMembers]
@@ -30,10 +30,10 @@ public sealed record FixQuestion : DrillQuestion
     /// <inheritdoc/>
     public override string Sort => "Fix it";
 
-    /// <summary>What is to be mended, and the judge of it.</summary>
+    /// <summary>The drill that defines the problem and checks the chosen mitigations.</summary>
     public FixDrill Drill { get; }
 
-    /// <summary>What each mitigation says to a learner, in the order of <see cref="FixDrill.Offered"/>.</summary>
+    /// <summary>The mitigations' labels, in the order of <see cref="FixDrill.Offered"/>.</summary>
     public ImmutableArray<RichText> Labels { get; }
 
     /// <inheritdoc/>

@@ -5,8 +5,8 @@ using Interview.Simulation.Scenarios.Drills;
 
 namespace Interview.Questions.Kinds.History;
 
-/// <summary>A history to classify; the score is 1 for a word that the checker confirms and 0 for any other.</summary>
-/// <remarks>The canonical response is the name of the word, such as <c>write-skew</c>.</remarks>
+/// <summary>A history to classify. A classification that the checker confirms scores 1, and others 0.</summary>
+/// <remarks>The canonical response is the classification's name, such as <c>write-skew</c>.</remarks>
 public sealed record HistoryQuestion : DrillQuestion
 {
     private const int MaxSubmitted = 40;
@@ -24,7 +24,7 @@ public sealed record HistoryQuestion : DrillQuestion
     /// <inheritdoc/>
     public override string Sort => "Which is it";
 
-    /// <summary>The history, the words to choose from, and the checker.</summary>
+    /// <summary>The history, its possible classifications, and the checker.</summary>
     public HistoryDrill Drill { get; }
 
     /// <inheritdoc/>
@@ -37,8 +37,8 @@ public sealed record HistoryQuestion : DrillQuestion
     /// <inheritdoc/>
     public override void Prepare() => _ = Drill.Finding;
 
-    /// <summary>Whether a word is right.</summary>
-    /// <param name="word">The name of one of the words of the drill.</param>
+    /// <summary>Determines whether a classification of the history is correct.</summary>
+    /// <param name="word">The name of one of the drill's classifications.</param>
     public bool IsRight(string word) => Drill.Finding.Right.Contains(word, StringComparer.Ordinal);
 
     /// <inheritdoc/>

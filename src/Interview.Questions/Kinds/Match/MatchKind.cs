@@ -4,7 +4,7 @@ using Markdig.Extensions.Tables;
 
 namespace Interview.Questions.Kinds.Match;
 
-/// <summary>Reads a table: what is to be placed, where it belongs, and why.</summary>
+/// <summary>Reads a matching question from a table of items, matches, and reasons.</summary>
 internal sealed class MatchKind : IQuestionKind
 {
     public const string KindName = "match";

@@ -5,14 +5,14 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Kinds.Match;
 
-/// <summary>Rows to give a partner each; the score is the share of rows that have the right one.</summary>
+/// <summary>A matching question. The score is the fraction of rows matched correctly.</summary>
 /// <remarks>
 /// The canonical response has an entry for each row, with commas: the place of its partner in
 /// <see cref="Partners"/>, from 0, or nothing where the row was left open, such as <c>0,,2</c>.
 /// </remarks>
 public sealed record MatchQuestion : Question
 {
-    // Nine places; what is longer is no answer of a person.
+    // A real response has at most nine entries, so longer input is rejected.
     private const int MaxSubmitted = 100;
 
     [SetsRequiredMembers]
@@ -29,13 +29,13 @@ public sealed record MatchQuestion : Question
     /// <inheritdoc/>
     public override string Kind => MatchKind.KindName;
 
-    /// <summary>What is asked of each row: the head of the right column.</summary>
+    /// <summary>The header of the right column.</summary>
     public string Asked { get; }
 
-    /// <summary>What is to be placed.</summary>
+    /// <summary>The items to match.</summary>
     public ImmutableArray<MatchRow> Rows { get; }
 
-    /// <summary>Where it can be placed; rows may share a partner, and a partner may have no row.</summary>
+    /// <summary>The possible matches. Each may be correct for several rows, or for none.</summary>
     public ImmutableArray<RichText> Partners { get; }
 
     /// <inheritdoc/>
@@ -102,12 +102,12 @@ public sealed record MatchQuestion : Question
     }
 }
 
-/// <summary>Something to place.</summary>
-/// <param name="Text">What is to be placed.</param>
-/// <param name="Partner">Where it belongs, as a place in <see cref="MatchQuestion.Partners"/>.</param>
-/// <param name="Reason">Why, for those who place it wrongly, or null.</param>
+/// <summary>An item in a matching question.</summary>
+/// <param name="Text">The item's text.</param>
+/// <param name="Partner">The index of the correct match in <see cref="MatchQuestion.Partners"/>.</param>
+/// <param name="Reason">The feedback for a wrong match, or null if there is none.</param>
 public sealed record MatchRow(RichText Text, int Partner, RichText? Reason)
 {
-    /// <summary>What is to be placed, and not where.</summary>
+    /// <summary>Returns the item's text without revealing its match.</summary>
     public override string ToString() => Text.Plain;
 }

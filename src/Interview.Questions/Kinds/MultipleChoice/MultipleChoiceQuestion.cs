@@ -5,8 +5,8 @@ using Interview.Questions.Reading;
 namespace Interview.Questions.Kinds.MultipleChoice;
 
 /// <summary>
-/// A choice with one or more right options; the score is right picks minus wrong picks, by the number of right options,
-/// and not below 0.
+/// A question with one or more correct options. The score is correct picks minus wrong picks, divided by the number of
+/// correct options, and at least 0.
 /// </summary>
 public sealed record MultipleChoiceQuestion : ChoiceQuestion
 {

@@ -3,9 +3,9 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Questions.Kinds.Numeric;
 
-/// <summary>What a question counts or measures in: it decides what a written number means.</summary>
+/// <summary>The unit that a question expects, which determines how typed numbers are interpreted.</summary>
 /// <param name="Name">The unit, such as <c>ms</c>, <c>%</c> or <c>million</c>; empty where there is none.</param>
-/// <param name="Asking">The words that ask. A learner may repeat them: <c>2,000 pages a second</c>.</param>
+/// <param name="Asking">The question's wording, which an answer may repeat: <c>2,000 pages a second</c>.</param>
 internal sealed partial record AskedUnit(string Name, string Asking)
 {
     private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
@@ -24,13 +24,13 @@ internal sealed partial record AskedUnit(string Name, string Asking)
         return new AskedUnit(unit.Length > 0 ? unit : named ?? "", asking);
     }
 
-    /// <summary>The unit of a number that stands before a word.</summary>
+    /// <summary>Infers a number's unit from the word that follows it.</summary>
     public static AskedUnit Before(string word) => new(IsKnown(word) ? word : "", word);
 
     /// <summary>Whether a word is a unit of time, or one such as <c>%</c> or <c>million</c>.</summary>
     public static bool IsKnown(string word) => (Units.Seconds(word) ?? Units.Factor(word)) is not null;
 
-    /// <summary>What a number can mean in this unit, the likeliest first; empty where it has another unit.</summary>
+    /// <summary>Returns a number's possible values in this unit, likeliest first, or none on a mismatch.</summary>
     public ImmutableArray<decimal> Meanings(WrittenNumber number)
     {
         try
@@ -65,14 +65,14 @@ internal sealed partial record AskedUnit(string Name, string Asking)
         return Repeats(rest) ? Bare(value, number.IsFraction) : [];
     }
 
-    /// <summary>A percentage is no number of seconds, and <c>2M</c> may be short for <c>2 MB</c>.</summary>
+    /// <summary>Applies a multiplier. A percentage can't be seconds, and <c>2M</c> may mean <c>2 MB</c>.</summary>
     private decimal[] Multiplied(decimal value, string word, decimal factor) =>
         Scale is { } scale ? [value * factor / scale]
         : factor == Units.Percent && Name.Length > 0 ? []
         : Name.StartsWith(word, StringComparison.OrdinalIgnoreCase) ? [value * factor, value]
         : [value * factor];
 
-    /// <summary>Asked for a percentage, some give a share; asked for millions, some give the whole number.</summary>
+    /// <summary>Interprets a bare number, which may be a fraction for a percentage, or millions written out.</summary>
     private decimal[] Bare(decimal value, bool isFraction) => Scale switch
     {
         Units.Percent when value > 1 => [value],

@@ -13,7 +13,7 @@ internal sealed partial record NumberText(string Sign, string Digits, string Exp
     /// <summary>The longest text, in characters.</summary>
     public const int MaxLength = 64;
 
-    /// <summary>Cuts a text; null where it does not begin with a number.</summary>
+    /// <summary>Splits text into parts, or returns null if it doesn't start with a number.</summary>
     public static NumberText? Cut(string text)
     {
         if (text.Length > MaxLength)
@@ -32,12 +32,12 @@ internal sealed partial record NumberText(string Sign, string Digits, string Exp
     }
 
     /// <summary>
-    /// What the number can mean: the last separator stands before the decimals, the others group thousands. So
-    /// <c>2,300</c> is 2300 or else 2.3, and <c>1.2.3</c> or a number beyond 28 digits is nothing.
+    /// Returns the possible values. The last separator may be decimal, and the others group thousands: <c>2,300</c> is
+    /// 2300 or 2.3. <c>1.2.3</c> and numbers beyond 28 digits have no value.
     /// </summary>
     public IEnumerable<decimal> Values() => Plain().Select(Value).OfType<decimal>();
 
-    /// <summary>The number of an author, who writes a decimal point and no groups.</summary>
+    /// <summary>Parses the authoring format (decimal point, no grouping), or returns null if invalid.</summary>
     public decimal? StrictValue() =>
         !Digits.Contains(',', StringComparison.Ordinal) && Plain() is [var plain] ? Value(plain) : null;
 

@@ -5,7 +5,7 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Kinds.Numeric;
 
-/// <summary>A number to work out; the score is 1 within the tolerance and 0 outside.</summary>
+/// <summary>A question with a numeric answer. The score is 1 within the tolerance and 0 otherwise.</summary>
 /// <remarks>
 /// <para>The canonical response is the number with a decimal point, a blank and the unit: <c>9.778 s</c>.</para>
 /// <para>
@@ -99,7 +99,7 @@ public sealed record NumericQuestion : Question
             return new Grade(1, []);
         }
 
-        // Two mistakes may lie closer together than the tolerance: the response is the one that it is nearest to.
+        // Two mistakes may be within the tolerance of each other, so pick the nearest.
         var mistake = Mistakes
             .Where(mistake => IsNear(value, mistake.Value.Value))
             .MinBy(mistake => Math.Abs(value - mistake.Value.Value));
@@ -118,20 +118,20 @@ public sealed record NumericQuestion : Question
 
     private static ResponseReading Problem(string sentence) => new(Response: null, sentence);
 
-    /// <summary>A quotient that doesn't end keeps ten digits.</summary>
+    /// <summary>Rounds a nonterminating quotient to ten significant digits.</summary>
     private static decimal Shortened(decimal value) => value.Scale < EndlessScale
         ? value
         : decimal.Parse(
             value.ToString("G10", CultureInfo.InvariantCulture), NumberStyles.Float, CultureInfo.InvariantCulture);
 
-    /// <summary>By how many powers of ten a value misses the answer, where a comma leaves its size open.</summary>
+    /// <summary>Returns the orders of magnitude between a value and the answer, if a comma is ambiguous.</summary>
     private double Distance(decimal value, WrittenNumber number) => number.Values.Length > 1 && Answer.Value != 0
         ? Math.Abs(Math.Log10(Math.Abs((double)value / (double)Answer.Value)))
         : 0;
 
     private string Canonical(decimal value) => new Quantity(value, Unit).ToString();
 
-    /// <summary>Not by <see cref="Read"/>: a stored response has one meaning, however texts are read today.</summary>
+    /// <summary>Parses a stored response without <see cref="Read"/>, so parser changes can't alter it.</summary>
     internal decimal Value(string response) =>
         NumberText.Cut(response)?.StrictValue() is { } value && Canonical(value) == response
             ? value
@@ -147,5 +147,5 @@ public sealed record NumericQuestion : Question
 /// <summary>A number that a known misconception leads to.</summary>
 /// <param name="Value">The number.</param>
 /// <param name="Misconception">The name of the misconception.</param>
-/// <param name="Feedback">What to say to one who gives it.</param>
+/// <param name="Feedback">The feedback for giving this number.</param>
 public sealed record NumericMistake(Quantity Value, string Misconception, RichText Feedback);

@@ -10,14 +10,14 @@ public sealed record Quantity(decimal Value, string Unit)
     private const string Digits = "0.############################";
     private const string GroupedDigits = "#,##" + Digits;
 
-    /// <summary>The number without needless zeros, a blank and the unit: the same on every machine.</summary>
+    /// <summary>Formats the number without trailing zeros, then a space and the unit, in invariant culture.</summary>
     public override string ToString() => Written(Digits);
 
-    /// <summary>The same for readers, with commas between thousands and no blank before <c>%</c>.</summary>
+    /// <summary>Formats for display, with thousands separators and no space before <c>%</c>.</summary>
     internal string ToText() => Written(GroupedDigits).Replace(" %", "%", StringComparison.Ordinal);
 
-    /// <summary>Whether two numbers are no further apart than this one says.</summary>
-    /// <remarks>Halves, because the distance of two far-off numbers may be more than a decimal can say.</remarks>
+    /// <summary>Determines whether two numbers differ by at most this quantity.</summary>
+    /// <remarks>The values are halved because their difference could overflow a decimal.</remarks>
     internal bool Spans(decimal a, decimal b) => Math.Abs((a / 2) - (b / 2)) <= Value / 2;
 
     private string Written(string format)

@@ -38,10 +38,10 @@ internal static class Units
             ["Gbps"] = "Gbit/s",
         }.ToFrozenDictionary(StringComparer.Ordinal);
 
-    /// <summary>How many seconds a unit of time has; null for any other word.</summary>
+    /// <summary>Returns the length of a time unit in seconds, or null for any other word.</summary>
     public static decimal? Seconds(string word) => word == "M" ? null : Find(Durations, word);
 
-    /// <summary>By how much a word such as <c>million</c> or <c>%</c> multiplies; null for any other word.</summary>
+    /// <summary>Returns the multiplier for a word such as <c>million</c> or <c>%</c>, or null if unknown.</summary>
     public static decimal? Factor(string word) => Find(Factors, word);
 
     /// <summary>Whether two texts name one unit. Case counts only where it tells bits from bytes.</summary>
@@ -52,7 +52,7 @@ internal static class Units
             && (!one.Any(char.IsUpper) || one.Count('b') == other.Count('b'));
     }
 
-    /// <summary>A word without the ending of its plural; what is as short as <c>ms</c> has none.</summary>
+    /// <summary>Removes a plural suffix, except from words as short as <c>ms</c>.</summary>
     public static string Singular(string word) =>
         word.EndsWith("ies", StringComparison.OrdinalIgnoreCase) ? $"{word[..^3]}y"
         : word is [_, .., not '/', 's'] ? word[..^1]

@@ -7,7 +7,7 @@ namespace Interview.Questions.Kinds.Numeric;
 /// <summary>
 /// A number as people write it: <c>2,300</c>, <c>~12 500</c>, <c>1.5 × 10^6</c>, <c>2/3</c>, <c>1½</c>, <c>three</c>.
 /// </summary>
-/// <param name="Values">What it can mean, the likeliest first; empty where its separators make no sense.</param>
+/// <param name="Values">The possible values, likeliest first, or empty if the separators are invalid.</param>
 /// <param name="IsFraction">Whether it is a quotient, and so wasn't rounded.</param>
 /// <param name="Rest">What follows, such as <c>k</c> or <c>ms</c>.</param>
 internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, bool IsFraction, string Rest)
@@ -46,7 +46,7 @@ internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, boo
     /// <summary>Whether a word is a number.</summary>
     public static bool IsNumber(string word) => Words.Contains(word, StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>The same with plain digits, and without what says nothing about the number.</summary>
+    /// <summary>Converts a number to plain digits, and strips filler such as "about".</summary>
     private static string InDigits(string text)
     {
         var plain = Hedge().Replace(text.Trim().TrimEnd('.').Replace('\u2212', '-').Replace('\u2044', '/'), "");

@@ -5,7 +5,7 @@ using Markdig.Syntax;
 
 namespace Interview.Questions.Kinds.Open;
 
-/// <summary>Reads a model answer, and the points by which learners mark their own.</summary>
+/// <summary>Reads an open question's model answer and self-grading rubric.</summary>
 internal sealed class OpenKind : IQuestionKind
 {
     public const string KindName = "open";
@@ -16,7 +16,7 @@ internal sealed class OpenKind : IQuestionKind
     private const int MinPoints = 3;
     private const int MaxPoints = 8;
 
-    /// <summary>Two do where the bank's rules don't apply, such as for a stage of a mock interview.</summary>
+    /// <summary>The minimum outside the bank's rules, such as for a mock interview stage.</summary>
     private const int MinPointsElsewhere = 2;
 
     public string Name => KindName;

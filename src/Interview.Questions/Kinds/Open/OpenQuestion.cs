@@ -7,15 +7,15 @@ using Interview.Questions.Reading;
 namespace Interview.Questions.Kinds.Open;
 
 /// <summary>
-/// An answer in the learner's own words, marked by the learner: the score is the share of points that they find in it.
+/// A self-graded free-text question. The score is the fraction of rubric points that the learner checks.
 /// </summary>
 /// <remarks>
-/// The canonical response is a line with the places of the points found, from 0, ascending, with commas, and below it
-/// the text. The first line is empty where no point was found.
+/// The canonical response is a line of checked rubric indexes (zero-based, ascending, comma-separated), followed by the
+/// text. The first line is empty if no point is checked.
 /// </remarks>
 public sealed record OpenQuestion : Question
 {
-    /// <summary>The longest text, in characters.</summary>
+    /// <summary>The maximum answer length, in characters.</summary>
     public const int MaxLength = 10_000;
 
     // Eight points with commas.
@@ -31,10 +31,10 @@ public sealed record OpenQuestion : Question
     /// <inheritdoc/>
     public override string Kind => OpenKind.KindName;
 
-    /// <summary>What a very good candidate would say; only for those who have answered.</summary>
+    /// <summary>The answer of a strong candidate. Show it only after the learner has answered.</summary>
     public RichText ModelAnswer { get; }
 
-    /// <summary>The points to look for; only for those who have answered.</summary>
+    /// <summary>The grading criteria. Show them only after the learner has answered.</summary>
     public ImmutableArray<RubricPoint> Rubric { get; }
 
     /// <inheritdoc/>
@@ -43,8 +43,8 @@ public sealed record OpenQuestion : Question
     /// <inheritdoc/>
     public override RichText RightAnswer => ModelAnswer;
 
-    /// <summary>The response of one who wrote a text and found some points in it.</summary>
-    /// <param name="found">The points as submitted: places with commas, or nothing.</param>
+    /// <summary>Combines the checked rubric points and the answer text into a submission.</summary>
+    /// <param name="found">The comma-separated indexes of the checked points. May be empty.</param>
     /// <param name="text">The text.</param>
     public static string Submission(string found, string text) => $"{found}\n{text}";
 
@@ -75,7 +75,7 @@ public sealed record OpenQuestion : Question
         return new RichText(string.Concat(paragraphs.Select(words => $"<p>{WebUtility.HtmlEncode(words)}</p>")), text);
     }
 
-    /// <summary>The points that a response found in its text.</summary>
+    /// <summary>Returns the indexes of the rubric points checked in a response.</summary>
     /// <param name="response">A canonical response, as <see cref="Read"/> gave it.</param>
     /// <exception cref="ArgumentException">The response is not canonical.</exception>
     public ImmutableArray<int> Found(string response) => Parts(response).Found;

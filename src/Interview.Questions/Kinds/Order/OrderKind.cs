@@ -5,7 +5,7 @@ using Markdig.Syntax;
 
 namespace Interview.Questions.Kinds.Order;
 
-/// <summary>Reads steps in a right order, and which of them have to stay in it.</summary>
+/// <summary>Reads an ordering question's steps and their ordering constraints.</summary>
 internal sealed class OrderKind : IQuestionKind
 {
     public const string KindName = "order";

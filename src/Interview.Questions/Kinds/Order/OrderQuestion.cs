@@ -6,8 +6,8 @@ using Interview.Questions.Reading;
 namespace Interview.Questions.Kinds.Order;
 
 /// <summary>
-/// Steps to put in order; the score is pairs in the right order minus pairs in the wrong one, by the number of pairs
-/// whose order matters, and not below 0.
+/// An ordering question. The score is correctly ordered pairs minus inverted pairs, divided by the number of
+/// constrained pairs, and at least 0.
 /// </summary>
 /// <remarks>
 /// The canonical response is the place that each step gets, from 1, in the order of the file, with commas:
@@ -15,7 +15,7 @@ namespace Interview.Questions.Kinds.Order;
 /// </remarks>
 public sealed record OrderQuestion : Question
 {
-    // Nine places; what is longer is no answer of a person.
+    // A real response has at most nine entries, so longer input is rejected.
     private const int MaxSubmitted = 100;
 
     [SetsRequiredMembers]
@@ -74,10 +74,7 @@ public sealed record OrderQuestion : Question
         return new Grade(Math.Max(0, (double)(all - (2 * wrong)) / all), [.. remarks]);
     }
 
-    /// <summary>
-    /// The fewest steps that have to move so that the rest is in order; among several such sets, the one about which
-    /// most can be said.
-    /// </summary>
+    /// <summary>Returns the fewest steps that must move to fix the order, preferring steps with feedback.</summary>
     /// <param name="response">A canonical response, as <see cref="Read"/> gave it.</param>
     /// <exception cref="ArgumentException">The response is not canonical.</exception>
     public ImmutableArray<int> Misplaced(string response)
@@ -117,12 +114,12 @@ public sealed record OrderQuestion : Question
     }
 }
 
-/// <summary>A step to put in its place.</summary>
+/// <summary>A step in an ordering question.</summary>
 /// <param name="Text">What happens.</param>
-/// <param name="Misconception">The named misconception of those who put it wrongly, or null.</param>
-/// <param name="Reason">Why it stands where it does, for those who put it wrongly, or null.</param>
+/// <param name="Misconception">The misconception behind misplacing the step, or null if there is none.</param>
+/// <param name="Reason">The feedback for misplacing the step, or null if there is none.</param>
 public sealed record OrderStep(RichText Text, string? Misconception, RichText? Reason)
 {
-    /// <summary>What happens, and not when.</summary>
+    /// <summary>Returns the step's text without revealing its position.</summary>
     public override string ToString() => Text.Plain;
 }

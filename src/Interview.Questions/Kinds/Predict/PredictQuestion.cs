@@ -7,8 +7,8 @@ using Interview.Simulation.Scenarios.Drills;
 
 namespace Interview.Questions.Kinds.Predict;
 
-/// <summary>A fact of a run to foretell; the score is 1 for a text that says it and 0 for any other.</summary>
-/// <remarks>The canonical response is the text in small letters, without blanks that say nothing.</remarks>
+/// <summary>A drill to predict a fact about a run. A correct prediction scores 1, and others 0.</summary>
+/// <remarks>The canonical response is the lowercase text with its white space collapsed.</remarks>
 public sealed record PredictQuestion : DrillQuestion
 {
     /// <summary>The longest prediction, in characters.</summary>
@@ -30,7 +30,7 @@ public sealed record PredictQuestion : DrillQuestion
     /// <inheritdoc/>
     public override string Sort => "Predict";
 
-    /// <summary>What is asked, and what the simulator answers.</summary>
+    /// <summary>The drill that defines the fact to predict and computes its value.</summary>
     public PredictDrill Drill { get; }
 
     /// <inheritdoc/>
@@ -83,7 +83,7 @@ public sealed record PredictQuestion : DrillQuestion
     internal override DrillProof Prove() =>
         new(Drill.Asked.Name, "a value", Drill.Answer.Value.Text, Holds: true, Advice: "");
 
-    /// <summary>The numbers that a text can mean, with as many decimals as it is exact to.</summary>
+    /// <summary>Returns a response's possible numeric values, preserving its precision.</summary>
     private IEnumerable<string> Meanings(string said) => Drill.Choices.IsEmpty && WrittenNumber.Read(said) is { } number
         ? AskedUnit.Of(Drill.Asked.Unit, Prompt).Meanings(number).Select(value => value.ToString(
             number.IsFraction || value.Scale > MostDecimals ? $"F{MostDecimals}" : null, CultureInfo.InvariantCulture))

@@ -4,7 +4,7 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Kinds.Schedule;
 
-/// <summary>Reads what is to be broken, and what a run may use for it.</summary>
+/// <summary>Reads the invariant to break and the limits on a run.</summary>
 internal sealed class ScheduleKind : IQuestionKind
 {
     public const string KindName = "schedule";

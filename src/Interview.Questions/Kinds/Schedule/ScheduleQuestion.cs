@@ -5,7 +5,7 @@ using Interview.Simulation.Scenarios.Drills;
 
 namespace Interview.Questions.Kinds.Schedule;
 
-/// <summary>A promise to break; any run that the simulator confirms scores 1.</summary>
+/// <summary>A drill to violate an invariant. Any run that the simulator confirms scores 1.</summary>
 /// <remarks>The canonical response is the text of the run's link.</remarks>
 public sealed record ScheduleQuestion : DrillQuestion
 {
@@ -22,7 +22,7 @@ public sealed record ScheduleQuestion : DrillQuestion
     /// <inheritdoc/>
     public override string Sort => "Break it";
 
-    /// <summary>What is to be broken, and the judge of it.</summary>
+    /// <summary>The drill that defines the invariant to violate and checks submitted runs.</summary>
     public BreakDrill Drill { get; }
 
     /// <inheritdoc/>

@@ -3,7 +3,7 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Kinds.TrueFalse;
 
-/// <summary>A claim to judge; the score is 1 or 0.</summary>
+/// <summary>A true/false question. The score is 1 or 0.</summary>
 /// <remarks>The canonical response is <c>true</c> or <c>false</c>.</remarks>
 public sealed record TrueFalseQuestion : Question
 {
@@ -23,10 +23,10 @@ public sealed record TrueFalseQuestion : Question
     /// <summary>Whether the claim is true.</summary>
     public required bool Answer { get; init; }
 
-    /// <summary>The named misconception behind the wrong judgement.</summary>
+    /// <summary>The named misconception behind the wrong answer.</summary>
     public required string Misconception { get; init; }
 
-    /// <summary>What to say to one who judges wrongly.</summary>
+    /// <summary>The feedback for the wrong answer.</summary>
     public required RichText Feedback { get; init; }
 
     /// <inheritdoc/>

@@ -24,7 +24,7 @@ internal static class Algebra
         return sum;
     }
 
-    /// <summary>The same with signed bytes, of which there is a multiple of 64.</summary>
+    /// <summary>Returns the dot product with signed bytes. The length must be a multiple of 64.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static float Dot(ReadOnlySpan<float> one, ReadOnlySpan<sbyte> other)
     {
@@ -54,7 +54,7 @@ internal static class Algebra
         }
     }
 
-    /// <summary>Replaces b by the x for which the factored matrix times x is b.</summary>
+    /// <summary>Solves Ax = b in place, given the Cholesky factor of A.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void Solve(float[][] factor, float[] b)
     {

@@ -3,26 +3,25 @@ using System.Runtime.CompilerServices;
 namespace Interview.Questions.Scripts.Matching;
 
 /// <summary>
-/// Learns from labeled questions what tells the labels apart, by kernel ridge regression. Two questions are alike by
-/// their meaning, and by the words and pairs of words that they share, rare ones counting more (TF-IDF).
+/// Classifies questions by kernel ridge regression. Similarity combines embeddings with TF-IDF over words and bigrams.
 /// </summary>
-/// <remarks>It keeps every example, so numbers have 16 bits or 8: all mocks together stay below 30 MB.</remarks>
+/// <remarks>Every example is retained, so values use 16 or 8 bits. All mocks together stay below 30 MB.</remarks>
 internal sealed class Classifier
 {
     private const float MeaningShare = 0.6f;
     private const float Steepness = 1.5f;
     private const float Ridge = 0.3f;
 
-    /// <summary>What an empty word or a pair weighs, where a telling word weighs 1.</summary>
+    /// <summary>The weight of a stop word or bigram, relative to 1 for a content word.</summary>
     private const float Slight = 0.5f;
 
-    /// <summary>Scales likeness to below 1 for the same question; for one that shares nothing, it's 0.</summary>
+    /// <summary>Scales similarity to below 1 for identical questions, and 0 for unrelated ones.</summary>
     private static readonly float Top = MathF.Exp(Steepness);
 
     private readonly int _count;
     private readonly sbyte[] _meanings;
 
-    /// <summary>For the term at a place of <see cref="_terms"/>: its part of <see cref="_uses"/>.</summary>
+    /// <summary>The start offset in <see cref="_uses"/> of each term in <see cref="_terms"/>.</summary>
     private readonly int[] _starts;
     private readonly uint[] _terms;
     private readonly (ushort Example, Half Weight)[] _uses;
@@ -30,7 +29,7 @@ internal sealed class Classifier
     /// <summary>For each label, what each example adds to it.</summary>
     private readonly Half[][] _coefficients;
 
-    /// <summary>Learns.</summary>
+    /// <summary>Trains a classifier on labeled examples.</summary>
     /// <param name="examples">The questions, each with its label.</param>
     /// <param name="labels">How many labels there are.</param>
     public Classifier(IReadOnlyList<(Features Question, int Label)> examples, int labels)
@@ -55,7 +54,7 @@ internal sealed class Classifier
         _coefficients = Learn(examples, labels);
     }
 
-    /// <summary>For each label, about 1 where the question has it, and about 0 where it doesn't.</summary>
+    /// <summary>Returns a score per label: about 1 for a match, and about 0 otherwise.</summary>
     public float[] Scores(Features question)
     {
         var likeness = Likeness(question, _count);
@@ -82,7 +81,7 @@ internal sealed class Classifier
         }
     }
 
-    /// <summary>How alike a question and each of the first examples are, up to 1.</summary>
+    /// <summary>Returns a question's similarity, at most 1, to each of the first examples.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private float[] Likeness(Features question, int first)
     {
@@ -105,7 +104,7 @@ internal sealed class Classifier
         return alike;
     }
 
-    /// <summary>The known terms of a question; with the unknown ones, their weights have length 1.</summary>
+    /// <summary>Returns the known terms' TF-IDF weights, normalized together with the unknown terms.</summary>
     private List<(int Place, float Weight)> Weighted(Features question)
     {
         var all = Terms(question).Select(term =>
@@ -129,7 +128,7 @@ internal sealed class Classifier
     private static uint Hash(string term) => term.Aggregate(2166136261, (hash, letter) => (hash ^ letter) * 16777619);
 }
 
-/// <summary>A question as it is compared with others.</summary>
+/// <summary>The features of a question for classification.</summary>
 /// <param name="Stems">Its stems, in order.</param>
 /// <param name="Meaning">Its vector.</param>
 internal sealed record Features(string[] Stems, float[] Meaning);

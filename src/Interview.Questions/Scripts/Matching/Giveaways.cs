@@ -33,9 +33,7 @@ internal sealed class Giveaways
         static Phrase Share(Phrase phrase) => SharedPhrases.GetOrAdd(string.Join(' ', phrase.Parts), phrase);
     }
 
-    /// <summary>
-    /// For each intent, from 0 to 2: how much of the question its phrases cover, and how telling one is.
-    /// </summary>
+    /// <summary>Scores each intent from 0 to 2 by its phrases' coverage of the question and specificity.</summary>
     public double[] Scores(string[] question)
     {
         var size = Size(question);
@@ -51,7 +49,7 @@ internal sealed class Giveaways
     private double Size(IEnumerable<string> stems) =>
         Math.Sqrt(stems.Except(Stems.Empty, StringComparer.Ordinal).Sum(stem => Weight(stem) * Weight(stem)));
 
-    /// <summary>0 for a word of all intents, and about 4 for a word of one.</summary>
+    /// <summary>Returns a stem's IDF weight: 0 if every intent uses it, and about 4 if only one does.</summary>
     private double Weight(string stem) => char.IsAsciiDigit(stem[0])
         ? 0.3
         : Math.Log((_intents.Length + 1.0) / Math.Max(1, _used.GetValueOrDefault(stem)));

@@ -2,17 +2,17 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions.Scripts.Matching;
 
-/// <summary>Finds the intent of a single question, by what the examples teach and by the listed phrases.</summary>
+/// <summary>Classifies one question's intent from trained examples and key phrases.</summary>
 internal sealed class IntentFinder
 {
-    // A logistic regression gave these weights, on 1,000 questions that were no examples then.
+    // These weights were fitted by logistic regression on 1,000 questions that were held out at the time.
     private const double ForExamples = 17;
     private const double ForPhrases = 1.1;
     private const double ForFact = 2.3;
     private const double NoneAtAll = 3.9;
     private const double ForNone = 20;
 
-    /// <summary>Learning takes time with the cube of it: about a second for so many.</summary>
+    /// <summary>The maximum number of examples. Training is cubic, and takes about a second at this size.</summary>
     private const int MostExamples = 2500;
 
     private readonly ImmutableArray<Intent> _intents;
@@ -21,11 +21,11 @@ internal sealed class IntentFinder
     private readonly Classifier _classifier;
     private readonly Giveaways _giveaways;
 
-    /// <summary>Learns the questions of a mock.</summary>
+    /// <summary>Trains on a mock interview's example questions.</summary>
     /// <param name="intents">What can be asked.</param>
-    /// <param name="same">Groups of words that mean the same.</param>
+    /// <param name="same">The synonym groups.</param>
     /// <param name="labeled">Further examples.</param>
-    /// <param name="vectors">The meaning of words.</param>
+    /// <param name="vectors">The word embeddings.</param>
     public IntentFinder(
         ImmutableArray<Intent> intents,
         ImmutableArray<ImmutableArray<string>> same,
@@ -48,10 +48,10 @@ internal sealed class IntentFinder
             labels.Count);
     }
 
-    /// <summary>The stems of a text that say something.</summary>
+    /// <summary>Returns a text's distinct stems, excluding stop words.</summary>
     public string[] Telling(string text) => [.. _vocabulary.Read(text).Except(Stems.Empty, StringComparer.Ordinal)];
 
-    /// <summary>How likely each intent is, the likeliest first; null stands for none of them.</summary>
+    /// <summary>Returns each intent's probability, highest first. A null intent means no match.</summary>
     public ImmutableArray<(Intent? Intent, double Chance)> Chances(string question)
     {
         var features = FeaturesOf(_vocabulary.Corrected(question));

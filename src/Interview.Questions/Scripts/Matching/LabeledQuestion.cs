@@ -9,10 +9,10 @@ namespace Interview.Questions.Scripts.Matching;
 /// <param name="Expected">An id, <c>none</c>, <c>a+b</c> for both, or <c>a/b</c> for either, the better first.</param>
 internal sealed record LabeledQuestion(int Line, string Mock, string Question, string Expected)
 {
-    /// <summary>No answer fits.</summary>
+    /// <summary>The label for a question that matches no intent.</summary>
     public const string None = "none";
 
-    /// <summary>Each right way to answer, with its ids.</summary>
+    /// <summary>The acceptable responses, each as a set of intent IDs.</summary>
     public ImmutableArray<string[]> Ways =>
         [.. Expected.Split('/').Select(way => way.Split('+', StringSplitOptions.TrimEntries))];
 
@@ -20,7 +20,7 @@ internal sealed record LabeledQuestion(int Line, string Mock, string Question, s
     public IEnumerable<string> UnknownTo(MockScript script) =>
         Ways.SelectMany(way => way).Where(id => id != None && script.Find(id) is null);
 
-    /// <summary>Judges what was understood.</summary>
+    /// <summary>Compares the recognized intents with the expected ones.</summary>
     public Outcome OutcomeOf(Understanding understood)
     {
         var answers = understood.Answers.Select(intent => intent.Id).ToHashSet(StringComparer.Ordinal);
@@ -35,16 +35,16 @@ internal sealed record LabeledQuestion(int Line, string Mock, string Question, s
     }
 }
 
-/// <summary>What came of a labeled question.</summary>
+/// <summary>The result of testing the matcher on a labeled question.</summary>
 internal enum Outcome
 {
     /// <summary>It got its answer, or none where none fits.</summary>
     Right,
 
-    /// <summary>It was asked back, with the right one among the choices.</summary>
+    /// <summary>The matcher asked for clarification and offered the correct intent.</summary>
     Offered,
 
-    /// <summary>It was asked back without the right one.</summary>
+    /// <summary>The matcher asked for clarification without offering the correct intent.</summary>
     Asked,
 
     /// <summary>It, or a part of it, wasn't understood.</summary>

@@ -34,10 +34,10 @@ internal static partial class MessageParts
             ? items
             : [];
 
-    /// <summary>Whether it begins like "And how long?", which may lean on the question before.</summary>
+    /// <summary>Determines whether a question, such as "And how long?", may refer to the previous one.</summary>
     public static bool MayFollowUp(string question) => Follows.IsMatch(question);
 
-    /// <summary>Whether it begins like "And for writes?", which does.</summary>
+    /// <summary>Determines whether a question, such as "And for writes?", clearly continues the last one.</summary>
     public static bool FollowsUp(string question) => Follows.Match(question).Groups["for"].Success;
 
     /// <summary>Whether a message announces a summary.</summary>
@@ -49,7 +49,7 @@ internal static partial class MessageParts
     [GeneratedRegex(@",? and |, | & | \+ ", Plain, 5000)]
     private static partial Regex And { get; }
 
-    /// <summary>A little story, an alternative, or an aside: their parts are no questions of their own.</summary>
+    /// <summary>Matches hypotheticals, alternatives, and asides, which aren't lists of questions.</summary>
     [GeneratedRegex(
         @"\b(if|say|suppose|imagine|because|between|when (i|we|an?|the|my))\b|^\W*after\b|, (or|including|even|like)\b"
         + @"|\b(ok|okay|fine|acceptable) to\b",

@@ -3,15 +3,15 @@ using System.Collections.Immutable;
 namespace Interview.Questions.Scripts.Matching;
 
 /// <summary>
-/// Decides for each question of a message whether to answer, to ask back, or to pass. The answer to another question is
-/// the worst that an interviewer can say, so in doubt it asks back.
+/// Decides whether to answer, clarify, or pass on each question in a message. Answering the wrong question is the worst
+/// outcome, so it asks for clarification when unsure.
 /// </summary>
 internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
 {
-    /// <summary>From this chance on, an intent is answered.</summary>
+    /// <summary>The minimum probability for answering an intent.</summary>
     private const double Sure = 0.85;
 
-    /// <summary>From this chance on that no intent fits, the interviewer passes.</summary>
+    /// <summary>The no-match probability at which the interviewer passes.</summary>
     private const double Foreign = 0.5;
 
     private const int MostAnswers = 3;
@@ -21,7 +21,7 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
     private const int MostQuestions = 6;
     private const int MostLetters = 400;
 
-    /// <summary>Alone, they refer to the question before.</summary>
+    /// <summary>The stems that refer to the previous question when they appear alone.</summary>
     private static readonly string[] Bare = ["how-many", "how-long", "how-big", "how-much", "what-if"];
 
     public Understanding Understand(string message, string before)
@@ -47,7 +47,7 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
             [.. answers.Take(MostAnswers)], [.. unclear?.Likeliest.Take(MostOffers) ?? []], questions.Count);
     }
 
-    /// <summary>It says so, or it's a list with "Did I miss anything?" behind it.</summary>
+    /// <summary>Detects an announced recap, or a list followed by "Did I miss anything?".</summary>
     private bool IsSummary(Utterance message) => MessageParts.Recaps(message)
         || (message.Sentences.Any(sentence => !sentence.BeginsLikeQuestion && sentence.Text.Count(',') >= 2)
             && Find(message.Sentences[^1].Text.Split(',', ':')[^1]).Answer?.Id is "hint" or "confirm" or "summary");
@@ -65,9 +65,7 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
         return !isBare && Find(question) is { Answer: not null } alone ? alone : Find($"{before} {question}");
     }
 
-    /// <summary>
-    /// A question is unclear where it asks for another fact alone than with the statements before it.
-    /// </summary>
+    /// <summary>Marks a question as ambiguous if it matches another fact without its preceding statements.</summary>
     private Found InContext(string question, Found whole) =>
         whole.Answer is { } meant
         && new Utterance(question).Sentences is [_, .., { IsQuestion: true } last]
@@ -95,9 +93,9 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
             : new Found(likeliest, IsUnclear: chances[0].Chance < Sure);
     }
 
-    /// <summary>What came of a single question.</summary>
-    /// <param name="Likeliest">What a question may mean; nothing where no intent fits.</param>
-    /// <param name="IsUnclear">Whether it takes asking back.</param>
+    /// <summary>The match result for one question.</summary>
+    /// <param name="Likeliest">The likeliest intents, or none if nothing matches.</param>
+    /// <param name="IsUnclear">Whether clarification is needed.</param>
     private sealed record Found(Intent[] Likeliest, bool IsUnclear)
     {
         public Intent? Answer => IsUnclear ? null : Likeliest.FirstOrDefault();

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Questions.Scripts.Matching;
 
-/// <summary>The words of a mock: it corrects typos, and gives words that mean the same one stem.</summary>
+/// <summary>A mock interview's vocabulary, which corrects typos and maps synonyms to one stem.</summary>
 internal sealed class Vocabulary
 {
     private const int LongestSame = 5;
@@ -11,10 +11,9 @@ internal sealed class Vocabulary
     private readonly WordVectors _vectors;
     private readonly Dictionary<string, string> _same = new(StringComparer.Ordinal);
 
-    /// <summary>The most frequent first.</summary>
+    /// <summary>The correctly spelled words, most frequent first.</summary>
     private readonly string[] _spelled;
 
-    /// <summary>Collects the words.</summary>
     /// <param name="texts">Texts whose words are spelled right.</param>
     /// <param name="same">Groups of words; a later group wins.</param>
     /// <param name="vectors">Knows the words of everyday English.</param>
@@ -46,7 +45,7 @@ internal sealed class Vocabulary
     public string Corrected(string text) =>
         Stems.Word.Replace(text.ToLowerInvariant().Replace('’', '\''), word => Spelled(word.Value));
 
-    /// <summary>The stems of a text. What a group has, the longest first, becomes the group's first entry.</summary>
+    /// <summary>Stems a text and replaces synonyms, longest match first, with their group's first entry.</summary>
     public string[] Read(string text)
     {
         var words = Stems.Words(text);
@@ -75,7 +74,7 @@ internal sealed class Vocabulary
             ? word
             : Array.Find(_spelled, known => known[0] == word[0] && IsOneTypo(word, known)) ?? word;
 
-    /// <summary>One letter is added, missing, or wrong, or two neighbors are swapped.</summary>
+    /// <summary>Determines whether words differ by one insertion, deletion, substitution, or adjacent swap.</summary>
     public static bool IsOneTypo(ReadOnlySpan<char> typed, ReadOnlySpan<char> meant)
     {
         var same = typed.CommonPrefixLength(meant);

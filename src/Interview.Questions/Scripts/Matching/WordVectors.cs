@@ -5,8 +5,8 @@ using System.Text.RegularExpressions;
 namespace Interview.Questions.Scripts.Matching;
 
 /// <summary>
-/// The meaning of words and parts of words, from <c>interviewer/vectors.bin</c>: the words, one a line, an empty line,
-/// and for each word a scale (a 32-bit float) and 128 signed bytes.
+/// The word and subword embeddings in <c>interviewer/vectors.bin</c>. The file has one word per line, a blank line, and
+/// then a 32-bit float scale and 128 signed bytes per word.
 /// </summary>
 internal sealed partial class WordVectors
 {
@@ -23,10 +23,10 @@ internal sealed partial class WordVectors
         _file = file;
     }
 
-    /// <summary>Knows no word.</summary>
+    /// <summary>An empty set of embeddings.</summary>
     public static WordVectors None { get; } = new([]);
 
-    /// <summary>Reads the file; null where it is none of this kind.</summary>
+    /// <summary>Parses the file, or returns null if its format is invalid.</summary>
     public static WordVectors? Read(byte[] file)
     {
         var end = file.AsSpan().IndexOf("\n\n"u8);
@@ -45,10 +45,10 @@ internal sealed partial class WordVectors
         return vectors;
     }
 
-    /// <summary>Whether a word is there as a whole.</summary>
+    /// <summary>Determines whether a whole word has an embedding.</summary>
     public bool Has(string word) => _starts.ContainsKey(word);
 
-    /// <summary>The sum of a text's words, with length 1; all zeros where none is known.</summary>
+    /// <summary>Returns the normalized sum of a text's word vectors, or zeros if no word is known.</summary>
     public float[] Of(string text)
     {
         var sum = new float[Size];
@@ -65,7 +65,7 @@ internal sealed partial class WordVectors
         return length > 0 ? Array.ConvertAll(sum, one => one / length) : sum;
     }
 
-    /// <summary>A word that isn't there is cut into the longest parts that are, as WordPiece does.</summary>
+    /// <summary>Splits a word into the longest known subwords, as WordPiece does.</summary>
     private IEnumerable<int> Pieces(string word)
     {
         for (var at = 0; at < word.Length;)
