@@ -19,7 +19,7 @@ public static class Exporting
     /// <param name="format">One of <see cref="ExchangeFormats.Names"/>.</param>
     /// <param name="questions">The questions. For a family, pass its representative variant.</param>
     /// <param name="output">The destination stream, which is left open.</param>
-    /// <param name="picture">Gives the file of a picture by its address, or null where there is none.</param>
+    /// <param name="picture">Gives the file of a picture by its address, or null if there is none.</param>
     /// <returns>The number of questions written, and the content that the format doesn't support.</returns>
     public static Export Write(
         string format, IEnumerable<Question> questions, Stream output, Func<string, byte[]?> picture)

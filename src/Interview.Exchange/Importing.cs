@@ -30,7 +30,7 @@ public static class Importing
 }
 
 /// <summary>The result of an import.</summary>
-/// <param name="Files">The questions; empty where none could be read.</param>
+/// <param name="Files">The questions; empty if none could be read.</param>
 /// <param name="Notes">The warnings about skipped questions and content, in file order.</param>
 /// <param name="Problem">The reason that no questions were imported, or null on success.</param>
 public sealed record Import(ImmutableArray<ImportedFile> Files, ImmutableArray<Note> Notes, Note? Problem)

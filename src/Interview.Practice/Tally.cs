@@ -10,7 +10,7 @@ public sealed record Tally(int Count, double Sum)
     /// <summary>The z-score for an 80% confidence interval.</summary>
     private const double IntervalWidth = 1.2816;
 
-    /// <summary>The average score, from 0 to 1; null where nothing was counted.</summary>
+    /// <summary>The average score, from 0 to 1; null if nothing was counted.</summary>
     public double? Share => Count == 0 ? null : Sum / Count;
 
     /// <summary>The 80% confidence interval of the mean score, from 0 to 1, or null without answers.</summary>

@@ -7,7 +7,7 @@ public interface IQuestionSource
     IEnumerable<Question> Questions => [];
 
     /// <summary>
-    /// Stages of mock interviews, to be answered in writing; none where a source has no such interviews.
+    /// Stages of mock interviews, to be answered in writing; none if a source has no such interviews.
     /// </summary>
     IEnumerable<Question> MockQuestions => [];
 

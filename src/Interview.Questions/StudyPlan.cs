@@ -8,7 +8,7 @@ namespace Interview.Questions;
 /// <param name="Summary">One sentence for lists.</param>
 /// <param name="Weekdays">The days of the week that suit it; a learner may choose others.</param>
 /// <param name="Introduction">The introductory text, including the intended audience.</param>
-/// <param name="Days">The days in their order.</param>
+/// <param name="Days">The days in order.</param>
 public sealed record StudyPlan(
     string Slug,
     string Title,

@@ -59,7 +59,7 @@ internal static partial class AikenRemarks
     private static int Next(TextLines lines, int start) =>
         lines.FindIndex(start, line => line.Length > 0) is >= 0 and var found ? found : lines.Length;
 
-    // Null where options follow the text, which makes it a question.
+    // Null if options follow the text, which makes it a question.
     private static int? EndOfText(TextLines lines, int start)
     {
         var end = lines.FindIndex(start, line => line.Length == 0 || Part().IsMatch(line));

@@ -18,7 +18,7 @@ internal sealed partial class AnkiCards
             !field.Groups["switch"].Success && !Hidden().IsMatch(field.Groups["filters"].Value)));
     }
 
-    /// <summary>Reads the templates of the cards; null where there is none.</summary>
+    /// <summary>Reads the templates of the cards; null if there is none.</summary>
     public static AnkiCards? Of(IReadOnlyList<(string Front, string Back)> templates) =>
         templates.Count > 0 ? new AnkiCards(templates) : null;
 

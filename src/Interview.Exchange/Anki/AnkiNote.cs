@@ -29,7 +29,7 @@ internal sealed partial record AnkiNote(
     /// <summary>Whether the note had audio, which questions don't support.</summary>
     public bool HasSound { get; init; }
 
-    /// <summary>Which fields its cards show; null where that isn't known.</summary>
+    /// <summary>Which fields its cards show; null if that isn't known.</summary>
     public AnkiCards? Cards { get; init; }
 
     /// <summary>A stable ID for the question, so that a later import updates the note.</summary>

@@ -37,7 +37,7 @@ internal sealed partial class AnkiSettings
     /// <summary>Whether the fields are HTML.</summary>
     public bool IsHtml => !this["html"].Equals("false", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>A setting without the empty cells that a spreadsheet added to it; empty where there is none.</summary>
+    /// <summary>A setting without the empty cells that a spreadsheet added to it; empty if there is none.</summary>
     public string this[string name] => _values.GetValueOrDefault(name, "").TrimEnd([.. Usual, ' ']).Trim();
 
     /// <summary>Reads the beginning of a file.</summary>

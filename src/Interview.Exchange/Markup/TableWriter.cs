@@ -10,7 +10,7 @@ internal static class TableWriter
     // A larger one is more than the bank reads as one paragraph.
     private const int MostCells = 4096;
 
-    /// <summary>A table of HTML; empty where it has no cell.</summary>
+    /// <summary>A table of HTML; empty if it has no cell.</summary>
     /// <param name="write">Gives the text of a cell.</param>
     public static string Write(IElement table, Func<IElement, string> write)
     {

@@ -23,7 +23,7 @@ internal static partial class Yaml
         return quoted.Append('"').ToString();
     }
 
-    /// <summary>A key with a line for each value; nothing where there is none.</summary>
+    /// <summary>A key with a line for each value; nothing if there is none.</summary>
     public static string List(string key, IEnumerable<string> values)
     {
         var lines = string.Concat(values.Select(value => $"  - {Text(value)}\n"));

@@ -39,7 +39,7 @@ internal sealed class QtiPackage(Album album)
         return package;
     }
 
-    /// <summary>The path of the file that an address leads to, or null where there is none.</summary>
+    /// <summary>The path of the file that an address leads to, or null if there is none.</summary>
     /// <param name="from">The path of the file that has the address.</param>
     /// <param name="address">The address; not every program encodes it.</param>
     public string? Locate(string from, string address) =>

@@ -24,7 +24,7 @@ public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
     /// <summary>The time before an answered question is repeated, unless its review is due.</summary>
     private static readonly TimeSpan Rest = TimeSpan.FromHours(20);
 
-    /// <summary>Chooses a question; null where there is none that fits.</summary>
+    /// <summary>Chooses a question; null if there is none that fits.</summary>
     /// <param name="pool">The eligible questions, in teaching order.</param>
     /// <param name="wish">The session mode.</param>
     /// <param name="asked">The IDs of the questions asked in this session, oldest first.</param>

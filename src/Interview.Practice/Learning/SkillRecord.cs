@@ -6,7 +6,7 @@ namespace Interview.Practice.Learning;
 /// <param name="Answers">How often it was answered; at least 1.</param>
 /// <param name="LastAt">When it was answered last.</param>
 /// <param name="LastScore">What the last answer was worth, from 0 to 1.</param>
-/// <param name="Memory">The state of its reviews; null where it was only crammed.</param>
+/// <param name="Memory">The state of its reviews; null if it was only crammed.</param>
 public sealed record SkillRecord(int Answers, DateTimeOffset LastAt, double LastScore, MemoryState? Memory)
 {
     /// <summary>How early a review may be taken, so that studying a bit earlier the next day still counts.</summary>

@@ -27,7 +27,7 @@ public sealed record StudyDates(DateOnly First, Weekdays Week, DateOnly? Until =
     /// <param name="today">The date where the learner is.</param>
     /// <returns>
     /// A date for each day of the plan. A finished one keeps the date on which it was finished. The others keep theirs
-    /// until one is missed: then they move on from today, in their order.
+    /// until one is missed: then they move on from today, in order.
     /// </returns>
     public ImmutableArray<DateOnly> Dates(IReadOnlyList<DateOnly?> finished, DateOnly today)
     {

@@ -44,7 +44,7 @@ internal sealed class Sample
 
     private double Count => _deviations.Length;
 
-    /// <summary>A fraction; null where it would divide by 0.</summary>
+    /// <summary>A fraction; null if it would divide by 0.</summary>
     public static double? Ratio(double? part, double? whole) => whole == 0 ? null : part / whole;
 
     /// <summary>Returns the square root, or null for a negative value.</summary>

@@ -54,7 +54,7 @@ public sealed record TestStatistics
 
     /// <summary>Computes the statistics from each person's per-question scores.</summary>
     /// <param name="highest">The maximum score of each question, at least 0.</param>
-    /// <param name="people">The marks of each person, one for each question; 0 where it was not answered.</param>
+    /// <param name="people">The marks of each person, one for each question; 0 if it was not answered.</param>
     /// <exception cref="ArgumentException">
     /// A maximum is negative or not finite, or a person's scores are out of range or the wrong count.
     /// </exception>

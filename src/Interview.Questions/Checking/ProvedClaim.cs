@@ -5,7 +5,7 @@ namespace Interview.Questions.Checking;
 /// <param name="Scenario">The scenario with every setting, such as <c>quorum?n=3&amp;w=2&amp;r=2&amp;…</c>.</param>
 /// <param name="Fact">The name of the fact.</param>
 /// <param name="Expected">The value that the question expects.</param>
-/// <param name="Actual">What the simulator computes, or null where it has no such scenario, setting or fact.</param>
+/// <param name="Actual">What the simulator computes, or null if it has no such scenario, setting or fact.</param>
 /// <param name="Holds">Whether the two agree.</param>
 /// <param name="Line">The line of the check in the question's file, from 1.</param>
 public sealed record ProvedClaim(

@@ -11,7 +11,7 @@ namespace Interview.Questions.Claims;
 /// <param name="Claimed">The settings that the candidate specifies, in display order.</param>
 /// <param name="Varied">The other settings, which the counterexample search varies.</param>
 /// <param name="Invariant">The invariant that must hold, or null for all of the scenario's invariants.</param>
-/// <param name="Asks">How the interviewer opens the follow-up; null where the run speaks for itself.</param>
+/// <param name="Asks">How the interviewer opens the follow-up; null if the run speaks for itself.</param>
 /// <param name="Holds">An example of a design with which the claim holds.</param>
 /// <param name="Breaks">An example of a design with which a run breaks it.</param>
 public sealed record Claim(

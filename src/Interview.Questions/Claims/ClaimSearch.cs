@@ -4,7 +4,7 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Questions.Claims;
 
 /// <summary>The result of searching for a counterexample to a claim.</summary>
-/// <param name="Counterexample">The mildest run that breaks it; null where none was found.</param>
+/// <param name="Counterexample">The mildest run that breaks it; null if none was found.</param>
 /// <param name="Tried">The number of runs checked.</param>
 /// <param name="IsWhole">Whether the search was exhaustive, so that no counterexample means the claim holds.</param>
 public sealed record ClaimSearch(Counterexample? Counterexample, int Tried, bool IsWhole)

@@ -110,7 +110,7 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
         return [.. values.Select(value => value.Value)];
     }
 
-    /// <summary>Every value, the default or the smallest number first; none where there are too many.</summary>
+    /// <summary>Every value, the default or the smallest number first; none if there are too many.</summary>
     private static ImmutableArray<string> All(Parameter parameter) => parameter switch
     {
         WholeNumber number when number.Max - number.Min < Claim.MostRuns =>

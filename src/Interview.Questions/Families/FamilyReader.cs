@@ -18,7 +18,7 @@ internal static class FamilyReader
     /// <summary>Returns all combinations that meet the condition, or reports an error and returns none.</summary>
     /// <param name="template">The text of the file.</param>
     /// <param name="fields">Its keys.</param>
-    /// <param name="faults">Where to report what is wrong.</param>
+    /// <param name="faults">Collects the errors.</param>
     public static ImmutableArray<VariantText> Read(string template, Fields fields, FaultList faults)
     {
         IEnumerable<ImmutableSortedDictionary<string, string>> combinations =

@@ -31,7 +31,7 @@ internal static class Formula
     }
 
     /// <summary>Evaluates a formula, and returns its value as text or an error.</summary>
-    /// <param name="value">The value of a name, a <see cref="decimal"/> or a text; null where it is unknown.</param>
+    /// <param name="value">The value of a name, a <see cref="decimal"/> or a text; null if it is unknown.</param>
     public static FormulaResult Compute(string formula, Func<string, object?> value)
     {
         if (formula.Length > MaxLength)
@@ -109,6 +109,6 @@ internal static class Formula
 }
 
 /// <summary>The result of evaluating a formula.</summary>
-/// <param name="Text">Its value, or null where it has none.</param>
+/// <param name="Text">Its value, or null if it has none.</param>
 /// <param name="Problem">The error, as a clause to embed in a sentence.</param>
 internal readonly record struct FormulaResult(string? Text, string? Problem);

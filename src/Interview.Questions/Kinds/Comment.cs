@@ -8,7 +8,7 @@ using Markdig.Syntax.Inlines;
 namespace Interview.Questions.Kinds;
 
 /// <summary>The block quote under an option or a claim.</summary>
-/// <param name="Misconception">The name of the misconception, or null where the quote is feedback only.</param>
+/// <param name="Misconception">The name of the misconception, or null if the quote is feedback only.</param>
 /// <param name="Feedback">What to say.</param>
 internal sealed record Comment(string? Misconception, RichText Feedback)
 {

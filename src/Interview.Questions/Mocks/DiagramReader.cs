@@ -7,7 +7,7 @@ namespace Interview.Questions.Mocks;
 
 /// <summary>Reads the lines of a mock interview's diagram.</summary>
 /// <param name="stages">The name of each stage, and how many questions or list items it has.</param>
-/// <param name="faults">Where to report what is wrong.</param>
+/// <param name="faults">Collects the errors.</param>
 internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Items)> stages, FaultList faults)
 {
     // What stays readable on a phone, in three columns.

@@ -48,7 +48,7 @@ public sealed record DiagramArrow(
 
 /// <summary>The label and state of a part or arrow in one step.</summary>
 /// <param name="Step">The index of the step.</param>
-/// <param name="Words">The note or label from this step on; empty where it stays as it was.</param>
+/// <param name="Words">The note or label from this step on; empty if it stays as it was.</param>
 /// <param name="IsBroken">Whether the element fails in this step. If so, the label applies to this step only.</param>
 public sealed record DiagramMention(int Step, string Words, bool IsBroken);
 

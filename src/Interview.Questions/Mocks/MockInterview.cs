@@ -45,7 +45,7 @@ public sealed record MockInterview(
 /// <summary>A stage of a mock interview.</summary>
 /// <param name="Name">Its name, such as "Deep dive".</param>
 /// <param name="Minutes">How long it takes.</param>
-/// <param name="Text">A worked answer; empty where the prompts hold it.</param>
+/// <param name="Text">A worked answer; empty if the prompts hold it.</param>
 /// <param name="Prompts">What is asked in it, each with its answer; may be empty.</param>
 /// <param name="Rubric">What a good candidate does, a sentence each.</param>
 public sealed record MockStage(
@@ -57,10 +57,10 @@ public sealed record MockStage(
 
 /// <summary>A question from the candidate in the first stage, or from the interviewer in later ones.</summary>
 /// <param name="Question">The question.</param>
-/// <param name="Answer">The answer, or what the run of a curveball shows; null where the levels say it all.</param>
+/// <param name="Answer">The answer, or what the run of a curveball shows; null if the levels say it all.</param>
 /// <param name="Levels">What engineers of each level answer; may be empty.</param>
 /// <param name="Run">What a curveball runs, such as <c>hot-key?k=10</c>; null for any other question.</param>
-/// <param name="More">What comes after it, such as the fix for what the run shows; null where nothing does.</param>
+/// <param name="More">What comes after it, such as the fix for what the run shows; null if nothing does.</param>
 public sealed record MockPrompt(
     string Question, RichText? Answer, ImmutableArray<LevelAnswer> Levels, string? Run, RichText? More);
 

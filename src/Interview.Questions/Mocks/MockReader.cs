@@ -66,7 +66,7 @@ internal sealed class MockReader
         return new ReadMock(_slug, _file, _file.Faults.IsEmpty ? mock : null, [.. _body.Links]);
     }
 
-    /// <summary>The diagram that the file has; null where it has none.</summary>
+    /// <summary>The diagram that the file has; null if it has none.</summary>
     private MockDiagram? Diagram(ImmutableArray<Section> sections)
     {
         var written = sections.Where(section => section.Name == MockPlan.Diagram).ToArray();
@@ -287,7 +287,7 @@ internal sealed class MockReader
 /// <summary>The result of parsing a mock interview file.</summary>
 /// <param name="Slug">The file name without its extension.</param>
 /// <param name="File">The source file and its errors.</param>
-/// <param name="Mock">The interview, or null where the file has a fault.</param>
+/// <param name="Mock">The interview, or null if the file has errors.</param>
 /// <param name="Links">The links in it, and what its curveballs run.</param>
 internal sealed record ReadMock(
     string Slug, BankFile File, MockInterview? Mock, ImmutableArray<LinkUse> Links);

@@ -6,7 +6,7 @@ namespace Interview.Questions.Reading;
 
 /// <summary>The text of a file of the bank.</summary>
 /// <param name="Path">The path relative to the content folder, with forward slashes.</param>
-/// <param name="Text">The text with line feeds, without a byte order mark; empty where it could not be read.</param>
+/// <param name="Text">The text with line feeds, without a byte order mark; empty if it could not be read.</param>
 /// <param name="Faults">The errors found in the file.</param>
 internal sealed partial record BankFile(string Path, string Text, FaultList Faults)
 {

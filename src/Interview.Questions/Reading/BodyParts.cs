@@ -27,7 +27,7 @@ internal sealed record BodyParts(
 
     /// <summary>Splits a body into sections, and reports missing, empty, duplicate, or unknown ones.</summary>
     /// <param name="kind">The kind that defines the additional sections, or null if it's unknown.</param>
-    /// <param name="faults">Where to report what is wrong.</param>
+    /// <param name="faults">Collects the errors.</param>
     public static BodyParts Of(MarkdownBody body, IQuestionKind? kind, FaultList faults)
     {
         var (own, explainsItself) = (kind?.Sections ?? [], kind?.ExplainsItself ?? false);

@@ -16,7 +16,7 @@ internal sealed class ContentFolders(IEnumerable<string> folders)
         Directory.EnumerateFiles(folder, pattern, depth).Where(file =>
             !Path.GetRelativePath(folder, file).Split(Path.DirectorySeparatorChar).Any(name => name.StartsWith('.')));
 
-    /// <summary>The folders that have a file, in their order.</summary>
+    /// <summary>The folders that have a file, in order.</summary>
     /// <param name="path">Its path within a content folder.</param>
     public IEnumerable<string> Having(string path) => _folders.Where(folder => File.Exists(Path.Combine(folder, path)));
 

@@ -24,6 +24,6 @@ internal static class DocumentReader
 /// <summary>The result of parsing a document file.</summary>
 /// <param name="Slug">The file name without its extension.</param>
 /// <param name="File">The source file and its errors.</param>
-/// <param name="Document">The page, or null where the file has a fault.</param>
+/// <param name="Document">The page, or null if the file has errors.</param>
 /// <param name="Links">The links in it.</param>
 internal sealed record ReadDocument(string Slug, BankFile File, Document? Document, ImmutableArray<LinkUse> Links);

@@ -14,7 +14,7 @@ internal sealed class Fields
 
     /// <summary>Wraps a map and reports its unknown keys.</summary>
     /// <param name="map">The keys and values.</param>
-    /// <param name="faults">Where to report what is wrong.</param>
+    /// <param name="faults">Collects the errors.</param>
     /// <param name="known">The allowed keys.</param>
     public Fields(YamlMap map, FaultList faults, IEnumerable<string> known)
     {
@@ -57,7 +57,7 @@ internal sealed class Fields
         return "";
     }
 
-    /// <summary>A value, or null where the key is missing.</summary>
+    /// <summary>A value, or null if the key is missing.</summary>
     public string? OptionalText(string key)
     {
         switch (Entry(key)?.Value)
@@ -94,7 +94,7 @@ internal sealed class Fields
         return min;
     }
 
-    /// <summary>A value that is true or false; false where the key is missing.</summary>
+    /// <summary>A value that is true or false; false if the key is missing.</summary>
     public bool IsTrue(string key)
     {
         var isTrue = false;
@@ -130,7 +130,7 @@ internal sealed class Fields
         return [.. items.OfType<YamlMap>()];
     }
 
-    /// <summary>The keys and values below a key, or null where it is missing.</summary>
+    /// <summary>The keys and values below a key, or null if it is missing.</summary>
     public YamlMap? Map(string key)
     {
         var value = Entry(key)?.Value;

@@ -81,6 +81,6 @@ internal static class GuideReader
 
 /// <summary>The result of parsing a guide file.</summary>
 /// <param name="File">The source file and its errors.</param>
-/// <param name="Guide">The guide, or null where the file has a fault.</param>
+/// <param name="Guide">The guide, or null if the file has errors.</param>
 /// <param name="Links">The links in it.</param>
 internal sealed record ReadGuide(BankFile File, Guide? Guide, ImmutableArray<LinkUse> Links);

@@ -7,7 +7,7 @@ namespace Interview.Questions.Reading;
 /// <summary>Reads the section "Hints" of a question.</summary>
 internal static class HintsReader
 {
-    /// <summary>The hints in order; none where the question has no such section.</summary>
+    /// <summary>The hints in order; none if the question has no such section.</summary>
     public static ImmutableArray<RichText> Read(List<Block> section, MarkdownBody body, FaultList faults)
     {
         if (section is [ListBlock { Count: 1 or 2 } list])

@@ -103,7 +103,7 @@ internal static class LookupReader
 /// <summary>The result of parsing a lookup file.</summary>
 /// <param name="Slug">The file name without its extension.</param>
 /// <param name="File">The source file and its errors.</param>
-/// <param name="Lookup">The page, or null where the file has a fault.</param>
+/// <param name="Lookup">The page, or null if the file has errors.</param>
 /// <param name="Questions">The questions that it names.</param>
 /// <param name="Scenarios">The scenarios that it names.</param>
 /// <param name="Designs">The mock interviews that it names.</param>

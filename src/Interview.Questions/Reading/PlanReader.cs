@@ -75,7 +75,7 @@ internal static class PlanReader
 /// <summary>The result of parsing a study plan file.</summary>
 /// <param name="Slug">The file name without its extension.</param>
 /// <param name="File">The source file and its errors.</param>
-/// <param name="Plan">The plan, or null where the file has a fault.</param>
+/// <param name="Plan">The plan, or null if the file has errors.</param>
 /// <param name="Topics">The topics that it names.</param>
 /// <param name="Answers">The questions and quizzes that it names.</param>
 /// <param name="Scenarios">The scenarios that it names, with their values.</param>

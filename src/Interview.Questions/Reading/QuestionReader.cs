@@ -149,10 +149,10 @@ internal static class QuestionReader
 /// <summary>The result of parsing a question file.</summary>
 /// <param name="Id">The ID derived from the file's path.</param>
 /// <param name="File">The source file and its errors.</param>
-/// <param name="DeclaredId">The id in its front matter, or null where there is none.</param>
+/// <param name="DeclaredId">The id in its front matter, or null if there is none.</param>
 /// <param name="IdLine">The line of that id.</param>
 /// <param name="ScenarioLine">The line of its scenario link.</param>
-/// <param name="Question">The question, or null where the file has a fault.</param>
+/// <param name="Question">The question, or null if the file has errors.</param>
 /// <param name="Links">The links in its texts.</param>
 /// <param name="Misconceptions">The misconceptions that the question tests for.</param>
 internal sealed record ReadQuestion(

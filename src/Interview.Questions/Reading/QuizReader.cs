@@ -97,7 +97,7 @@ internal static class QuizReader
 /// <summary>The result of parsing a quiz file.</summary>
 /// <param name="Slug">The file name without its extension.</param>
 /// <param name="File">The source file and its errors.</param>
-/// <param name="Quiz">The quiz, or null where the file has a fault or no good question.</param>
+/// <param name="Quiz">The quiz, or null if the file has errors or no good question.</param>
 /// <param name="Line">The line of its sections.</param>
 /// <param name="LeftOut">The errors for listed questions that were skipped.</param>
 /// <param name="Links">The links in its introduction.</param>

@@ -19,13 +19,13 @@ internal sealed class Registers(
     /// <summary>Empty registers that accept any name, for parsing a file without its bank.</summary>
     public static Registers None { get; } = new(Unknown<Topic>(), Unknown<Source>(), Unknown<Misconception>(), []);
 
-    /// <summary>The topics in their order.</summary>
+    /// <summary>The topics in order.</summary>
     public ImmutableArray<Topic> Topics => topics.Entries;
 
-    /// <summary>The sources in their order.</summary>
+    /// <summary>The sources in order.</summary>
     public ImmutableArray<Source> Sources => sources.Entries;
 
-    /// <summary>The misconceptions in their order.</summary>
+    /// <summary>The misconceptions in order.</summary>
     public ImmutableArray<Misconception> Misconceptions => misconceptions.Entries;
 
     /// <summary>A copy that accepts unknown names, so that removed entries don't invalidate questions.</summary>

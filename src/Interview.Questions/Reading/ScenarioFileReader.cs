@@ -62,7 +62,7 @@ internal static class ScenarioFileReader
 /// <summary>The result of parsing a scenario file.</summary>
 /// <param name="Slug">The file name without its extension.</param>
 /// <param name="File">The source file and its errors.</param>
-/// <param name="Text">The text beside the scenario, or null where the file has a fault.</param>
+/// <param name="Text">The text beside the scenario, or null if the file has errors.</param>
 /// <param name="Story">The story, or null if the file has none.</param>
 /// <param name="Links">The links in both.</param>
 internal sealed record ReadScenario(

@@ -23,7 +23,7 @@ internal sealed class YamlReader
 
     /// <summary>Parses a YAML mapping, or reports an error and returns null.</summary>
     /// <param name="linesBefore">How many lines of the file come before it.</param>
-    /// <param name="faults">Where to report what is wrong.</param>
+    /// <param name="faults">Collects the errors.</param>
     public static YamlMap? Read(string yaml, int linesBefore, FaultList faults)
     {
         if (TextLimits.OfYaml(yaml) is { } excess)

@@ -5,7 +5,7 @@ namespace Interview.Questions.Rendering;
 /// <param name="Address">The target URL.</param>
 /// <param name="IsUntold">Whether it's an image without alt text.</param>
 /// <param name="Proof">
-/// The facts of a scenario's run on which the text rests, such as <c>works=both; miss=0</c>; null where none is named.
+/// The facts of a scenario's run on which the text rests, such as <c>works=both; miss=0</c>; null if none is named.
 /// </param>
 internal sealed record LinkUse(int Line, string Address, bool IsUntold = false, string? Proof = null)
 {

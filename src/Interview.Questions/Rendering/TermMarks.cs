@@ -71,7 +71,7 @@ internal sealed class TermMarks
         _ => [],
     };
 
-    /// <summary>Marks the first new term and gives the text after it, or null where there is none.</summary>
+    /// <summary>Marks the first new term and gives the text after it, or null if there is none.</summary>
     private LiteralInline? MarkFirst(LiteralInline text, string topic, HashSet<GlossaryTerm> seen)
     {
         var words = text.Content.ToString();

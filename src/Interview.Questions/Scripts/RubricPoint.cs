@@ -20,7 +20,7 @@ internal sealed record RubricPoint(int Stage, int Number, string Text)
     /// <summary>The part of a what-if answer that satisfies the point, or null if none does.</summary>
     public CurveballPart? Curveballs { get; init; }
 
-    /// <summary>The deep dive that it belongs to, from 0; null where it belongs to the whole stage.</summary>
+    /// <summary>The deep dive that it belongs to, from 0; null if it belongs to the whole stage.</summary>
     public int? Dive { get; init; }
 
     /// <summary>The question to ask while the point is unmet, or null if there is none.</summary>

@@ -11,7 +11,7 @@ namespace Interview.Questions.Stories;
 /// <summary>Reads the moments of one situation.</summary>
 /// <param name="link">The scenario with the situation's settings.</param>
 /// <param name="body">The text that the moments are in.</param>
-/// <param name="faults">Where to report what is wrong.</param>
+/// <param name="faults">Collects the errors.</param>
 internal sealed class MomentReader(string link, MarkdownBody body, FaultList faults)
 {
     private readonly Lazy<EventNames?> _names = NamesIn(link);

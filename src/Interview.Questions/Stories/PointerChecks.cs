@@ -6,7 +6,7 @@ namespace Interview.Questions.Stories;
 /// <summary>Validates a situation's event references against its run.</summary>
 /// <param name="read">The situation.</param>
 /// <param name="names">The names in its run.</param>
-/// <param name="faults">Where to report what is wrong.</param>
+/// <param name="faults">Collects the errors.</param>
 internal sealed class PointerChecks(ReadSituation read, EventNames names, FaultList faults)
 {
     private readonly ImmutableArray<int?> _events = [.. read.Pointers.Select(pointer => pointer.EventIn(names))];

@@ -163,7 +163,7 @@ internal sealed class StoryReader
 /// <summary>The result of parsing a story.</summary>
 /// <param name="Slug">The file name without its extension.</param>
 /// <param name="File">The source file and its errors.</param>
-/// <param name="Story">The story, or null where the file has a fault.</param>
+/// <param name="Story">The story, or null if the file has errors.</param>
 /// <param name="Invariant">The invariant that its promise stands for, or null.</param>
 /// <param name="Situations">The situations, for validation against their runs.</param>
 /// <param name="Links">The links, if the story has its own file.</param>

@@ -11,7 +11,7 @@ public sealed record Gap(ImmutableArray<string> Answers)
     /// <summary>The longest text for a gap, in characters.</summary>
     public const int MaxLength = 60;
 
-    /// <summary>The word after the gap, which may be the unit of a number in it; empty where there is none.</summary>
+    /// <summary>The word after the gap, which may be the unit of a number in it; empty if there is none.</summary>
     internal string NextWord { get; init; } = "";
 
     /// <summary>Determines whether an answer is accepted, ignoring case, spaces, hyphens, and number format.</summary>

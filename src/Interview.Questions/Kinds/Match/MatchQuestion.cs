@@ -8,7 +8,7 @@ namespace Interview.Questions.Kinds.Match;
 /// <summary>A matching question. The score is the fraction of rows matched correctly.</summary>
 /// <remarks>
 /// The canonical response has an entry for each row, with commas: the place of its partner in
-/// <see cref="Partners"/>, from 0, or nothing where the row was left open, such as <c>0,,2</c>.
+/// <see cref="Partners"/>, from 0, or nothing if the row was left open, such as <c>0,,2</c>.
 /// </remarks>
 public sealed record MatchQuestion : Question
 {

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Interview.Questions.Kinds.Numeric;
 
 /// <summary>The unit that a question expects, which determines how typed numbers are interpreted.</summary>
-/// <param name="Name">The unit, such as <c>ms</c>, <c>%</c> or <c>million</c>; empty where there is none.</param>
+/// <param name="Name">The unit, such as <c>ms</c>, <c>%</c> or <c>million</c>; empty if there is none.</param>
 /// <param name="Asking">The question's wording, which an answer may repeat: <c>2,000 pages a second</c>.</param>
 internal sealed partial record AskedUnit(string Name, string Asking)
 {

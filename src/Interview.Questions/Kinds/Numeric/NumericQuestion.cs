@@ -32,13 +32,13 @@ public sealed record NumericQuestion : Question
     /// <summary>The right number.</summary>
     public required Quantity Answer { get; init; }
 
-    /// <summary>How far off a right response may be, in the same unit; 0 where it must be exact.</summary>
+    /// <summary>How far off a right response may be, in the same unit; 0 if it must be exact.</summary>
     public required Quantity Tolerance { get; init; }
 
     /// <summary>Numbers that a known misconception leads to.</summary>
     public required ImmutableArray<NumericMistake> Mistakes { get; init; }
 
-    /// <summary>The unit to answer in; empty where there is none. It may be shown beside the field.</summary>
+    /// <summary>The unit to answer in; empty if there is none. It may be shown beside the field.</summary>
     public string Unit => Answer.Unit;
 
     /// <inheritdoc/>

@@ -4,7 +4,7 @@ namespace Interview.Questions.Kinds.Numeric;
 
 /// <summary>A number with its unit.</summary>
 /// <param name="Value">The number, exact to 28 digits.</param>
-/// <param name="Unit">The unit, such as <c>s</c> or <c>%</c>; empty where there is none.</param>
+/// <param name="Unit">The unit, such as <c>s</c> or <c>%</c>; empty if there is none.</param>
 public sealed record Quantity(decimal Value, string Unit)
 {
     private const string Digits = "0.############################";

@@ -24,7 +24,7 @@ internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, boo
     private static readonly string[] Words = ("zero one two three four five six seven eight nine ten eleven twelve "
         + "thirteen fourteen fifteen sixteen seventeen eighteen nineteen twenty").Split(' ');
 
-    /// <summary>Reads a text; null where it does not begin with a number.</summary>
+    /// <summary>Reads a text; null if it does not begin with a number.</summary>
     public static WrittenNumber? Read(string text)
     {
         if (text.Length > NumberText.MaxLength)

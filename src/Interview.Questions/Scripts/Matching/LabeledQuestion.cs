@@ -38,7 +38,7 @@ internal sealed record LabeledQuestion(int Line, string Mock, string Question, s
 /// <summary>The result of testing the matcher on a labeled question.</summary>
 internal enum Outcome
 {
-    /// <summary>It got its answer, or none where none fits.</summary>
+    /// <summary>It got its answer, or none if none fits.</summary>
     Right,
 
     /// <summary>The matcher asked for clarification and offered the correct intent.</summary>
