@@ -8,7 +8,7 @@ namespace Interview.Cli;
 /// <summary>The options shared by question bank commands: the content folders and the output format.</summary>
 internal sealed class BankOptions(Defaults defaults)
 {
-    private static readonly JsonSerializerOptions JsonForm = new(JsonSerializerDefaults.Web)
+    private static readonly JsonSerializerOptions JsonOptions = new(JsonSerializerDefaults.Web)
     {
         WriteIndented = true,
 
@@ -65,5 +65,5 @@ internal sealed class BankOptions(Defaults defaults)
 
     /// <summary>Writes a value as JSON.</summary>
     public static void WriteJson<T>(TextWriter output, T value) =>
-        output.WriteLine(JsonSerializer.Serialize(value, JsonForm));
+        output.WriteLine(JsonSerializer.Serialize(value, JsonOptions));
 }

@@ -28,13 +28,13 @@ internal sealed class DatabaseCommands(Defaults defaults)
         async (database, target) => $"All data copied. {await DatabaseMove.Run(database, target)}");
 
     /// <summary>Creates a database command that takes one argument.</summary>
-    /// <param name="word">The command's argument.</param>
+    /// <param name="argument">The command's argument.</param>
     /// <param name="run">Runs the command and returns the line to print.</param>
     private Command Create(
-        string name, string description, Argument<string> word, Func<DatabaseOptions, string, Task<string>> run)
+        string name, string description, Argument<string> argument, Func<DatabaseOptions, string, Task<string>> run)
     {
         var option = new DatabaseOption(defaults);
-        var command = new Command(name, description) { word };
+        var command = new Command(name, description) { argument };
         option.AddTo(command);
         command.SetAction(arguments =>
         {
@@ -42,7 +42,7 @@ internal sealed class DatabaseCommands(Defaults defaults)
             try
             {
                 console.Output.WriteLine(
-                    run(option.Of(arguments), arguments.GetRequiredValue(word)).GetAwaiter().GetResult());
+                    run(option.Resolve(arguments), arguments.GetRequiredValue(argument)).GetAwaiter().GetResult());
                 return ExitCode.Done;
             }
             catch (DatabaseUnavailableException reason)

@@ -29,7 +29,7 @@ internal sealed class DatabaseOption(Defaults defaults)
 
     /// <summary>Returns the database specified on the command line, or else the site's database.</summary>
     /// <exception cref="DatabaseUnavailableException">The settings don't specify a valid database.</exception>
-    public DatabaseOptions Of(ParseResult arguments) => defaults.Database is { } find
+    public DatabaseOptions Resolve(ParseResult arguments) => defaults.Database is { } find
         ? find([.. arguments.UnmatchedTokens, .. AsSettings(arguments)])
         : new DatabaseOptions(arguments.GetValue(_provider), arguments.GetRequiredValue(_connection));
 

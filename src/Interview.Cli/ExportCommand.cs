@@ -29,7 +29,7 @@ internal static class ExportCommand
                 return ExitCode.Failed;
             }
 
-            if (FormatOption.Of(arguments, format, path) is not { } name)
+            if (FormatOption.Resolve(arguments, format, path) is not { } name)
             {
                 return ExitCode.Failed;
             }

@@ -20,7 +20,7 @@ internal static class FormatOption
 
     /// <summary>Returns a file's format, or prints an error and returns null if it's unknown.</summary>
     /// <param name="option">The option that names the format.</param>
-    public static string? Of(ParseResult arguments, Option<string?> option, string file)
+    public static string? Resolve(ParseResult arguments, Option<string?> option, string file)
     {
         var format = arguments.GetValue(option) ?? ExchangeFormats.OfFile(file);
         if (format is null)

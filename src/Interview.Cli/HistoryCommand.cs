@@ -15,8 +15,8 @@ internal sealed class HistoryCommand
     private const int Undecided = 3;
 
     /// <summary>Keeps the text output readable. JSON output isn't truncated.</summary>
-    private const int MostLines = 12;
-    private const int MostColumns = 120;
+    private const int MaxLines = 12;
+    private const int MaxColumns = 120;
 
     private static readonly UTF8Encoding Strict =
         new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
@@ -60,7 +60,7 @@ internal sealed class HistoryCommand
         var console = arguments.InvocationConfiguration;
         try
         {
-            var history = HistoryFile.Read(TextOf(path), arguments.GetValue(_initial));
+            var history = HistoryFile.Read(ReadText(path), arguments.GetValue(_initial));
             if (history.Operations.IsEmpty)
             {
                 throw new FormatException("Line 1: there is no operation in the file.");
@@ -91,7 +91,7 @@ internal sealed class HistoryCommand
     }
 
     /// <summary>Reads a file as strict UTF-8. Lenient decoding could make different names look the same.</summary>
-    private static string TextOf(string path)
+    private static string ReadText(string path)
     {
         try
         {
@@ -134,14 +134,14 @@ internal sealed class HistoryCommand
             output.WriteLine(title);
         }
 
-        foreach (var line in Lines(history, operations).Take(MostLines))
+        foreach (var line in Lines(history, operations).Take(MaxLines))
         {
-            output.WriteLine(line.Length > MostColumns ? $"  {line[..60]} … {line[^50..]}" : $"  {line}");
+            output.WriteLine(line.Length > MaxColumns ? $"  {line[..60]} … {line[^50..]}" : $"  {line}");
         }
 
-        if (operations.Length > MostLines)
+        if (operations.Length > MaxLines)
         {
-            output.WriteLine($"  … and {operations.Length - MostLines} more, which --json lists.");
+            output.WriteLine($"  … and {operations.Length - MaxLines} more, which --json lists.");
         }
     }
 

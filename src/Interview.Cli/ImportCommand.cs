@@ -64,7 +64,7 @@ internal sealed class ImportCommand
         var folder = new ModuleFolder(arguments.GetRequiredValue(_to));
         var error = arguments.InvocationConfiguration.Error;
         var read = Read(arguments, path, folder.Module);
-        var import = read.Among(folder.Module, folder.Questions());
+        var import = read.Among(folder.Module, folder.ReadQuestions());
         if (import.Problem is { } problem)
         {
             foreach (var note in import.Notes.Where(note => note != problem))
@@ -94,7 +94,8 @@ internal sealed class ImportCommand
         var defaults = new ImportDefaults(
             arguments.GetValue(_topic), arguments.GetValue(_level), arguments.GetValue(_source));
         using var input = File.OpenRead(path);
-        var reader = new ImportReader(module, defaults, ReadingProgress.Of(input, console.Error, TimeProvider.System))
+        var reader = new ImportReader(
+            module, defaults, ReadingProgress.Start(input, console.Error, TimeProvider.System))
         {
             Format = arguments.GetValue(_format),
             SheetOptions = _sheet.Parse(arguments),
@@ -121,7 +122,7 @@ internal sealed class ImportCommand
         var files = import.Files.Select(file => ModuleFolder.PathOf(folder.Module, file)).ToList();
         var lintBytes = import.Files.Sum(file => LintBytesPerQuestion + (10L * file.Text.Length));
         var canLint = lintBytes < Capped.AvailableMemory;
-        var gaps = isDryRun || !canLint ? [] : folder.Faults(import.Files).ToList();
+        var gaps = isDryRun || !canLint ? [] : folder.Lint(import.Files).ToList();
         var gapCount = canLint ? $"{gaps.Count}" : "not checked, because lint needs more memory";
         if (arguments.GetValue(_json))
         {

@@ -19,7 +19,7 @@ internal sealed class ModuleFolder(string path)
     public static string PathOf(string module, ImportedFile file) => $"questions/{module}/{file.Name}.md";
 
     /// <summary>Reads the text of the existing questions, keyed by file name.</summary>
-    public Dictionary<string, string> Questions() =>
+    public Dictionary<string, string> ReadQuestions() =>
         (Directory.Exists(_path) ? ContentFolders.VisibleFiles(_path, "*.md", SearchOption.TopDirectoryOnly) : [])
             .ToDictionary(file => Path.GetFileNameWithoutExtension(file), File.ReadAllText, StringComparer.Ordinal);
 
@@ -70,7 +70,7 @@ internal sealed class ModuleFolder(string path)
     }
 
     /// <summary>Returns the lint errors in the given files.</summary>
-    public IEnumerable<Fault> Faults(ImmutableArray<ImportedFile> files)
+    public IEnumerable<Fault> Lint(ImmutableArray<ImportedFile> files)
     {
         var paths = files.Select(file => PathOf(Module, file)).ToHashSet(StringComparer.Ordinal);
         return QuestionBank.Load(Content).Faults.Where(fault => paths.Contains(fault.File));

@@ -4,9 +4,9 @@ namespace Interview.Cli;
 internal sealed class ReadingProgress : IProgress<int>
 {
     // Smaller files load too quickly to need progress.
-    private const int Large = 1024 * 1024;
+    private const int LargeFileBytes = 1024 * 1024;
 
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private readonly TextWriter _output;
     private readonly TimeProvider _clock;
@@ -18,20 +18,20 @@ internal sealed class ReadingProgress : IProgress<int>
     }
 
     /// <summary>Creates a progress reporter, or returns null if the file is too small to need one.</summary>
-    public static ReadingProgress? Of(Stream file, TextWriter output, TimeProvider clock)
+    public static ReadingProgress? Start(Stream file, TextWriter output, TimeProvider clock)
     {
-        if (file.Length <= Large)
+        if (file.Length <= LargeFileBytes)
         {
             return null;
         }
 
-        output.WriteLine($"Reading {file.Length / Large} MB.");
+        output.WriteLine($"Reading {file.Length / LargeFileBytes} MB.");
         return new ReadingProgress(output, clock);
     }
 
     public void Report(int value)
     {
-        if (_clock.GetElapsedTime(_last) >= Pause)
+        if (_clock.GetElapsedTime(_last) >= Interval)
         {
             _output.WriteLine($"Questions read so far: {value}.");
             _last = _clock.GetTimestamp();

@@ -30,7 +30,7 @@ internal sealed class RebuildCommand(Defaults defaults)
                 .AddLogging()
                 .AddSingleton(TimeProvider.System)
                 .AddSingleton(bank)
-                .AddInterviewData(_database.Of(arguments))
+                .AddInterviewData(_database.Resolve(arguments))
                 .BuildServiceProvider();
             await services.PrepareInterviewDatabase();
             var changed = await services.GetRequiredService<QuestionRatings>().Rebuild();

@@ -7,7 +7,7 @@ namespace Interview.Cli;
 internal static class SavedFile
 {
     /// <summary>Far more than any code or exercise, even in UTF-32, and some 14,000 questions.</summary>
-    private const int MostBytes = 1024 * 1024;
+    private const int MaxBytes = 1024 * 1024;
 
     /// <summary>Reads a file's text and normalizes its line endings to LF.</summary>
     /// <param name="notes">Receives a notice if the encoding was guessed.</param>
@@ -17,7 +17,8 @@ internal static class SavedFile
     {
         try
         {
-            var text = SavedText.Read(Bytes(path, limit), (line, note) => notes.WriteLine($"{path}:{line}: {note}"));
+            var text =
+                SavedText.Read(ReadBytes(path, limit), (line, note) => notes.WriteLine($"{path}:{line}: {note}"));
             return text.Contains('\0', StringComparison.Ordinal)
                 ? throw new FormatException($"{path}: This isn't a text file.")
                 : text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
@@ -36,12 +37,12 @@ internal static class SavedFile
     }
 
     /// <summary>Reads a file's bytes without querying its length, because a pipe has none.</summary>
-    private static byte[] Bytes(string path, string limit)
+    private static byte[] ReadBytes(string path, string limit)
     {
         using var stream = File.OpenRead(path);
-        var bytes = new byte[MostBytes + 1];
+        var bytes = new byte[MaxBytes + 1];
         var length = stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
-        return length <= MostBytes
+        return length <= MaxBytes
             ? bytes[..length]
             : throw new FormatException($"{path}: The file is larger than 1 MB. {limit}");
     }

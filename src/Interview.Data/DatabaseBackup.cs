@@ -17,7 +17,7 @@ public static class DatabaseBackup
     public static async Task<string> Write(
         DatabaseOptions database, string file, CancellationToken cancel = default)
     {
-        var copies = BackupProvider.Of(database);
+        var provider = BackupProvider.Of(database);
         var target = Path.GetFullPath(file);
         if (Path.Exists(target))
         {
@@ -27,15 +27,15 @@ public static class DatabaseBackup
         try
         {
             PrivateFile.Create(target + PartialFileSuffix);
-            await copies.Write(target + PartialFileSuffix, cancel);
+            await provider.Write(target + PartialFileSuffix, cancel);
             File.Move(target + PartialFileSuffix, target);
-            await RecordBackup(copies, cancel);
+            await RecordBackup(provider, cancel);
             return target;
         }
         catch (Exception reason) when (DatabaseInitializer.FindStorageError(reason) is { } cause)
         {
             throw new DatabaseUnavailableException(
-                $"{copies} cannot be copied to '{target}': {cause.Message.ReplaceLineEndings(" ")}", reason);
+                $"{provider} cannot be copied to '{target}': {cause.Message.ReplaceLineEndings(" ")}", reason);
         }
         finally
         {
@@ -55,9 +55,9 @@ public static class DatabaseBackup
     public static async Task<RestoreResult> Restore(
         DatabaseOptions database, string file, CancellationToken cancel = default)
     {
-        var copies = BackupProvider.Of(database);
-        var replay = await RevocationReplay.Read(copies);
-        return await replay.Apply(await Replace(copies, file, cancel), TimeProvider.System);
+        var provider = BackupProvider.Of(database);
+        var replay = await RevocationReplay.Read(provider);
+        return await replay.Apply(await Replace(provider, file, cancel), TimeProvider.System);
     }
 
     /// <summary>Moves a SQLite database to another file, deleting the old file once the copy is verified.</summary>
@@ -65,7 +65,7 @@ public static class DatabaseBackup
     /// <param name="old">The source.</param>
     /// <param name="cancel">Cancels the move, leaving the source in place.</param>
     /// <exception cref="DatabaseUnavailableException">The move failed; the source is unchanged.</exception>
-    public static async Task TakeOver(DatabaseOptions database, DatabaseOptions old, CancellationToken cancel = default)
+    public static async Task MoveFile(DatabaseOptions database, DatabaseOptions old, CancellationToken cancel = default)
     {
         var file = SqliteFile.Of(old);
         if (SqliteLockProbe.IsInUse(file))
@@ -77,7 +77,7 @@ public static class DatabaseBackup
         File.Delete(file.Path);
     }
 
-    private static async Task<StoredData> Replace(BackupProvider copies, string file, CancellationToken cancel)
+    private static async Task<StoredData> Replace(BackupProvider provider, string file, CancellationToken cancel)
     {
         var copy = Path.GetFullPath(file);
         if (!File.Exists(copy))
@@ -89,20 +89,20 @@ public static class DatabaseBackup
         {
             // Open the file first, because the database's error for an unreadable file is less clear.
             await File.OpenRead(copy).DisposeAsync();
-            return await copies.Restore(copy, cancel);
+            return await provider.Restore(copy, cancel);
         }
         catch (Exception reason) when (DatabaseInitializer.FindStorageError(reason) is { } cause)
         {
             throw new DatabaseUnavailableException(
-                $"'{copy}' cannot be restored to {copies}: {cause.Message.ReplaceLineEndings(" ")}", reason);
+                $"'{copy}' cannot be restored to {provider}: {cause.Message.ReplaceLineEndings(" ")}", reason);
         }
     }
 
-    private static async Task RecordBackup(BackupProvider copies, CancellationToken cancel)
+    private static async Task RecordBackup(BackupProvider provider, CancellationToken cancel)
     {
         try
         {
-            await copies.RecordBackup(cancel);
+            await provider.RecordBackup(cancel);
         }
         catch (Exception reason) when (DatabaseInitializer.FindStorageError(reason) is not null)
         {

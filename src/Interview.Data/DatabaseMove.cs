@@ -59,7 +59,7 @@ public static class DatabaseMove
         catch (Exception reason) when (DatabaseInitializer.FindStorageError(reason) is { } cause)
         {
             throw new DatabaseUnavailableException(
-                $"'{file.Path}' cannot be moved to {server.Place()}: {cause.Message.ReplaceLineEndings(" ")}", reason);
+                $"'{file.Path}' cannot be moved to {server.DescribeLocation()}: {cause.Message.ReplaceLineEndings(" ")}", reason);
         }
     }
 
@@ -104,7 +104,8 @@ public static class DatabaseMove
 
         if (isUsed)
         {
-            throw new DatabaseUnavailableException($"The database {server.Place()} isn't empty: create a new one.");
+            throw new DatabaseUnavailableException(
+                $"The database {server.DescribeLocation()} isn't empty: create a new one.");
         }
     }
 

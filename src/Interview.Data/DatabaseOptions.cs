@@ -24,7 +24,7 @@ public sealed record DatabaseOptions(DatabaseProvider Provider, string Connectio
 
     /// <summary>Returns the database's file path, or its name and server, without the password.</summary>
     /// <exception cref="DatabaseUnavailableException">The connection string cannot be read.</exception>
-    public string Place() => Provider == DatabaseProvider.Sqlite
+    public string DescribeLocation() => Provider == DatabaseProvider.Sqlite
         ? SqliteFile.Of(this).Path
         : PostgreSqlServer.Of(ConnectionString).ToString();
 

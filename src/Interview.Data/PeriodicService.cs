@@ -3,13 +3,13 @@ using Microsoft.Extensions.Hosting;
 namespace Interview.Data;
 
 /// <summary>A background service that runs at a fixed interval. A failed run is logged, and runs continue.</summary>
-/// <param name="between">The interval between the starts of runs. Runs never overlap.</param>
-public abstract class PeriodicService(TimeSpan between, TimeProvider time) : BackgroundService
+/// <param name="interval">The interval between the starts of runs. Runs never overlap.</param>
+public abstract class PeriodicService(TimeSpan interval, TimeProvider time) : BackgroundService
 {
     protected TimeProvider Time => time;
 
     /// <summary>The delay before the first run.</summary>
-    protected virtual TimeSpan InitialDelay => between;
+    protected virtual TimeSpan InitialDelay => interval;
 
     /// <summary>Performs one run of the periodic work.</summary>
     protected abstract Task RunOnce(CancellationToken cancel);
@@ -50,7 +50,7 @@ public abstract class PeriodicService(TimeSpan between, TimeProvider time) : Bac
                 LogFailure(reason);
             }
 
-            var left = between - time.GetElapsedTime(start);
+            var left = interval - time.GetElapsedTime(start);
             pause = left > TimeSpan.Zero ? left : TimeSpan.Zero;
         }
     }

@@ -40,9 +40,9 @@ public sealed record Estimate
         get
         {
             var spread = Z * Z / Trials;
-            var centre = (Share + (spread / 2)) / (1 + spread);
+            var center = (Share + (spread / 2)) / (1 + spread);
             var half = Math.Sqrt((Share * (1 - Share) * spread) + (spread * spread / 4)) / (1 + spread);
-            return new Interval(Hits == 0 ? 0 : centre - half, Hits == Trials ? 1 : centre + half);
+            return new Interval(Hits == 0 ? 0 : center - half, Hits == Trials ? 1 : center + half);
         }
     }
 }

@@ -10,7 +10,7 @@ namespace Interview.Simulation;
 /// </remarks>
 internal sealed record NumberText
 {
-    private const int MostCharacters = 40;
+    private const int MaxLength = 40;
 
     private readonly Fraction _written;
     private readonly int? _digits;
@@ -28,7 +28,7 @@ internal sealed record NumberText
     public static NumberText? Read(string text)
     {
         var trimmed = text.Trim();
-        if (trimmed.Length > MostCharacters)
+        if (trimmed.Length > MaxLength)
         {
             return null;
         }
@@ -45,7 +45,7 @@ internal sealed record NumberText
     /// <summary>
     /// Whether a value equals this number when rounded to its precision. Integers must match exactly.
     /// </summary>
-    public bool Says(Fraction value) => _digits is not { } digits || _written.IsWhole
+    public bool Matches(Fraction value) => _digits is not { } digits || _written.IsWhole
         ? value == _written
         : value.Rounded(digits) == _written.Rounded(digits);
 

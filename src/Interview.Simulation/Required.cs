@@ -9,11 +9,11 @@ internal static class Required
 {
     /// <summary>Returns the value if it is within the inclusive bounds.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The value is out of range.</exception>
-    public static T Within<T>(T value, T least, T most, [CallerArgumentExpression(nameof(value))] string name = "")
-        where T : INumber<T> => value >= least && value <= most
+    public static T Within<T>(T value, T min, T max, [CallerArgumentExpression(nameof(value))] string name = "")
+        where T : INumber<T> => value >= min && value <= max
             ? value
             : throw new ArgumentOutOfRangeException(
-                name, value, string.Create(CultureInfo.InvariantCulture, $"Must be from {least} to {most}."));
+                name, value, string.Create(CultureInfo.InvariantCulture, $"Must be from {min} to {max}."));
 
     /// <summary>Returns the value if it is positive and finite.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The value is out of range.</exception>

@@ -58,7 +58,7 @@ internal sealed class TextCursor(string text, int start = 0, int? line = null)
 
     /// <summary>Reads a word, up to white space, a semicolon, or the end of the text.</summary>
     /// <exception cref="FormatException">No word follows.</exception>
-    public string Word(string expected)
+    public string ReadWord(string expected)
     {
         SkipBlanks();
         var word = TakeWhile(character => !char.IsWhiteSpace(character) && character != ';');
@@ -67,7 +67,7 @@ internal sealed class TextCursor(string text, int start = 0, int? line = null)
 
     /// <summary>Reads an integer.</summary>
     /// <exception cref="FormatException">The integer is missing or too large.</exception>
-    public long Whole(string expected)
+    public long ReadInteger(string expected)
     {
         var from = Position;
         TryTake('-');
@@ -87,10 +87,10 @@ internal sealed class TextCursor(string text, int start = 0, int? line = null)
         var found = position >= text.Length
             ? "the end"
             : text[position] == '\n' ? "the end of the line" : $"\"{text[position]}\"";
-        return new FormatException($"{Place(position)}: expected {expected}, found {found}.");
+        return new FormatException($"{FormatPosition(position)}: expected {expected}, found {found}.");
     }
 
-    private string Place(int position)
+    private string FormatPosition(int position)
     {
         var before = text.AsSpan(0, Math.Min(position, text.Length));
         return line is null && !text.Contains('\n', StringComparison.Ordinal)

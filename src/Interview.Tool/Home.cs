@@ -7,7 +7,7 @@ namespace Interview.Tool;
 /// <summary>Locates the tool's bundled content, any local question bank, and the user's data.</summary>
 internal static class Home
 {
-    private static readonly string[] PlacesHere = ["content", "."];
+    private static readonly string[] LocalFolders = ["content", "."];
 
     /// <summary>The question bank that comes with the tool.</summary>
     public static string Bank { get; } = Path.Combine(AppContext.BaseDirectory, "content");
@@ -18,20 +18,20 @@ internal static class Home
     public static string Database { get; } = DataFolder.BuildConnectionString(DataFolder.Location, "interview.db");
 
     /// <summary>Returns the path of the question bank in the current folder, or null if there is none.</summary>
-    public static string? BankHere() =>
-        PlacesHere.FirstOrDefault(folder => Directory.Exists(Path.Combine(folder, "questions")));
+    public static string? FindLocalBank() =>
+        LocalFolders.FirstOrDefault(folder => Directory.Exists(Path.Combine(folder, "questions")));
 
     /// <summary>Returns the default option values for the question bank commands.</summary>
     public static Defaults CommandDefaults()
     {
-        var here = BankHere();
+        var here = FindLocalBank();
         return new Defaults
         {
             Content = here ?? Bank,
             Shipped = Bank,
             Note = here is null ? "Using the questions that come with interview. Choose others with --content." : null,
             Database = SiteSettings.Database,
-            LoadConfiguration = () => AppLauncher.CreateBuilder([], SiteSettings.Complete).Configuration,
+            LoadConfiguration = () => AppLauncher.CreateBuilder([], SiteSettings.AddDefaults).Configuration,
         };
     }
 }

@@ -5,7 +5,7 @@ using Interview.Tool;
 var program = CommandLine.Create(
     "Practice distributed-systems interviews, and work on a question bank.", Home.CommandDefaults());
 program.Subcommands.Insert(0, SiteCommand.Serve());
-foreach (var command in SiteCommand.OnUsers())
+foreach (var command in SiteCommand.CreateUserCommands())
 {
     program.Subcommands.Add(command);
 }

@@ -34,11 +34,11 @@ internal static class SiteCommand
     }
 
     /// <summary>Creates the account commands, such as <c>users</c> and <c>reset-password</c>.</summary>
-    public static IEnumerable<Command> OnUsers() => UserCommand.All.Select(work =>
+    public static IEnumerable<Command> CreateUserCommands() => UserCommand.All.Select(work =>
     {
         var word = work.NeedsAddress ? Address : Word;
         var command = Create(work.Name, work.Summary, arguments => AppLauncher.Run(
-            [work.Name, .. Words(arguments, word)], SiteSettings.Complete), word);
+            [work.Name, .. GetArguments(arguments, word)], SiteSettings.AddDefaults), word);
         command.Add(word);
         return command;
     });
@@ -47,7 +47,7 @@ internal static class SiteCommand
     /// Returns the arguments after the command name. If the optional argument is omitted, the parser binds the first
     /// setting's key to it.
     /// </summary>
-    private static string[] Words(ParseResult arguments, Argument<string>? word) =>
+    private static string[] GetArguments(ParseResult arguments, Argument<string>? word) =>
         word is not null && arguments.GetValue(word) is { } first
             ? [first, .. arguments.UnmatchedTokens]
             : [.. arguments.UnmatchedTokens];
@@ -57,7 +57,7 @@ internal static class SiteCommand
         string[] chosen = arguments.GetValue(Content) is { } folder ? [$"--Content:Path={folder}"] : [];
         return AppLauncher.Run([.. arguments.UnmatchedTokens, .. chosen], settings =>
         {
-            SiteSettings.Complete(settings);
+            SiteSettings.AddDefaults(settings);
             SiteSettings.Print(settings, arguments.InvocationConfiguration.Output);
         });
     }
@@ -68,9 +68,9 @@ internal static class SiteCommand
         var command = new Command(name, description) { TreatUnmatchedTokensAsErrors = false };
         command.SetAction(async (arguments, _) =>
         {
-            var words = Words(arguments, first);
+            var words = GetArguments(arguments, first);
             var settings = words is [['-', ..], ..] ? words : arguments.UnmatchedTokens;
-            if (SiteSettings.Stray(settings) is not { } word)
+            if (SiteSettings.FindUnknownArgument(settings) is not { } word)
             {
                 return await run(arguments);
             }

@@ -15,7 +15,7 @@ internal static class SiteSettings
     private static readonly string[] AddressKeys = ["urls", "http_ports", "https_ports"];
 
     /// <summary>Returns the first argument that's neither a setting's key nor its value, or null.</summary>
-    public static string? Stray(IReadOnlyList<string> words)
+    public static string? FindUnknownArgument(IReadOnlyList<string> words)
     {
         var isValue = false;
         foreach (var word in words)
@@ -39,12 +39,12 @@ internal static class SiteSettings
     public static DatabaseOptions Database(IReadOnlyList<string> words)
     {
         // Every database setting has a section. Ignoring a mistyped flag would select the wrong database.
-        var stray = Stray(words) ?? words.FirstOrDefault(word =>
+        var stray = FindUnknownArgument(words) ?? words.FirstOrDefault(word =>
             word.StartsWith("--", StringComparison.Ordinal) && !word.Contains(':', StringComparison.Ordinal));
         try
         {
             return stray is null
-                ? AppLauncher.CreateBuilder([.. words], Complete).Configuration.GetDatabaseOptions()
+                ? AppLauncher.CreateBuilder([.. words], AddDefaults).Configuration.GetDatabaseOptions()
                 : throw new SettingException(
                     $"\"{stray}\" isn't a database setting. Write settings as --Database:Provider PostgreSQL.");
         }
@@ -55,7 +55,7 @@ internal static class SiteSettings
     }
 
     /// <summary>Adds the defaults of the tool to the settings of the site.</summary>
-    public static void Complete(ConfigurationManager settings)
+    public static void AddDefaults(ConfigurationManager settings)
     {
         // These override the bundled settings file, but not the user's settings.
         var file = settings.Sources.Index().First(source => source.Item is JsonConfigurationSource).Index;
@@ -78,7 +78,7 @@ internal static class SiteSettings
     /// <summary>Prints which question bank is served, if the user might expect a different one.</summary>
     public static void Print(ConfigurationManager settings, TextWriter output)
     {
-        if (settings.GetContentFolder() == Home.Bank && Home.BankHere() is { } here)
+        if (settings.GetContentFolder() == Home.Bank && Home.FindLocalBank() is { } here)
         {
             output.WriteLine(
                 $"Using the questions that come with interview. Use this folder's with --content {here}.");

@@ -20,7 +20,8 @@ public class ContentTests
     /// <summary>An empty response stands for somebody who had the answer shown.</summary>
     [Fact]
     public void No_question_takes_an_empty_answer() =>
-        Assert.Empty(Bank.Questions.Where(question => question.Read("").Problem is null).Select(one => one.Id));
+        Assert.Empty(
+            Bank.Questions.Where(question => question.Read("").Problem is null).Select(question => question.Id));
 
     [Fact]
     [Trait("Category", "Slow")]

@@ -28,7 +28,7 @@ internal static class Pace
     private static async Task<Timed> All(IEnumerable<Task<Timed>> people)
     {
         var each = await Task.WhenAll(people);
-        return new Timed([.. each.SelectMany(one => one.Ms)], each.Sum(one => one.Errors));
+        return new Timed([.. each.SelectMany(item => item.Ms)], each.Sum(item => item.Errors));
     }
 
     /// <summary>Who meets an error stops, as their page is lost.</summary>

@@ -4,9 +4,9 @@ using Interview.Benchmarks.Apps;
 // Measures the app as users meet it, and prints a table. Names on the command line choose what to measure.
 const int MostMinutes = 30;
 var chosen = args
-    .SelectMany(name => name == KnownMeasurements.Load ? KnownMeasurements.OfLoad.Select(one => one.Name) : [name])
+    .SelectMany(name => name == KnownMeasurements.Load ? KnownMeasurements.OfLoad.Select(item => item.Name) : [name])
     .ToHashSet(StringComparer.Ordinal);
-var known = KnownMeasurements.All.Select(one => one.Name).ToArray();
+var known = KnownMeasurements.All.Select(item => item.Name).ToArray();
 if (chosen.Except(known, StringComparer.Ordinal).FirstOrDefault() is { } unknown)
 {
     Console.Error.WriteLine($"There is no measurement \"{unknown}\". There are: "
@@ -25,7 +25,7 @@ Console.CancelKeyPress += (_, press) =>
 await using var apps = new PublishedApps();
 Console.WriteLine(Figure.Head);
 var status = 0;
-foreach (var (name, measure) in KnownMeasurements.All.Where(one => chosen.Count == 0 || chosen.Contains(one.Name)))
+foreach (var (name, measure) in KnownMeasurements.All.Where(item => chosen.Count == 0 || chosen.Contains(item.Name)))
 {
     using var enough = CancellationTokenSource.CreateLinkedTokenSource(stop.Token);
     enough.CancelAfter(TimeSpan.FromMinutes(MostMinutes));

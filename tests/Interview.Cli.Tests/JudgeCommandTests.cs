@@ -27,7 +27,8 @@ public sealed class JudgeCommandTests : IDisposable
 
         var json = JsonElement.Parse(result.Output);
         Assert.Equal((exitCode, verdict), (result.ExitCode, json.GetProperty("verdict").GetString()));
-        Assert.Equal(["verdict", "states", "steps", "message"], json.EnumerateObject().Select(one => one.Name));
+        Assert.Equal(
+            ["verdict", "states", "steps", "message"], json.EnumerateObject().Select(property => property.Name));
         Assert.Equal(exitCode == 1, json.GetProperty("steps").GetInt32() > 0);
         Assert.Equal(exitCode == 0, json.GetProperty("message").GetString()!.Length == 0);
     }

@@ -40,7 +40,7 @@ public sealed class DrawingTests
     [MemberData(nameof(Rules))]
     public void A_rule_applies_to_one_drawing_and_not_to_a_similar_one(string name, string applies, string doesNot)
     {
-        var rule = BoardRules.All.Single(one => one.Name == name);
+        var rule = BoardRules.All.Single(rule => rule.Name == name);
 
         Assert.NotEmpty(rule.Finds(Drawn(applies)));
         Assert.Empty(rule.Finds(Drawn(doesNot)));

@@ -46,7 +46,7 @@ public sealed class ListenerTests
     [InlineData("Last write wins won't work here", false)]
     [InlineData("With last write wins one version gets clobbered, so that is out", false)]
     public void A_red_flag_is_heard_only_if_it_is_proposed(string text, bool isHeard) => Assert.Equal(
-        isHeard, new PlayedRound("file-sync").Round.Listener.Hears(new Phrases("last write wins"), new(text)));
+        isHeard, new PlayedRound("file-sync").Round.Listener.Detects(new Phrases("last write wins"), new(text)));
 
     [Theory]
     [InlineData("base62 7 characters billion, key value code, click kafka, cache ttl, unique key, 301 cache")]
@@ -60,7 +60,7 @@ public sealed class ListenerTests
         var round = new PlayedRound().Round;
 
         Assert.True(Listener.IsKeywordList(new(text)));
-        Assert.DoesNotContain(round.Script.Points, point => round.Listener.Hears(point, new(text)));
+        Assert.DoesNotContain(round.Script.Points, point => round.Listener.Detects(point, new(text)));
     }
 
     [Theory]
@@ -90,7 +90,7 @@ public sealed class ListenerTests
         var point = round.Script.Points.Single(point => point.Text.StartsWith(UniqueKey, StringComparison.Ordinal));
         Utterance[] passages = [new("Clicks go to a queue"), new("the db throws for the second guy")];
 
-        Assert.False(round.Listener.Hears(point, passages[1]));
+        Assert.False(round.Listener.Detects(point, passages[1]));
         Assert.Same(passages[1], round.Listener.Rank(point, passages, passage => passage).First());
     }
 
@@ -98,6 +98,6 @@ public sealed class ListenerTests
     {
         var round = new PlayedRound(mock).Round;
         var point = round.Script.Points.Single(point => point.Text.StartsWith(pointStart, StringComparison.Ordinal));
-        return round.Listener.Hears(point, new Utterance(text));
+        return round.Listener.Detects(point, new Utterance(text));
     }
 }

@@ -30,9 +30,10 @@ public sealed class PrompterTests
             {
                 var line = Next;
                 Assert.False(string.IsNullOrWhiteSpace(line.Words), $"{mock.Slug} {line.Key}");
-                Note(skips && line.IsOptional ? line.Skipped : line.Said);
+                Note(skips && line.IsOptional ? line.Skipped : line.Events);
                 keys.Add(line.Key);
-                Assert.True(skips || !line.Cue.Asks || AnswerGuidance.Of(Round) is not null, $"{mock.Slug} {line.Key}");
+                Assert.True(
+                    skips || !line.Cue.Asks || AnswerGuidance.Find(Round) is not null, $"{mock.Slug} {line.Key}");
             }
 
             Assert.Distinct(keys);
@@ -45,7 +46,8 @@ public sealed class PrompterTests
     {
         Note(RoundAgenda.BeginStage(Round, 1));
         Assert.Equal("How many links are created in a second, and how many are clicked?", Next.Words);
-        Assert.StartsWith("New links: 60 to 400 a second.", AnswerGuidance.Of(Round)!.Answer, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "New links: 60 to 400 a second.", AnswerGuidance.Find(Round)!.Answer, StringComparison.Ordinal);
 
         Hear("1.0");
         Assert.StartsWith("How did you get to that length?", Next.Words, StringComparison.Ordinal);
@@ -53,7 +55,7 @@ public sealed class PrompterTests
         _minute = 10;
         Assert.Equal("Ten minutes. I'd like to see a drawing now.", Next.Words);
 
-        Note(Next.Said);
+        Note(Next.Events);
         Assert.StartsWith("Draw the main parts.", Next.Words, StringComparison.Ordinal);
 
         _minute = 45;
@@ -65,7 +67,7 @@ public sealed class PrompterTests
     {
         Note([.. RoundAgenda.BeginStage(Round, 3), RoundAgenda.Ask(3, 0)]);
         Assert.Equal(CueKind.Point, Next.Cue.Move);
-        Assert.Equal(Round.Script.Dives[0].Easier, AnswerGuidance.Of(Round)!.IfStuck);
+        Assert.Equal(Round.Script.Dives[0].Easier, AnswerGuidance.Find(Round)!.IfStuck);
 
         Hear("3.0");
         Hear("3.1");
@@ -81,7 +83,7 @@ public sealed class PrompterTests
 
         _session = _session with { Match = Guid.NewGuid() };
 
-        Assert.Equal(["0.0 missed", "0.2 missed", ""], InterviewerPrompter.Finish(Round).Select(one => one.Text));
+        Assert.Equal(["0.0 missed", "0.2 missed", ""], InterviewerPrompter.Finish(Round).Select(other => other.Text));
     }
 
     private static MockSession Session(string mock, InterviewLevel level) => new(

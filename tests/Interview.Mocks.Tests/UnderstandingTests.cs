@@ -20,7 +20,7 @@ public sealed class UnderstandingTests
         Assert.InRange(Share(Outcome.Right) + Share(Outcome.Offered), 0.9, 1);
         Assert.InRange(Share(Outcome.Wrong), 0, 0.03);
 
-        double Share(Outcome outcome) => (double)outcomes.Count(one => one == outcome) / outcomes.Count;
+        double Share(Outcome outcome) => (double)outcomes.Count(other => other == outcome) / outcomes.Count;
     }
 
     [Fact]

@@ -25,8 +25,9 @@ public sealed partial class NarratorTests
             var settings in SingleChanges(scenario, Settings.Read(scenario, story.Situations[0].Settings).Settings))
         {
             var run = scenario.Run(settings, seed: 2); // with another seed than the stories', the narrator tells all
-            var isKept = run.Verdicts.Where(one => (story.Invariant ?? one.Invariant.Name) == one.Invariant.Name)
-                .All(one => one.Holds);
+            var isKept = run.Verdicts.Where(
+                verdict => (story.Invariant ?? verdict.Invariant.Name) == verdict.Invariant.Name)
+                .All(verdict => verdict.Holds);
 
             var staged = StagedRun.Of(scenario, story, settings, run);
 
@@ -47,12 +48,13 @@ public sealed partial class NarratorTests
         {
             var staged = Staged($"{id}?{situation.Settings}");
             var times =
-                JsonNode.Parse(staged.Scene)!["moments"]!.AsArray().Select(one => (double)one!["at"]!).ToArray();
+                JsonNode.Parse(staged.Scene)!["moments"]!.AsArray().Select(node => (double)node!["at"]!).ToArray();
 
             Assert.Equal(times.Order(), times);
             Assert.Equal(StageScene.Round(staged.Picture.End), times[^1]);
             Assert.InRange(staged.Situation.Asking, 1, staged.Situation.Deciding);
-            Assert.DoesNotContain(situation.Moments.Take(situation.Asking).SelectMany(one => one.Actions), IsWrong);
+            Assert.DoesNotContain(
+                situation.Moments.Take(situation.Asking).SelectMany(moment => moment.Actions), IsWrong);
         }
     }
 
@@ -75,7 +77,7 @@ public sealed partial class NarratorTests
     [Fact]
     public void The_load_of_a_retry_storm_stays_above_the_capacity_after_the_dip()
     {
-        var curves = ((LoadScene)Staged("retry-storm").Picture).Panels[0].Curves.ToDictionary(one => one.Kind);
+        var curves = ((LoadScene)Staged("retry-storm").Picture).Panels[0].Curves.ToDictionary(curve => curve.Kind);
 
         Assert.Equal([[0, 100], [10, 20], [20, 100]], curves[CurveKind.Capacity].Points);
         Assert.Equal([[0, 80], [11, 160]], curves[CurveKind.Demand].Points);
@@ -138,9 +140,9 @@ public sealed partial class NarratorTests
         {
             OneOf choice => choice.Values.AsEnumerable(),
             WholeNumber whole when whole.Max - whole.Min <= 10 =>
-                Enumerable.Range(whole.Min, whole.Max - whole.Min + 1).Select(one => Text(one)),
+                Enumerable.Range(whole.Min, whole.Max - whole.Min + 1).Select(value => Text(value)),
             WholeNumber whole =>
-                Around(whole.Min, whole.Max, settings.Whole(whole.Name)).Select(one => Text(decimal.Floor(one))),
+                Around(whole.Min, whole.Max, settings.Whole(whole.Name)).Select(value => Text(decimal.Floor(value))),
             DecimalNumber number => Around(number.Min, number.Max, settings.Number(number.Name)).Select(Text),
             _ => [Switch.On, Switch.Off],
         }

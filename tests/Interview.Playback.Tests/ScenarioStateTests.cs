@@ -18,11 +18,11 @@ public sealed class ScenarioStateTests
     private static readonly Gen<Func<ScenarioState, ScenarioState>> Steps = Gen.OneOf(
         Gen.Zip(Gen.Elements("n", "w", "r", "down", "sloppy"), Texts)
             .Select(set => (Func<ScenarioState, ScenarioState>)(state =>
-                state with { Settings = state.Settings.With(set.Item1, set.Item2).Settings, Beside = null })),
+                state with { Settings = state.Settings.With(set.Item1, set.Item2).Settings, Comparison = null })),
         Texts.Select(text => (Func<ScenarioState, ScenarioState>)(state => state with { Selection = text })),
         Gen.Zip(Gen.Elements("n", "w", "r", "down", "sloppy"), Texts)
             .Select(set => (Func<ScenarioState, ScenarioState>)(state => state.WithComparison(set.Item1, set.Item2))),
-        Gen.Constant<Func<ScenarioState, ScenarioState>>(state => state with { HasRun = true, Said = "2/3" }),
+        Gen.Constant<Func<ScenarioState, ScenarioState>>(state => state with { HasRun = true, PredictedValue = "2/3" }),
         Gen.Constant<Func<ScenarioState, ScenarioState>>(state => state with { Seed = state.Seed + 1 }),
         Gen.Constant<Func<ScenarioState, ScenarioState>>(state => state with { IsAsked = true }),
         Gen.Constant<Func<ScenarioState, ScenarioState>>(state => state.WithoutRun()));
@@ -40,9 +40,9 @@ public sealed class ScenarioStateTests
                 && again.IsAsked == state.IsAsked
                 && (!state.IsAsked || again.Prediction == state.Prediction)
                 && again.Selection == state.Selection
-                && again.Said == state.Said
+                && again.PredictedValue == state.PredictedValue
                 && again.HasRun == state.HasRun
-                && again.Beside == (state.HasRun ? state.Beside : null);
+                && again.Comparison == (state.HasRun ? state.Comparison : null);
         }).Check(Config.QuickThrowOnFailure.WithReplay(2026, 1).WithMaxTest(500));
 
     [Fact]
@@ -105,10 +105,10 @@ public sealed class ScenarioStateTests
         var state = Read($"n=3&w=1&r=1&run=yes&beside={beside}");
 
         Assert.Empty(state.Notices);
-        Assert.Equal(settings, state.SettingsBeside!.Query);
+        Assert.Equal(settings, state.ComparisonSettings!.Query);
         Assert.Contains($"beside={beside}", state.Address, StringComparison.Ordinal);
-        Assert.Null(state.WithoutRun().Beside);
-        Assert.Null(state.WithComparison(null, "").Beside);
+        Assert.Null(state.WithoutRun().Comparison);
+        Assert.Null(state.WithComparison(null, "").Comparison);
     }
 
     [Theory]
@@ -120,14 +120,14 @@ public sealed class ScenarioStateTests
     {
         var state = Read($"n=3&w=1&r=1&run=yes&beside={beside}");
 
-        Assert.Null(state.Beside);
+        Assert.Null(state.Comparison);
         Assert.StartsWith("This run can't be compared", state.Notices[0], StringComparison.Ordinal);
     }
 
     [Fact]
     public void No_name_of_a_setting_holds_what_parts_it_from_its_value() =>
         Assert.DoesNotContain(
-            ScenarioCatalog.All.SelectMany(scenario => scenario.Parameters), one => one.Name.Contains('_'));
+            ScenarioCatalog.All.SelectMany(scenario => scenario.Parameters), parameter => parameter.Name.Contains('_'));
 
     private static ScenarioState Read(string query) => ScenarioState.Parse(
         Quorum,

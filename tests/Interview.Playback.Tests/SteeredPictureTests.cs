@@ -30,7 +30,7 @@ public sealed class SteeredPictureTests
             var result = StagedRun.Of(view.Scenario, view.Story, view.State.Settings, view.Run).Picture;
             var picture = view.Staged.Picture;
 
-            Assert.NotNull(view.Own);
+            Assert.NotNull(view.Steered);
             Assert.Equal(result.Kind, picture.Kind);
             Assert.All(view.Staged.Situation.Moments, moment => Assert.DoesNotMatch("^$|->", moment.Happens));
             if (ListNodes(picture) is { } nodes)

@@ -40,7 +40,7 @@ public sealed partial class EventNamesTests
     {
         var stories = OwnBank.Bank.Stories;
 
-        Assert.Equal(ScenarioCatalog.All.Select(one => one.Id), stories.Select(story => story.Slug));
+        Assert.Equal(ScenarioCatalog.All.Select(scenario => scenario.Id), stories.Select(story => story.Slug));
         foreach (var story in stories)
         {
             var scenario = ScenarioCatalog.Find(story.Slug)!;

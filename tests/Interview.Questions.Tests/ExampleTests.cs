@@ -26,7 +26,7 @@ public sealed partial class ExampleTests
         var bank = folder.Write("topics.yaml", Own("topics.yaml")).Write("sources.yaml", Own("sources.yaml")).Load();
 
         Assert.Empty(AnswerProof.Lint(bank));
-        Assert.Equal(Kinds, bank.Questions.Select(one => one.Kind).Distinct().Order(StringComparer.Ordinal));
+        Assert.Equal(Kinds, bank.Questions.Select(question => question.Kind).Distinct().Order(StringComparer.Ordinal));
         Assert.Single(bank.Plans);
         Assert.Equal(
             [typeof(FigurePart), typeof(SequencePart), typeof(FlowPart)],
@@ -40,7 +40,7 @@ public sealed partial class ExampleTests
 
         Assert.All(Kinds, kind =>
         {
-            var section = Assert.Single(sections, one => one.StartsWith($"{kind}\n", StringComparison.Ordinal));
+            var section = Assert.Single(sections, value => value.StartsWith($"{kind}\n", StringComparison.Ordinal));
             var example = Own(Example().Match(section).Groups["file"].Value);
             Assert.Contains($"\nkind: {kind}\n", example, StringComparison.Ordinal);
         });

@@ -21,8 +21,8 @@ public sealed partial class OwnBankTests
 
         Assert.InRange(typed.Count, 1000, int.MaxValue);
         AreNone(typed
-            .Where(one => one.Question.Read(one.Text).Response is not { } read || one.Question.Mark(read).Score < 1)
-            .Select(one => $"{one.Question.Id}: {one.Text}"));
+            .Where(item => item.Question.Read(item.Text).Response is not { } read || item.Question.Mark(read).Score < 1)
+            .Select(item => $"{item.Question.Id}: {item.Text}"));
     }
 
     [Fact]

@@ -18,7 +18,7 @@ public sealed class GoldenFileTests
         var history = HistoryText.Read(input);
         var result = Checker.LinearizableByKey(new RegisterModel(), history);
         string Lines(string title, IEnumerable<int> operations) =>
-            $"{title}\n{string.Concat(operations.Select(one => $"  {HistoryText.Line(history[one])}\n"))}";
+            $"{title}\n{string.Concat(operations.Select(operation => $"  {HistoryText.Line(history[operation])}\n"))}";
         return result.Core is { } core
             ? Lines("Illegal. These contradict each other:", core.Operations)
                 + (core.Context.IsEmpty ? string.Empty : Lines("Given that at some time:", core.Context))

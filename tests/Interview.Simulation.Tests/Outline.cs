@@ -23,7 +23,7 @@ internal static partial class Outline
     {
         var lane = trace.Lanes[happened.Lane].Id;
         var sender = happened.Cause is { } cause ? trace.Lanes[trace.Events[cause].Lane].Id : null;
-        var stated = Stated(happened.Text).Where(one => one != lane && one != sender).ToArray();
+        var stated = Stated(happened.Text).Where(value => value != lane && value != sender).ToArray();
         var changes = string.Join(", ", happened.Changes.Select(change => $"{change.Variable} = {change.Value}"));
         return $"{lane} {happened.Kind.ToString().ToLowerInvariant()}"
             + (sender is null ? "" : $" from {sender}")
@@ -32,7 +32,8 @@ internal static partial class Outline
     }
 
     /// <summary>What a sentence states, in its order.</summary>
-    public static IEnumerable<string> Stated(string sentence) => Statement().Matches(sentence).Select(one => one.Value);
+    public static IEnumerable<string> Stated(string sentence) =>
+        Statement().Matches(sentence).Select(match => match.Value);
 
     /// <summary>A digest of the lanes, events, facts, and verdicts.</summary>
     public static ulong Digest(ScenarioRun run)

@@ -27,7 +27,7 @@ internal static class HearCommand
             {
                 var passages = LabeledPassage.ReadTable(bank, path, console.Error);
                 var results = model.ReadSettings(arguments) is { } settings
-                    ? new ModelListener(settings, bank, console.Error).Hear(passages).GetAwaiter().GetResult()
+                    ? new ModelListener(settings, bank, console.Error).Review(passages).GetAwaiter().GetResult()
                     : passages.ConvertAll(passage => new HearingResult(passage, IsHeard(bank, passage)));
                 var report = new HearingReport(path, results);
                 Action<TextWriter> write = options.WantsJson(arguments) ? report.WriteJson : report.WriteText;

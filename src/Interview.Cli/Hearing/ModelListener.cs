@@ -13,7 +13,7 @@ internal sealed class ModelListener(AiSettings settings, QuestionBank bank, Text
 
     /// <summary>Sends one request for each distinct passage.</summary>
     /// <exception cref="IOException">A request failed, so the counts would be wrong.</exception>
-    public async Task<List<HearingResult>> Hear(List<LabeledPassage> rows)
+    public async Task<List<HearingResult>> Review(List<LabeledPassage> rows)
     {
         using var client = new ChatClient(settings);
         var passages = rows.GroupBy(row => (row.Mock.Slug, row.Text)).ToList();

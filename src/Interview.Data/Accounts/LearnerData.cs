@@ -24,7 +24,7 @@ public sealed class LearnerData
     }
 
     /// <summary>Returns a learner's rows from every table, keyed by title. The rows are read lazily.</summary>
-    public IReadOnlyDictionary<string, IAsyncEnumerable<object>> Of(Guid learner)
+    public IReadOnlyDictionary<string, IAsyncEnumerable<object>> Export(Guid learner)
     {
         var tables = LearnerTables.All.ToDictionary(
             table => table.Title, table => ReadRows(table, learner), StringComparer.Ordinal);

@@ -27,12 +27,12 @@ internal abstract class LearnerTable(string title)
 
 /// <inheritdoc/>
 /// <param name="title">The table's heading in the data export.</param>
-/// <param name="rowsOf">A learner's rows.</param>
+/// <param name="queryRows">A learner's rows.</param>
 /// <param name="projection">Selects the columns to export, or null to export the whole row.</param>
 /// <param name="owner">The property that holds the learner's ID.</param>
 internal sealed class LearnerTable<T>(
     string title,
-    Func<InterviewDb, Guid, IQueryable<T>> rowsOf,
+    Func<InterviewDb, Guid, IQueryable<T>> queryRows,
     Expression<Func<T, object>>? projection = null,
     string owner = nameof(AttemptRow.UserId))
     : LearnerTable(title)
@@ -52,19 +52,19 @@ internal sealed class LearnerTable<T>(
             return;
         }
 
-        if (property.FindContainingPrimaryKey() is { Properties.Count: 1 } && await rowsOf(db, account).AnyAsync())
+        if (property.FindContainingPrimaryKey() is { Properties.Count: 1 } && await queryRows(db, account).AnyAsync())
         {
             await Delete(db, visitor);
         }
         else
         {
-            await rowsOf(db, visitor).ExecuteUpdateAsync(
+            await queryRows(db, visitor).ExecuteUpdateAsync(
                 rows => rows.SetProperty(row => EF.Property<Guid>(row, owner), account));
         }
     }
 
     /// <inheritdoc/>
-    public override Task Delete(InterviewDb db, Guid learner) => rowsOf(db, learner).ExecuteDeleteAsync();
+    public override Task Delete(InterviewDb db, Guid learner) => queryRows(db, learner).ExecuteDeleteAsync();
 
     /// <inheritdoc/>
     public override async Task<bool> HasRowsSince(InterviewDb db, Guid learner, DateTimeOffset time)
@@ -73,7 +73,7 @@ internal sealed class LearnerTable<T>(
             property => (Nullable.GetUnderlyingType(property.ClrType) ?? property.ClrType) == typeof(DateTimeOffset));
         foreach (var name in times.Select(property => property.Name))
         {
-            if (await rowsOf(db, learner).AnyAsync(row => EF.Property<DateTimeOffset?>(row, name) >= time))
+            if (await queryRows(db, learner).AnyAsync(row => EF.Property<DateTimeOffset?>(row, name) >= time))
             {
                 return true;
             }
@@ -84,5 +84,5 @@ internal sealed class LearnerTable<T>(
 
     /// <inheritdoc/>
     public override IAsyncEnumerable<object> Read(InterviewDb db, Guid learner) =>
-        rowsOf(db, learner).Select(projection ?? (row => row)).AsAsyncEnumerable();
+        queryRows(db, learner).Select(projection ?? (row => row)).AsAsyncEnumerable();
 }

@@ -64,7 +64,7 @@ public sealed class SignIns
     /// Determines whether a cookie is still valid. A visitor's is valid until the visitor becomes part of an account;
     /// an account's is valid until its sign-in is ended or 90 days old.
     /// </summary>
-    public async Task<bool> Holds(Guid user, Guid? signIn, CancellationToken cancel = default)
+    public async Task<bool> IsValid(Guid user, Guid? signIn, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         if (signIn is null)
@@ -86,7 +86,7 @@ public sealed class SignIns
     }
 
     /// <summary>Lists an account's active sign-ins, most recently used first.</summary>
-    public async Task<IReadOnlyList<SignIn>> Of(Guid account, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<SignIn>> ListForAccount(Guid account, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await QueryActive(db, account)

@@ -54,7 +54,7 @@ public sealed class UserActs
     /// <param name="by">The operator; null for a command on the server.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>False if there's no such account, or if operators would lock themselves out.</returns>
-    public Task<bool> Do(UserAct act, Guid account, Guid? by, CancellationToken cancel = default) =>
+    public Task<bool> Perform(UserAct act, Guid account, Guid? by, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
             await db.LockUser(account);

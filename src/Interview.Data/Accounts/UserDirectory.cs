@@ -23,7 +23,7 @@ public sealed class UserDirectory
     }
 
     /// <summary>Returns a page of the accounts that match a search.</summary>
-    public async Task<IReadOnlyList<UserSummary>> Users(
+    public async Task<IReadOnlyList<UserSummary>> Search(
         UserSearch search, int skip, int take, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -50,11 +50,11 @@ public sealed class UserDirectory
     }
 
     /// <summary>Returns an account's summary, or null if the account doesn't exist.</summary>
-    public async Task<UserSummary?> User(Guid account, CancellationToken cancel = default) =>
-        await Users(new UserSearch { Words = account.ToString() }, 0, 1, cancel) is [var user] ? user : null;
+    public async Task<UserSummary?> Find(Guid account, CancellationToken cancel = default) =>
+        await Search(new UserSearch { Words = account.ToString() }, 0, 1, cancel) is [var user] ? user : null;
 
     /// <summary>Lists an account's audit entries, newest first. They outlive the account.</summary>
-    public async Task<IReadOnlyList<UserActEntry>> Acts(Guid account, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<UserActEntry>> ListAuditEntries(Guid account, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await db.UserActs.WithoutFormerIds()

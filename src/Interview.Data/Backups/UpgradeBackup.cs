@@ -21,13 +21,13 @@ internal sealed class UpgradeBackup(DatabaseOptions options, string from, string
     private string Extension => IsSqlite ? "db" : "dump";
 
     /// <summary>Identifies the upgrade, because databases can share a backup folder.</summary>
-    private string MarkerText => $"Upgrading {options.Place()} to {to}";
+    private string MarkerText => $"Upgrading {options.DescribeLocation()} to {to}";
 
     /// <summary>Returns the path of the backup, or null if backups are off.</summary>
     /// <exception cref="DatabaseUnavailableException">The backup can't be written.</exception>
     public async Task<string?> GetOrCreate(CancellationToken cancel)
     {
-        var setting = options.BackupFolder ?? (IsSqlite ? Path.GetDirectoryName(options.Place()) : null);
+        var setting = options.BackupFolder ?? (IsSqlite ? Path.GetDirectoryName(options.DescribeLocation()) : null);
         if (setting is null || setting.Equals(DatabaseOptions.NoBackup, StringComparison.OrdinalIgnoreCase))
         {
             return null;

@@ -11,7 +11,7 @@ namespace Interview.Data.Bookmarks;
 public sealed class KeptItems
 {
     /// <summary>The maximum length of a note, in characters.</summary>
-    public const int NoteMost = 4000;
+    public const int MaxNoteLength = 4000;
 
     private readonly ITransactionRunner _transactions;
     private readonly IDbContextFactory<InterviewDb> _contexts;
@@ -44,14 +44,14 @@ public sealed class KeptItems
 
     /// <summary>Lists a learner's bookmarked, read, or annotated items, most recently changed first.</summary>
     /// <param name="user">The learner's ID, or null if no learner exists yet.</param>
-    public async Task<ImmutableArray<KeptItem>> Of(Guid? user, CancellationToken cancel = default)
+    public async Task<ImmutableArray<KeptItem>> ListForUser(Guid? user, CancellationToken cancel = default)
     {
         if (user is null)
         {
             return [];
         }
 
-        var ticks = (await _plans.Last(user.Value, cancel))?.Ticks.Keys ?? [];
+        var ticks = (await _plans.FindLatest(user.Value, cancel))?.Ticks.Keys ?? [];
         var readInPlan = ticks.Select(PlanReadMarks.FindItem).OfType<string>().ToHashSet(StringComparer.Ordinal);
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var stored = await _all(db, user.Value).ToListAsync(cancel);
@@ -83,7 +83,7 @@ public sealed class KeptItems
     }
 
     /// <summary>Returns a learner's notes on the given items, keyed by item.</summary>
-    public async Task<IReadOnlyDictionary<string, string>> Notes(
+    public async Task<IReadOnlyDictionary<string, string>> GetNotes(
         Guid user, IReadOnlyCollection<string> items, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -117,7 +117,7 @@ public sealed class KeptItems
     /// <returns>False, with nothing changed, if the note is too long.</returns>
     public async Task<bool> SaveNote(Guid user, string item, string note, CancellationToken cancel = default)
     {
-        if (note.Length > NoteMost)
+        if (note.Length > MaxNoteLength)
         {
             return false;
         }

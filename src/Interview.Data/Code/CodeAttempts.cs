@@ -11,7 +11,7 @@ namespace Interview.Data.Code;
 public sealed class CodeAttempts
 {
     /// <summary>The maximum number of attempts listed per exercise.</summary>
-    public const int MostListed = 50;
+    public const int MaxListed = 50;
 
     /// <summary>Attempts closer together than this count as tries of one answer.</summary>
     private static readonly TimeSpan MaxGapBetweenTries = TimeSpan.FromHours(1);
@@ -39,16 +39,16 @@ public sealed class CodeAttempts
 
     /// <summary>Lists a learner's latest attempts at an exercise, newest first.</summary>
     /// <param name="exercise">The exercise's id.</param>
-    public async Task<IReadOnlyList<CodeAttempt>> Attempts(
+    public async Task<IReadOnlyList<CodeAttempt>> ListRecent(
         Guid user, string exercise, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var rows = await QueryNewestFirst(db, user, exercise).Take(MostListed).ToListAsync(cancel);
+        var rows = await QueryNewestFirst(db, user, exercise).Take(MaxListed).ToListAsync(cancel);
         return rows.ConvertAll(row => new CodeAttempt(row.At, row.Response, StoredVerdicts.Find(row)!.Value));
     }
 
     /// <summary>Returns a learner's progress on each attempted exercise, keyed by exercise ID.</summary>
-    public async Task<IReadOnlyDictionary<string, ExerciseStanding>> Standings(
+    public async Task<IReadOnlyDictionary<string, ExerciseStanding>> GetStandings(
         Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);

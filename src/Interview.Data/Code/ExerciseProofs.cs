@@ -10,7 +10,7 @@ public sealed class ExerciseProofs : IDisposable
 {
     private const int MaxCacheSize = 1000;
 
-    private readonly MemoryCache _proved = new(new MemoryCacheOptions { SizeLimit = MaxCacheSize });
+    private readonly MemoryCache _cache = new(new MemoryCacheOptions { SizeLimit = MaxCacheSize });
     private readonly IJudgeQueue _queue;
 
     internal ExerciseProofs(IJudgeQueue queue)
@@ -20,18 +20,19 @@ public sealed class ExerciseProofs : IDisposable
 
     /// <summary>Returns the errors that the judge finds in a coding exercise; empty for other question types.</summary>
     /// <param name="author">The user who's waiting for the result.</param>
-    public async Task<ImmutableArray<Fault>> Faults(Guid author, Question question, CancellationToken cancel = default)
+    public async Task<ImmutableArray<Fault>> FindFaults(
+        Guid author, Question question, CancellationToken cancel = default)
     {
         if (question is not CodeQuestion exercise)
         {
             return [];
         }
 
-        var faults = _proved.Get<Fault[]>(exercise.ContentHash)
+        var faults = _cache.Get<Fault[]>(exercise.ContentHash)
             ?? await _queue.Run(author, stop => exercise.Prove(stop).ToArray(), cancel);
         return faults is null
             ? [new Fault($"questions/{exercise.Id}.md", 1, "The judge is busy.", "Try again in a moment.")]
-            : [.. _proved.Set(exercise.ContentHash, faults, new MemoryCacheEntryOptions { Size = 1 })];
+            : [.. _cache.Set(exercise.ContentHash, faults, new MemoryCacheEntryOptions { Size = 1 })];
     }
 
     /// <summary>
@@ -43,7 +44,7 @@ public sealed class ExerciseProofs : IDisposable
         var problems = ImmutableArray.CreateBuilder<string>();
         foreach (var question in questions)
         {
-            var faults = await Faults(author, question, cancel);
+            var faults = await FindFaults(author, question, cancel);
             problems.AddRange(faults.Select(fault => $"“{question.Title}”: {fault.Problem} {fault.Advice}"));
         }
 
@@ -51,14 +52,14 @@ public sealed class ExerciseProofs : IDisposable
     }
 
     /// <inheritdoc/>
-    public void Dispose() => _proved.Dispose();
+    public void Dispose() => _cache.Dispose();
 
     /// <summary>Determines whether the judge finds no errors in any of the questions.</summary>
     internal async Task<bool> AreValid(Guid author, IEnumerable<Question> questions, CancellationToken cancel)
     {
         foreach (var question in questions)
         {
-            if (!(await Faults(author, question, cancel)).IsEmpty)
+            if (!(await FindFaults(author, question, cancel)).IsEmpty)
             {
                 return false;
             }

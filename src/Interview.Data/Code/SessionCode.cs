@@ -115,7 +115,7 @@ public sealed partial class SessionCode
     {
         await db.LockSession(session);
         var row = await db.Sessions.SingleOrDefaultAsync(sessionRow => sessionRow.Id == session);
-        if (row?.TakesText(_time.GetNow()) != true)
+        if (row?.AcceptsText(_time.GetNow()) != true)
         {
             return false;
         }

@@ -8,10 +8,10 @@ namespace Interview.Data.Drafts;
 public sealed class FormDrafts
 {
     /// <summary>The maximum length of a draft's name, in characters.</summary>
-    public const int NameMost = 300;
+    public const int MaxNameLength = 300;
 
     /// <summary>The maximum length of a draft, in characters.</summary>
-    public const int TextMost = 500_000;
+    public const int MaxTextLength = 500_000;
 
     private const int MaxDrafts = 2_000;
     private const int MaxTotalLength = 5_000_000;
@@ -53,7 +53,7 @@ public sealed class FormDrafts
                 return before;
             }
 
-            if (name.Length > NameMost || !await HasRoom(db, user, name, draft.Text.Length))
+            if (name.Length > MaxNameLength || !await HasRoom(db, user, name, draft.Text.Length))
             {
                 return null;
             }
@@ -111,6 +111,6 @@ public sealed class FormDrafts
     {
         var others = await db.Drafts
             .Where(row => row.UserId == user && row.Name != name).Select(row => row.Text.Length).ToListAsync();
-        return length <= TextMost && others.Count < MaxDrafts && others.Sum() + length <= MaxTotalLength;
+        return length <= MaxTextLength && others.Count < MaxDrafts && others.Sum() + length <= MaxTotalLength;
     }
 }

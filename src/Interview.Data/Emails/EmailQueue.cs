@@ -13,7 +13,7 @@ namespace Interview.Data.Emails;
 public sealed class EmailQueue
 {
     /// <summary>The maximum time for which delivery is retried (RFC 5321, 4.5.4.1).</summary>
-    public static readonly TimeSpan LifetimeMost = TimeSpan.FromDays(4);
+    public static readonly TimeSpan MaxLifetime = TimeSpan.FromDays(4);
 
     /// <summary>How long a sender holds a dequeued email exclusively. After a crash, the email is resent.</summary>
     public static readonly TimeSpan Lease = TimeSpan.FromMinutes(5);
@@ -42,16 +42,16 @@ public sealed class EmailQueue
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task Add(Email email, Guid? account, TimeSpan lifetime, CancellationToken cancel = default)
     {
-        var locked = Protect(email);
+        var encrypted = Protect(email);
         return _transactions.Run(db =>
         {
-            db.Emails.Add(CreateRow(locked, _time.GetNow(), lifetime, account));
+            db.Emails.Add(CreateRow(encrypted, _time.GetNow(), lifetime, account));
             return db.SaveChangesAsync();
         }, cancel);
     }
 
     /// <summary>Performs a disk write like <see cref="Add"/>, without queuing an email.</summary>
-    public Task Pretend(CancellationToken cancel = default) => _transactions.Run(async db =>
+    public Task SimulateAdd(CancellationToken cancel = default) => _transactions.Run(async db =>
     {
         var row = CreateRow([], _time.GetNow(), TimeSpan.Zero);
         db.Emails.Add(row);
@@ -86,7 +86,8 @@ public sealed class EmailQueue
     }
 
     /// <summary>Records a send attempt's outcome. A delayed email is rescheduled; any other is deleted.</summary>
-    public Task Note(Guid email, EmailState state, CancellationToken cancel = default) => _transactions.Run(async db =>
+    public Task RecordOutcome(
+        Guid email, EmailState state, CancellationToken cancel = default) => _transactions.Run(async db =>
     {
         var own = db.Emails.Where(row => row.Id == email);
         var invited = QueryRecipient(db, own.Where(row => row.Later == null));
@@ -120,7 +121,7 @@ public sealed class EmailQueue
         .ExecuteDeleteAsync();
 
     internal static EmailRow CreateRow(
-        byte[] locked,
+        byte[] encrypted,
         DateTimeOffset now,
         TimeSpan lifetime,
         Guid? account = null,
@@ -132,7 +133,7 @@ public sealed class EmailQueue
             AccountId = account,
             CandidateId = candidate,
             Later = later,
-            Locked = locked,
+            Locked = encrypted,
             DueAt = now,
             ExpiresAt = now + lifetime,
         };
@@ -144,17 +145,17 @@ public sealed class EmailQueue
     internal byte[] ProtectKey(string key) => _protector.Protect(JsonSerializer.SerializeToUtf8Bytes(key));
 
     /// <summary>Decrypts a link's secret. Returns null if there is none or the encryption key is gone.</summary>
-    internal string? UnprotectKey(byte[]? locked) => locked is null ? null : Unprotect<string>(locked);
+    internal string? UnprotectKey(byte[]? encrypted) => encrypted is null ? null : Unprotect<string>(encrypted);
 
     private static IQueryable<CandidateRow> QueryRecipient(InterviewDb db, IQueryable<EmailRow> email) =>
         db.Candidates.Where(candidate => email.Select(row => row.CandidateId).Contains(candidate.Id));
 
-    private T? Unprotect<T>(byte[] locked)
+    private T? Unprotect<T>(byte[] encrypted)
         where T : class
     {
         try
         {
-            return JsonSerializer.Deserialize<T>(_protector.Unprotect(locked));
+            return JsonSerializer.Deserialize<T>(_protector.Unprotect(encrypted));
         }
         catch (CryptographicException)
         {

@@ -51,7 +51,7 @@ public sealed class AnswerLog
     /// first try measures knowledge and the last sets the score. Attempts at a coding exercise in one sitting count as
     /// one answer with the best score, because testing is part of writing code.
     /// </remarks>
-    public async Task<IReadOnlyList<PastAnswer>> Of(Guid user, CancellationToken cancel = default) =>
+    public async Task<IReadOnlyList<PastAnswer>> ListForUser(Guid user, CancellationToken cancel = default) =>
         (await ReadFrom(user, DateTimeOffset.UnixEpoch, cancel)).Answers;
 
     /// <summary>Gets the version of a learner's answers, or null if there are none.</summary>
@@ -65,7 +65,7 @@ public sealed class AnswerLog
 
     /// <summary>Returns the seed of the question variant for each of a learner's answers to a question.</summary>
     /// <param name="question">The question's id.</param>
-    public async Task<IReadOnlyList<ulong>> Seeds(Guid user, string question, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<ulong>> ListSeeds(Guid user, string question, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var seeds = await db.Attempts
@@ -101,7 +101,7 @@ public sealed class AnswerLog
                 continue;
             }
 
-            if (exam.TakesText(now) || undecided[item].Contains(StoredVerdicts.Pending, StringComparer.Ordinal))
+            if (exam.AcceptsText(now) || undecided[item].Contains(StoredVerdicts.Pending, StringComparer.Ordinal))
             {
                 range.MarkUnsettled(tried.Answer.At);
             }

@@ -40,7 +40,7 @@ public sealed class AnswerSummary(LearnerSettings settings, LearnerDays days, Ti
     public int Size => _skills.Count + _questions.Count + _byDay.Count + _latest.Length;
 
     /// <summary>Gets the learner's date at a moment.</summary>
-    public DateOnly GetDay(DateTimeOffset at) => days.Of(at, timeZone);
+    public DateOnly GetDay(DateTimeOffset at) => days.GetDay(at, timeZone);
 
     /// <summary>Returns a summary that also has these later answers, given oldest first.</summary>
     public AnswerSummary Add(IReadOnlyList<PastAnswer> answers)

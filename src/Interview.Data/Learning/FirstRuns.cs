@@ -18,7 +18,7 @@ public sealed class FirstRuns
     /// <summary>Returns each user's per-question scores from their first run of the quiz's current version.</summary>
     /// <param name="quiz">The quiz's slug.</param>
     /// <param name="questions">The ids of its questions, in order.</param>
-    public async Task<IReadOnlyList<IReadOnlyList<double>>> Scores(
+    public async Task<IReadOnlyList<IReadOnlyList<double>>> ListScores(
         string quiz, IReadOnlyList<string> questions, CancellationToken cancel = default)
     {
         var now = _time.GetNow();

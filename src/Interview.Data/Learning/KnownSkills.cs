@@ -16,7 +16,7 @@ public sealed class KnownSkills : IDisposable
 
     private readonly AnswerLog _log;
     private readonly Learners _learners;
-    private readonly MemoryCache _known = new(new MemoryCacheOptions { SizeLimit = MaxCachedSkills });
+    private readonly MemoryCache _cache = new(new MemoryCacheOptions { SizeLimit = MaxCachedSkills });
 
     internal KnownSkills(AnswerLog log, Learners learners)
     {
@@ -25,17 +25,18 @@ public sealed class KnownSkills : IDisposable
 
     /// <summary>Returns a learner's skill record for each answered question, keyed by question ID.</summary>
     /// <param name="user">The learner's ID, or null if no learner exists yet.</param>
-    public async Task<IReadOnlyDictionary<string, SkillRecord>> Of(Guid? user, CancellationToken cancel = default)
+    public async Task<IReadOnlyDictionary<string, SkillRecord>> GetForUser(
+        Guid? user, CancellationToken cancel = default)
     {
         if (user is not { } learner || await _log.GetVersion(learner, cancel) is not { } version)
         {
             return ImmutableDictionary<string, SkillRecord>.Empty;
         }
 
-        if (!_known.TryGetValue((learner, version), out IReadOnlyDictionary<string, SkillRecord>? skills))
+        if (!_cache.TryGetValue((learner, version), out IReadOnlyDictionary<string, SkillRecord>? skills))
         {
             skills = (await _learners.Read(learner, cancel)).Record.Skills;
-            _known.Set((learner, version), skills, new MemoryCacheEntryOptions
+            _cache.Set((learner, version), skills, new MemoryCacheEntryOptions
             {
                 AbsoluteExpirationRelativeToNow = CacheDuration,
                 Size = skills.Count,
@@ -46,5 +47,5 @@ public sealed class KnownSkills : IDisposable
     }
 
     /// <inheritdoc/>
-    public void Dispose() => _known.Dispose();
+    public void Dispose() => _cache.Dispose();
 }

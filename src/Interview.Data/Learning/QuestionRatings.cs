@@ -20,7 +20,7 @@ public sealed class QuestionRatings
     private readonly IQuestionSource _bank;
     private readonly AnswerLog _log;
     private readonly ILogger<QuestionRatings> _logger;
-    private FrozenDictionary<string, Rating>? _known;
+    private FrozenDictionary<string, Rating>? _cached;
 
     internal QuestionRatings(
         ITransactionRunner transactions,
@@ -39,7 +39,7 @@ public sealed class QuestionRatings
     /// <summary>Returns a lookup of difficulty by question ID. An unrated question gets its level's default.</summary>
     public async Task<Func<string, Rating>> Read(CancellationToken cancel = default)
     {
-        var known = _known ??= await ReadAll(cancel);
+        var known = _cached ??= await ReadAll(cancel);
         return question => known.TryGetValue(question, out var rating) ? rating : GetInitialRating(question);
     }
 
@@ -54,12 +54,12 @@ public sealed class QuestionRatings
         var rated = new Dictionary<string, Rating>(StringComparer.Ordinal);
         foreach (var user in await ListLearnerIds(cancel))
         {
-            await WorkItem.Run(_logger, user, async () => Rate(await _log.Of(user, cancel), rated), cancel);
+            await WorkItem.Run(_logger, user, async () => Rate(await _log.ListForUser(user, cancel), rated), cancel);
         }
 
         var before = await ReadAll(cancel);
         await _transactions.Run(db => Write(db, rated), cancel);
-        _known = rated.ToFrozenDictionary(StringComparer.Ordinal);
+        _cached = rated.ToFrozenDictionary(StringComparer.Ordinal);
         return rated.Count(now => !before.TryGetValue(now.Key, out var old) || old != now.Value)
             + before.Keys.Count(question => !rated.ContainsKey(question));
     }

@@ -7,28 +7,28 @@ namespace Interview.Data.Live;
 internal sealed class ChangeNotifier
 {
     private readonly Lock _lock = new();
-    private readonly Dictionary<Guid, HashSet<ChangeSubscription>> _watches = [];
+    private readonly Dictionary<Guid, HashSet<ChangeSubscription>> _subscriptions = [];
 
     /// <summary>Determines whether an entity has subscribers on this server.</summary>
     public bool HasSubscribers(Guid id)
     {
         lock (_lock)
         {
-            return _watches.ContainsKey(id);
+            return _subscriptions.ContainsKey(id);
         }
     }
 
     /// <summary>Subscribes to an entity's changes until the subscription is disposed.</summary>
     public ChangeSubscription Subscribe(Guid id)
     {
-        var watch = new ChangeSubscription(ended => Unsubscribe(id, ended));
+        var subscription = new ChangeSubscription(ended => Unsubscribe(id, ended));
         lock (_lock)
         {
-            _watches.TryAdd(id, []);
-            _watches[id].Add(watch);
+            _subscriptions.TryAdd(id, []);
+            _subscriptions[id].Add(subscription);
         }
 
-        return watch;
+        return subscription;
     }
 
     /// <summary>Notifies an entity's subscribers on this server.</summary>
@@ -36,7 +36,7 @@ internal sealed class ChangeNotifier
     {
         lock (_lock)
         {
-            Notify(_watches.GetValueOrDefault(id) ?? []);
+            Notify(_subscriptions.GetValueOrDefault(id) ?? []);
         }
     }
 
@@ -45,25 +45,26 @@ internal sealed class ChangeNotifier
     {
         lock (_lock)
         {
-            Notify(_watches.Values.SelectMany(watches => watches));
+            Notify(_subscriptions.Values.SelectMany(subscriptions => subscriptions));
         }
     }
 
-    private static void Notify(IEnumerable<ChangeSubscription> watches)
+    private static void Notify(IEnumerable<ChangeSubscription> subscriptions)
     {
-        foreach (var watch in watches)
+        foreach (var subscription in subscriptions)
         {
-            watch.Notify();
+            subscription.Notify();
         }
     }
 
-    private void Unsubscribe(Guid id, ChangeSubscription watch)
+    private void Unsubscribe(Guid id, ChangeSubscription subscription)
     {
         lock (_lock)
         {
-            if (_watches.TryGetValue(id, out var watches) && watches.Remove(watch) && watches.Count == 0)
+            if (_subscriptions.TryGetValue(id, out var subscriptions) && subscriptions.Remove(subscription)
+                && subscriptions.Count == 0)
             {
-                _watches.Remove(id);
+                _subscriptions.Remove(id);
             }
         }
     }

@@ -94,7 +94,7 @@ internal sealed class PostgreSqlChangeListener(
             await notify.ExecuteNonQueryAsync(cancel);
         }
 
-        while (!watch.HasNews)
+        while (!watch.HasChange)
         {
             if (!await listener.WaitAsync(WaitTimeout, cancel))
             {

@@ -14,7 +14,7 @@ namespace Interview.Data.Mocks;
 public sealed class CodingRounds
 {
     /// <summary>The maximum number of attempts per round.</summary>
-    public const int AttemptsMost = 100;
+    public const int MaxAttempts = 100;
 
     private readonly MockSessions _sessions;
     private readonly CodeAttempts _attempts;
@@ -39,7 +39,7 @@ public sealed class CodingRounds
     /// <param name="id">The round.</param>
     /// <param name="typed">The code.</param>
     /// <returns>An error message if the code wasn't judged; otherwise, null.</returns>
-    public async Task<string?> Try(Guid user, Guid id, string typed, CancellationToken cancel = default)
+    public async Task<string?> Submit(Guid user, Guid id, string typed, CancellationToken cancel = default)
     {
         const string Closed = "This round doesn't accept any more attempts.";
         if (await _sessions.Find(user, id, cancel) is not { } session
@@ -74,7 +74,7 @@ public sealed class CodingRounds
 
     /// <summary>Returns the IDs of a user's coding rounds that have a passing attempt.</summary>
     /// <param name="user">The candidate or the interviewer.</param>
-    public async Task<IReadOnlySet<Guid>> Solved(Guid user, CancellationToken cancel = default)
+    public async Task<IReadOnlySet<Guid>> ListSolvedIds(Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await MockSeats.QueryForUser(db, user)

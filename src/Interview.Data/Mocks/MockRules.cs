@@ -74,7 +74,7 @@ internal static class MockRules
         MockEventKind.Said when session is { Match: not null, IsStarted: false } => true, // strangers say hi
         _ when !session.IsStarted || session.IsEnded => false,
         MockEventKind.Judged => session.Stage == 0
-            && session.Events.Count(mockEvent => mockEvent.Kind == MockEventKind.Judged) < CodingRounds.AttemptsMost,
+            && session.Events.Count(mockEvent => mockEvent.Kind == MockEventKind.Judged) < CodingRounds.MaxAttempts,
         MockEventKind.Paused => !session.IsPaused,
         MockEventKind.Resumed => session.IsPaused,
         MockEventKind.Repaired => session.Has(MockEventKind.Answered, MockPlace.Read(next.Text.Split(' ')[0])!),

@@ -20,10 +20,10 @@ namespace Interview.Data.Mocks;
 public sealed class MockSessions
 {
     /// <summary>The maximum length of a document, in characters (about 30,000 words).</summary>
-    public const int PaperMost = MockRules.MaxDocumentLength;
+    public const int MaxDocumentLength = MockRules.MaxDocumentLength;
 
     /// <summary>The maximum length of a message, in characters.</summary>
-    public const int SaidMost = MockRules.MaxMessageLength;
+    public const int MaxMessageLength = MockRules.MaxMessageLength;
 
     private readonly ITransactionRunner _transactions;
     private readonly IDbContextFactory<InterviewDb> _contexts;
@@ -102,7 +102,7 @@ public sealed class MockSessions
     }
 
     /// <summary>Returns an invitation link's details, with the user's seat or the open one; null if unknown.</summary>
-    public async Task<MockInvitation?> Invitation(Guid? user, string inviteKey, CancellationToken cancel = default)
+    public async Task<MockInvitation?> FindInvitation(Guid? user, string inviteKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         if (await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel) is not { } invited)
@@ -118,7 +118,7 @@ public sealed class MockSessions
     }
 
     /// <summary>Returns the hiring team that hosts an invitation link's interview, or null if there's none.</summary>
-    public async Task<MockHost?> Host(string inviteKey, CancellationToken cancel = default)
+    public async Task<MockHost?> FindHost(string inviteKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel) is { } invited
@@ -127,7 +127,7 @@ public sealed class MockSessions
     }
 
     /// <summary>Returns the schedule of an invitation link's interview, or null if it isn't scheduled.</summary>
-    public async Task<MockAppointment?> Appointment(string inviteKey, CancellationToken cancel = default)
+    public async Task<MockAppointment?> FindAppointment(string inviteKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await db.MockSessions
@@ -151,7 +151,7 @@ public sealed class MockSessions
     /// <summary>
     /// Returns the interview for a report's share key, or null unless its candidate can see the report.
     /// </summary>
-    public async Task<MockSession?> Shared(string shareKey, CancellationToken cancel = default)
+    public async Task<MockSession?> FindShared(string shareKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await db.MockSessions.SingleOrDefaultAsync(row => row.ShareKey == shareKey, cancel)
@@ -162,7 +162,7 @@ public sealed class MockSessions
     }
 
     /// <summary>Lists summaries of a user's interviews, newest first.</summary>
-    public async Task<ImmutableArray<MockSummary>> Of(Guid? user, CancellationToken cancel = default)
+    public async Task<ImmutableArray<MockSummary>> ListForUser(Guid? user, CancellationToken cancel = default)
     {
         if (user is not { } person)
         {
@@ -222,7 +222,7 @@ public sealed class MockSessions
     /// <summary>
     /// Returns the grade and result events of a user's finished interviews, in order, by interview ID.
     /// </summary>
-    public async Task<ILookup<Guid, MockEvent>> Marks(Guid person, CancellationToken cancel = default)
+    public async Task<ILookup<Guid, MockEvent>> ListGrades(Guid person, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var marks = await MockSeats.QueryForUser(db, person)
@@ -287,7 +287,7 @@ public sealed class MockSessions
     public async Task<PaperText?> Write(
         Guid user, Guid id, MockPaper paper, string text, int? basedOn, CancellationToken cancel = default)
     {
-        if (text.Length > PaperMost)
+        if (text.Length > MaxDocumentLength)
         {
             return null;
         }
@@ -318,7 +318,7 @@ public sealed class MockSessions
     /// <summary>Lists up to 20 earlier versions of the user's notes, estimates, or whiteboard, newest first.</summary>
     /// <param name="session">The interview, as the person sees it.</param>
     /// <param name="paper">The document. Only its author can list its versions.</param>
-    public async Task<ImmutableArray<PaperVersion>> Versions(
+    public async Task<ImmutableArray<DocumentVersion>> ListVersions(
         MockSession session, MockPaper paper, CancellationToken cancel = default)
     {
         if (!MockRules.CanWrite(session.Role, paper))
@@ -328,7 +328,8 @@ public sealed class MockSessions
 
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var versions = DocumentVersions.Query(db, session.Id, paper);
-        return [.. await versions.Select(row => new PaperVersion(row.Number, row.Text, row.Until)).ToListAsync(cancel)];
+        return [.. await versions.Select(row => new DocumentVersion(row.Number, row.Text, row.Until))
+            .ToListAsync(cancel)];
     }
 
     /// <summary>Restores an earlier version of a document, and saves the current text as a version.</summary>
@@ -354,7 +355,7 @@ public sealed class MockSessions
     /// <summary>Returns the documents that the viewer can read, omitting any that were never saved.</summary>
     /// <param name="session">The interview, as the person sees it.</param>
     /// <param name="after">The last change number seen. Only documents changed since then are returned.</param>
-    public async Task<IReadOnlyDictionary<MockPaper, PaperText>> Papers(
+    public async Task<IReadOnlyDictionary<MockPaper, PaperText>> LoadDocuments(
         MockSession session, int after = 0, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -370,7 +371,7 @@ public sealed class MockSessions
 
     /// <summary>Streams an interview's change numbers, starting with the current one.</summary>
     /// <param name="id">The interview.</param>
-    public async IAsyncEnumerable<int> Follow(
+    public async IAsyncEnumerable<int> WatchChanges(
         Guid user, Guid id, [EnumeratorCancellation] CancellationToken cancel)
     {
         // Subscribe before reading, so that no change is missed in between.

@@ -13,7 +13,7 @@ namespace Interview.Data.Mocks;
 /// <param name="Run">The failing execution trace.</param>
 /// <param name="Mistake">The title of the known mistake that the code matches, if any.</param>
 public sealed record RoundAttempt(
-    Verdict Verdict, string Code, string Message, int? Line, ImmutableArray<ToldStep> Run, string? Mistake)
+    Verdict Verdict, string Code, string Message, int? Line, ImmutableArray<AttemptStep> Run, string? Mistake)
 {
     /// <summary>The prefix of a passing attempt's JSON.</summary>
     internal const string PassedPrefix = """{"verdict":"Holds",""";
@@ -35,15 +35,15 @@ public sealed record RoundAttempt(
     {
         var steps = judgment.Run.SelectMany(step => step.Said
             .Where(message => message != judgment.Message)
-            .Select(message => new ToldStep(null, message, Matters: true))
-            .Prepend(new ToldStep(GetLineNumber(step.Place), step.Told, step.Matters))
-            .Concat(step.Details.Select(detail => new ToldStep(GetLineNumber(detail.Place), detail.Told, false))));
+            .Select(message => new AttemptStep(null, message, Matters: true))
+            .Prepend(new AttemptStep(GetLineNumber(step.Place), step.Told, step.Matters))
+            .Concat(step.Details.Select(detail => new AttemptStep(GetLineNumber(detail.Place), detail.Told, false))));
         if (judgment.Advice.Length > 0)
         {
-            steps = steps.Append(new ToldStep(null, judgment.Advice, Matters: true));
+            steps = steps.Append(new AttemptStep(null, judgment.Advice, Matters: true));
         }
 
-        ImmutableArray<ToldStep> run = [.. steps.TakeLast(MaxSteps)];
+        ImmutableArray<AttemptStep> run = [.. steps.TakeLast(MaxSteps)];
         return new RoundAttempt(judgment.Verdict, code, judgment.Message, GetLineNumber(judgment.Place), run, mistake);
     }
 
@@ -56,4 +56,4 @@ public sealed record RoundAttempt(
 /// <param name="Line">The line in the candidate's code, or null for a step or message from the check.</param>
 /// <param name="Text">The sentence, with code between backticks.</param>
 /// <param name="Matters">Whether the step is needed to understand the trace.</param>
-public sealed record ToldStep(int? Line, string Text, bool Matters);
+public sealed record AttemptStep(int? Line, string Text, bool Matters);

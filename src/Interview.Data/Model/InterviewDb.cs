@@ -118,7 +118,7 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
     public DbSet<DataProtectionKey> DataProtectionKeys => Set<DataProtectionKey>();
 
     /// <summary>The IDs of the entities whose changes the current transaction has published.</summary>
-    public List<Guid>? Announced { get; set; }
+    public List<Guid>? PublishedChanges { get; set; }
 
     /// <summary>Locks a session until the transaction ends.</summary>
     public abstract Task LockSession(Guid session);
@@ -135,7 +135,7 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
     /// <summary>Notifies an entity's subscribers of a change once the transaction commits.</summary>
     public Task PublishChange(Guid id)
     {
-        Announced?.Add(id);
+        PublishedChanges?.Add(id);
         return NotifyOtherServers(id);
     }
 

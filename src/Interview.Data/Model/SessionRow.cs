@@ -44,7 +44,7 @@ internal sealed record SessionRow
     public DateTimeOffset? EndedAt(DateTimeOffset now) => FinishedAt ?? (Deadline <= now ? Deadline : null);
 
     /// <summary>Determines whether typed text that arrives at the given time still counts.</summary>
-    public bool TakesText(DateTimeOffset now) => EndedAt(now - TypedAnswers.Grace) is null;
+    public bool AcceptsText(DateTimeOffset now) => EndedAt(now - TypedAnswers.Grace) is null;
 
     /// <summary>
     /// Determines whether an answer is on time, given when it was received and when it's being saved.

@@ -8,10 +8,10 @@ namespace Interview.Data.Operating;
 public sealed class Announcements
 {
     /// <summary>The maximum length of an announcement, in characters.</summary>
-    public const int TextMost = 300;
+    public const int MaxTextLength = 300;
 
     /// <summary>The maximum number of days until an announcement ends.</summary>
-    public const int DaysMost = 90;
+    public const int MaxDays = 90;
 
     private readonly ITransactionRunner _transactions;
     private readonly TimeProvider _time;
@@ -27,14 +27,14 @@ public sealed class Announcements
     {
         var now = _time.GetNow();
         var text = string.Concat(announcement.Text.Select(letter => char.IsControl(letter) ? ' ' : letter)).Trim();
-        if (text.Length is 0 or > TextMost)
+        if (text.Length is 0 or > MaxTextLength)
         {
-            return $"Enter a message of up to {TextMost} characters.";
+            return $"Enter a message of up to {MaxTextLength} characters.";
         }
 
-        if (announcement.EndsAt <= now || announcement.EndsAt > now.AddDays(DaysMost))
+        if (announcement.EndsAt <= now || announcement.EndsAt > now.AddDays(MaxDays))
         {
-            return $"Choose an end time within the next {DaysMost} days.";
+            return $"Choose an end time within the next {MaxDays} days.";
         }
 
         await _transactions.Run(async db =>

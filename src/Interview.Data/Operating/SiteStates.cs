@@ -12,7 +12,7 @@ namespace Interview.Data.Operating;
 public sealed class SiteStates
 {
     /// <summary>How often a node reports.</summary>
-    public static readonly TimeSpan ReportEvery = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan ReportInterval = TimeSpan.FromSeconds(10);
 
     /// <summary>How long a crashed node stays in the list.</summary>
     private static readonly TimeSpan NodeRetention = TimeSpan.FromHours(1);
@@ -55,20 +55,20 @@ public sealed class SiteStates
     }
 
     /// <summary>Returns the IDs of all operators' active sign-ins.</summary>
-    /// <param name="named">The normalized operator emails from configuration. Only confirmed addresses count.</param>
-    public async Task<ImmutableHashSet<Guid>> OperatorSignIns(
-        IReadOnlyList<string> named, CancellationToken cancel = default)
+    /// <param name="emails">The normalized operator emails from configuration. Only confirmed addresses count.</param>
+    public async Task<ImmutableHashSet<Guid>> ListOperatorSignIns(
+        IReadOnlyList<string> emails, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var allowed = db.Accounts.Where(account => account.BlockedAt == null);
         var operators = await allowed.Where(account => account.IsOperator).Select(account => account.Id)
-            .Union(allowed.Where(account => account.EmailConfirmed && named.Contains(account.NormalizedEmail!))
+            .Union(allowed.Where(account => account.EmailConfirmed && emails.Contains(account.NormalizedEmail!))
                 .Select(account => account.Id))
             .ToListAsync(cancel);
         var found = ImmutableHashSet<Guid>.Empty;
         foreach (var account in operators)
         {
-            found = found.Union((await _signIns.Of(account, cancel)).Select(signIn => signIn.Id));
+            found = found.Union((await _signIns.ListForAccount(account, cancel)).Select(signIn => signIn.Id));
         }
 
         return found;
@@ -79,7 +79,7 @@ public sealed class SiteStates
         _transactions.Run(async db =>
         {
             var now = await db.GetServerTime(CancellationToken.None) ?? _time.GetNow();
-            var (oldest, missed) = (now - NodeRetention, now - (2 * ReportEvery));
+            var (oldest, missed) = (now - NodeRetention, now - (2 * ReportInterval));
             await db.Nodes
                 .Where(row => row.Id == node || row.SeenAt <= oldest || (row.Name == name && row.SeenAt <= missed))
                 .ExecuteDeleteAsync();

@@ -8,10 +8,10 @@ public static class MarkedHours
     private const string Format = "yyyy-MM-dd'T'HH";
 
     /// <summary>Formats a local hour, such as <c>2027-03-16T12</c>.</summary>
-    public static string Name(DateTime hour) => hour.ToString(Format, CultureInfo.InvariantCulture);
+    public static string FormatHour(DateTime hour) => hour.ToString(Format, CultureInfo.InvariantCulture);
 
     /// <summary>Parses local hours, skipping invalid values.</summary>
-    public static IEnumerable<DateTime> Read(IEnumerable<string> names) => names
+    public static IEnumerable<DateTime> Parse(IEnumerable<string> names) => names
         .Select(name => DateTime.TryParseExact(name, Format, CultureInfo.InvariantCulture, default, out var hour)
             ? hour
             : (DateTime?)null)

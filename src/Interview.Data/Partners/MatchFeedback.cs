@@ -20,7 +20,7 @@ public sealed class MatchFeedback
         _store.Update(user, match, async (work, seat) =>
         {
             var view = await MatchViewBuilder.Build(work, seat);
-            if (view.RoundToRate is null || !feedback.IsWhole)
+            if (view.RoundToRate is null || !feedback.IsComplete)
             {
                 return false;
             }
@@ -42,7 +42,7 @@ public sealed class MatchFeedback
         }, cancel);
 
     /// <summary>Lists the feedback revealed to a user, oldest first, with the time each was revealed.</summary>
-    public async Task<IReadOnlyList<(DateTimeOffset At, PartnerFeedback Feedback)>> Received(
+    public async Task<IReadOnlyList<(DateTimeOffset At, PartnerFeedback Feedback)>> ListReceived(
         Guid user, CancellationToken cancel = default) => await _store.Read(
         async work => (await work.Db.MatchSeats
                 .Where(seat => seat.UserId == user && seat.FeedbackShownAt != null)

@@ -39,7 +39,7 @@ public sealed class MatchRooms
     /// Records a presence heartbeat, and marks the match's status as seen. If the partner's heartbeats have stopped,
     /// the clock pauses, and after three minutes the app takes over.
     /// </summary>
-    public Task Pulse(Guid user, Guid match, CancellationToken cancel = default) =>
+    public Task RecordHeartbeat(Guid user, Guid match, CancellationToken cancel = default) =>
         _store.Update(user, match, async (work, seat) =>
         {
             if (seat is { ArrivedAt: not null, Match.State: MatchState.Agreed })
@@ -61,7 +61,7 @@ public sealed class MatchRooms
         }, cancel);
 
     /// <summary>Cancels a match whose partner is overdue to confirm, and resumes the user's search.</summary>
-    public Task GiveUp(Guid user, Guid match, CancellationToken cancel = default) =>
+    public Task CancelUnconfirmed(Guid user, Guid match, CancellationToken cancel = default) =>
         _store.Update(user, match, async (work, seat) =>
         {
             if (IsConfirmationOverdue(seat.Other, work.Now))

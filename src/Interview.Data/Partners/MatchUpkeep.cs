@@ -48,7 +48,7 @@ public sealed class MatchUpkeep
     /// <summary>Queues an email for each pending notification, exactly once across all nodes.</summary>
     /// <param name="write">Writes the email, or returns null to drop the notification.</param>
     /// <param name="cancel">Cancels the remaining notifications, which stay pending.</param>
-    public async Task SendNews(Func<MatchLetter, Email?> write, CancellationToken cancel = default)
+    public async Task SendNotifications(Func<MatchNotification, Email?> write, CancellationToken cancel = default)
     {
         var pending = await _store.Read(
             work => work.Db.MatchSeats.Where(seat => seat.News != null).ToListAsync(cancel), cancel);
@@ -77,7 +77,7 @@ public sealed class MatchUpkeep
             return true;
         }, cancel);
 
-    private async Task Notify(Guid user, Guid match, Func<MatchLetter, Email?> write, CancellationToken cancel)
+    private async Task Notify(Guid user, Guid match, Func<MatchNotification, Email?> write, CancellationToken cancel)
     {
         var letter =
             await _store.Read(async work => await LoadEmailData(work, await work.FindSeat(user, match)), cancel);
@@ -102,7 +102,7 @@ public sealed class MatchUpkeep
     }
 
     /// <summary>Loads a notification's data, or returns null if none is pending or the user can't be emailed.</summary>
-    private static async Task<MatchLetter?> LoadEmailData(MatchContext work, MatchSeatRow? seat)
+    private static async Task<MatchNotification?> LoadEmailData(MatchContext work, MatchSeatRow? seat)
     {
         if (seat is not { News: { } news, UserId: var user })
         {
@@ -116,7 +116,7 @@ public sealed class MatchUpkeep
             select new { account.Email, partner.TimeZone }).SingleOrDefaultAsync();
         return recipient?.Email is null
             ? null
-            : new MatchLetter(user, recipient.Email, recipient.TimeZone, news, MatchSummary.Of(seat, work.Now))
+            : new MatchNotification(user, recipient.Email, recipient.TimeZone, news, MatchSummary.Of(seat, work.Now))
             {
                 PartnerLevel = seat.Other?.Level ?? seat.Level,
                 MustConfirm = seat.MustConfirm,

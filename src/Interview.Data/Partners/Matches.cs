@@ -8,7 +8,7 @@ namespace Interview.Data.Partners;
 public sealed class Matches
 {
     /// <summary>The maximum length of a meeting link.</summary>
-    public const int LinkMost = 500;
+    public const int MaxLinkLength = 500;
 
     private readonly MatchStore _store;
 
@@ -26,7 +26,7 @@ public sealed class Matches
     /// Returns the match to show on every page: one that needs a response, was just canceled, or is next. Returns null
     /// if there's none.
     /// </summary>
-    public Task<MatchSummary?> Next(Guid user, CancellationToken cancel = default) => _store.Read(async work =>
+    public Task<MatchSummary?> FindNext(Guid user, CancellationToken cancel = default) => _store.Read(async work =>
     {
         var now = work.Now;
         var matches = await work.QueryMatches(user)
@@ -45,7 +45,7 @@ public sealed class Matches
     /// <param name="designs">The available design problems, most commonly asked first.</param>
     /// <param name="isShort">Whether an instant match should use short rounds.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Agree(
+    public Task<bool> Accept(
         Guid user,
         Guid match,
         IReadOnlyList<string> designs,
@@ -67,7 +67,7 @@ public sealed class Matches
         }, cancel);
 
     /// <summary>Proposes another time at which both are available. The partner must accept again.</summary>
-    public Task<bool> Move(Guid user, Guid match, DateTimeOffset start, CancellationToken cancel = default) =>
+    public Task<bool> Reschedule(Guid user, Guid match, DateTimeOffset start, CancellationToken cancel = default) =>
         _store.Update(user, match, async (work, seat) =>
         {
             var both = await work.FindPair(seat);
@@ -83,7 +83,7 @@ public sealed class Matches
         }, cancel);
 
     /// <summary>Sends the partner a predefined status message.</summary>
-    public Task<bool> Tell(
+    public Task<bool> SendNote(
         Guid user, Guid match, PartnerNote note, CancellationToken cancel = default) => _store.UpdateSeatIf(
         user,
         match,
@@ -99,7 +99,7 @@ public sealed class Matches
                 ? uri.AbsoluteUri
                 : null;
             if (!work.Options.AreColleagues || seat.Match.State != MatchState.Agreed
-                || (link is not null && address is not { Length: <= LinkMost }))
+                || (link is not null && address is not { Length: <= MaxLinkLength }))
             {
                 return false;
             }
@@ -110,7 +110,7 @@ public sealed class Matches
         }, cancel);
 
     /// <summary>Records a user's reason for a no-show. A connection failure clears the no-show.</summary>
-    public Task<bool> Explain(
+    public Task<bool> ExplainNoShow(
         Guid user, Guid match, Excuse excuse, CancellationToken cancel = default) => _store.UpdateSeatIf(
         user,
         match,
@@ -121,6 +121,6 @@ public sealed class Matches
     /// <summary>
     /// Blocks or unblocks future matches with a partner, who isn't notified. A report makes the block permanent.
     /// </summary>
-    public Task<bool> NeverAgain(Guid user, Guid match, bool isNever, CancellationToken cancel = default) =>
-        _store.UpdateSeatIf(user, match, seat => seat.Report is null, seat => seat.IsNeverAgain = isNever, cancel);
+    public Task<bool> SetBlocked(Guid user, Guid match, bool isBlocked, CancellationToken cancel = default) =>
+        _store.UpdateSeatIf(user, match, seat => seat.Report is null, seat => seat.IsNeverAgain = isBlocked, cancel);
 }

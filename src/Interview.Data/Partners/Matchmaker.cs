@@ -25,7 +25,7 @@ public sealed class Matchmaker
     /// </param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The proposed match's ID, or null if none was proposed.</returns>
-    public async Task<Guid?> Look(
+    public async Task<Guid?> StartSearch(
         Guid user, (DateTimeOffset Start, InterviewLevel Level)? chosen = null, CancellationToken cancel = default)
     {
         var partner = chosen is null ? null : await _store.Read(FindChosenPartner, cancel);

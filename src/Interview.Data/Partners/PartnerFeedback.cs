@@ -14,15 +14,15 @@ public sealed record PartnerFeedback(
     HireCall Hire, ImmutableArray<string> Strengths, string Change, string Subject, string Words)
 {
     /// <summary>The maximum length of the free-text comment.</summary>
-    public const int WordsMost = 280;
+    public const int MaxCommentLength = 280;
 
     private static readonly JsonSerializerOptions Json = new() { Converters = { new JsonStringEnumConverter() } };
 
     /// <summary>The interviewer's name at the time.</summary>
     public string From { get; init; } = "";
 
-    internal bool IsWhole => Enum.IsDefined(Hire) && Strengths is [var first, var other] && first != other
-        && Change.Length > 0 && Words.Length <= WordsMost;
+    internal bool IsComplete => Enum.IsDefined(Hire) && Strengths is [var first, var other] && first != other
+        && Change.Length > 0 && Words.Length <= MaxCommentLength;
 
     internal static PartnerFeedback FromJson(string json) => JsonSerializer.Deserialize<PartnerFeedback>(json, Json)!;
 

@@ -10,7 +10,7 @@ namespace Interview.Data.Partners;
 public sealed record PartnerProfile(string Name, InterviewLevel Level, Languages Languages = Languages.English)
 {
     /// <summary>The maximum length of a display name.</summary>
-    public const int NameMost = 30;
+    public const int MaxNameLength = 30;
 
     /// <summary>The interview roles that the user wants to take.</summary>
     public Turns Turns { get; init; }
@@ -25,7 +25,7 @@ public sealed record PartnerProfile(string Name, InterviewLevel Level, Languages
     public bool TakesQuestions { get; init; } = true;
 
     /// <summary>Whether the name is valid. Digits and most symbols are rejected to keep contact details out.</summary>
-    internal bool HasName => Name.Length <= NameMost && Name.Any(char.IsLetter) && Name.All(sign =>
+    internal bool HasValidName => Name.Length <= MaxNameLength && Name.Any(char.IsLetter) && Name.All(sign =>
         char.IsLetter(sign) || sign is ' ' or '-' or '\'' or '’' || char.GetUnicodeCategory(sign)
             is UnicodeCategory.NonSpacingMark or UnicodeCategory.SpacingCombiningMark);
 }

@@ -22,7 +22,7 @@ public sealed class PartnerProfiles
     }
 
     /// <summary>Loads the data for a user's partner search page.</summary>
-    public Task<PartnerHome> Home(Guid? user, CancellationToken cancel = default) => _store.Read(async work =>
+    public Task<PartnerHome> GetHome(Guid? user, CancellationToken cancel = default) => _store.Read(async work =>
     {
         if (work.Options.Scope == PartnerScope.Off || user is not { } id)
         {
@@ -58,7 +58,8 @@ public sealed class PartnerProfiles
 
     /// <summary>Replaces a user's available hours, ignoring any that are past or too far ahead.</summary>
     /// <returns>False without a profile, or for an unknown time zone.</returns>
-    public Task<bool> Mark(Guid user, IEnumerable<DateTime> hours, string zone, CancellationToken cancel = default) =>
+    public Task<bool> SetAvailability(
+        Guid user, IEnumerable<DateTime> hours, string zone, CancellationToken cancel = default) =>
         _store.Update(async work =>
         {
             if (TimeZones.Find(zone) is not { } clocks || await work.People.Find(user) is not { Row: var row } own)
@@ -68,7 +69,8 @@ public sealed class PartnerProfiles
 
             var there = TimeZoneInfo.ConvertTime(work.Now, clocks).DateTime;
             var coming = hours.Where(hour => hour > there && hour < there + AvailabilityHorizon).ToList();
-            row.Hours = string.Join(' ', coming.Order().Select(MarkedHours.Name).Distinct(StringComparer.Ordinal));
+            row.Hours =
+                string.Join(' ', coming.Order().Select(MarkedHours.FormatHour).Distinct(StringComparer.Ordinal));
             row.TimeZone = zone;
             row.ActiveUntil = row.IsLooking ? work.Now + Matchmaker.ActiveDuration : row.ActiveUntil;
             var free = FreeTime.Of(coming, clocks);
@@ -92,7 +94,7 @@ public sealed class PartnerProfiles
     }
 
     /// <summary>Lists the agreed and completed matches for a calendar key, or returns null if it's unknown.</summary>
-    public async Task<IReadOnlyList<MatchSummary>?> Calendar(
+    public async Task<IReadOnlyList<MatchSummary>?> FindCalendar(
         string key, CancellationToken cancel = default) => await _store.Read(
         async work => await work.People.Read(row => row.CalendarKey == key)
             is [{ Access: not PartnerAccess.NoAccount } owner]
@@ -111,7 +113,8 @@ public sealed class PartnerProfiles
     {
         _ when await work.People.GetAccessWithoutProfile(user) != PartnerAccess.NoProfile =>
             "Matching isn't available for your account.",
-        { HasName: false } => $"Enter a name of up to {PartnerProfile.NameMost} letters, without digits or links.",
+        { HasValidName: false } =>
+            $"Enter a name of up to {PartnerProfile.MaxNameLength} letters, without digits or links.",
         { Languages: <= Languages.None } => "Choose at least one language.",
         _ when !Enum.IsDefined(profile.Level) || !Enum.IsDefined(profile.Turns) => "Choose a level and your role.",
         { IsAdult: false } when work.Options.Scope == PartnerScope.Everyone => "You have to be 18 or older.",
@@ -140,7 +143,7 @@ public sealed class PartnerProfiles
         return new PartnerHome(own.Access, profile)
         {
             TimeZone = row.TimeZone,
-            Hours = [.. MarkedHours.Read(row.Hours.Split(' '))],
+            Hours = [.. MarkedHours.Parse(row.Hours.Split(' '))],
             Others =
             [
                 .. waiting.Values.Select(other =>

@@ -6,7 +6,7 @@ namespace Interview.Data.Partners;
 public sealed class PartnerReports
 {
     /// <summary>The maximum length of a report's text.</summary>
-    public const int TextMost = 300;
+    public const int MaxTextLength = 300;
 
     private readonly MatchStore _store;
 
@@ -24,7 +24,7 @@ public sealed class PartnerReports
         _store.Update(user, match, async (work, seat) =>
         {
             if (seat is not { Report: null, Other: not null, Match.WasAgreed: true }
-                || !Enum.IsDefined(reason) || text.Length > TextMost)
+                || !Enum.IsDefined(reason) || text.Length > MaxTextLength)
             {
                 return false;
             }
@@ -39,7 +39,7 @@ public sealed class PartnerReports
         }, cancel);
 
     /// <summary>Lists the reports that no operator has read, oldest first.</summary>
-    public async Task<IReadOnlyList<PartnerReport>> Unread(CancellationToken cancel = default) => await _store.Read(
+    public async Task<IReadOnlyList<PartnerReport>> ListUnread(CancellationToken cancel = default) => await _store.Read(
         work => (
             from seat in work.Db.MatchSeats
             where seat.IsReportUnread

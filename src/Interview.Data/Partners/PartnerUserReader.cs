@@ -98,7 +98,7 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
             : access;
         var zone = TimeZones.Find(row.TimeZone) ?? TimeZoneInfo.Utc;
         var taken = seats.Where(BlocksTime).Select(GetBusyPeriod).Where(period => period.End > now).ToImmutableArray();
-        var free = FreeTime.Of(MarkedHours.Read(row.Hours.Split(' ')), zone).Without(taken);
+        var free = FreeTime.Of(MarkedHours.Parse(row.Hours.Split(' ')), zone).Without(taken);
         var seeker = new Seeker(row.UserId, (int)row.Level, free, row.WaitsSince ?? now)
         {
             Languages = (int)row.Languages,

@@ -26,7 +26,7 @@ public sealed class FollowedPlans
     }
 
     /// <summary>Returns a learner's current or stopped plan, or null if they've never had one.</summary>
-    public async Task<FollowedPlan?> Last(Guid user, CancellationToken cancel = default)
+    public async Task<FollowedPlan?> FindLatest(Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await _last(db, user, cancel) is { } plan ? ToFollowedPlan(plan) : null;
@@ -71,13 +71,13 @@ public sealed class FollowedPlans
 
     /// <summary>Marks a plan task as done or not done. The operation is idempotent.</summary>
     /// <param name="tick">The caller-defined key of the task.</param>
-    public Task Tick(Guid user, string tick, bool isDone, CancellationToken cancel = default) =>
-        Retick(user, isDone ? [tick] : [], other => !isDone && other == tick, cancel);
+    public Task SetCompleted(Guid user, string tick, bool isDone, CancellationToken cancel = default) =>
+        UpdateCompleted(user, isDone ? [tick] : [], other => !isDone && other == tick, cancel);
 
     /// <summary>Adds and removes completed tasks atomically. Tasks that stay completed keep their timestamps.</summary>
     /// <param name="added">The task keys to mark as completed.</param>
     /// <param name="isRemoved">Selects the other task keys to unmark.</param>
-    public Task Retick(
+    public Task UpdateCompleted(
         Guid user,
         IReadOnlyCollection<string> added,
         Func<string, bool> isRemoved,

@@ -17,7 +17,7 @@ public sealed class PlanCalendars
     }
 
     /// <summary>Returns a learner's calendar key, or null if they've never started a plan.</summary>
-    public async Task<string?> KeyOf(Guid user, CancellationToken cancel = default)
+    public async Task<string?> FindKey(Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await db.StudyPlans
@@ -29,7 +29,7 @@ public sealed class PlanCalendars
     /// <summary>
     /// Returns the learner who owns a calendar key, or null if the key is unknown or no longer valid.
     /// </summary>
-    public async Task<Guid?> OwnerOf(string key, CancellationToken cancel = default)
+    public async Task<Guid?> FindOwner(string key, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await db.StudyPlans

@@ -12,11 +12,11 @@ public sealed class LearnerDays
 
     private static readonly TimeSpan DayRolloverTime = TimeSpan.FromHours(4);
 
-    private readonly ImmutableArray<(DateTimeOffset Since, TimeZoneInfo? Zone)> _stays;
+    private readonly ImmutableArray<(DateTimeOffset Since, TimeZoneInfo? Zone)> _zoneChanges;
 
-    private LearnerDays(ImmutableArray<(DateTimeOffset Since, TimeZoneInfo? Zone)> stays)
+    private LearnerDays(ImmutableArray<(DateTimeOffset Since, TimeZoneInfo? Zone)> changes)
     {
-        _stays = stays;
+        _zoneChanges = changes;
     }
 
     /// <summary>The instance for a learner with no time zone history.</summary>
@@ -29,8 +29,9 @@ public sealed class LearnerDays
     internal string? Source { get; private init; }
 
     /// <summary>Returns the learner's local day for a timestamp.</summary>
-    /// <param name="here">The time zone to use if the learner has no history.</param>
-    public DateOnly Of(DateTimeOffset moment, TimeZoneInfo here) => DateOnly.FromDateTime(ToShiftedTime(moment, here));
+    /// <param name="defaultZone">The time zone to use if the learner has no history.</param>
+    public DateOnly GetDay(DateTimeOffset moment, TimeZoneInfo defaultZone) =>
+        DateOnly.FromDateTime(ToShiftedTime(moment, defaultZone));
 
     /// <summary>Gets the start of the day that contains a moment.</summary>
     internal DateTimeOffset GetDayStart(DateTimeOffset moment, TimeZoneInfo defaultZone) =>
@@ -39,30 +40,30 @@ public sealed class LearnerDays
     /// <summary>
     /// Parses the stored history: one line per time zone change, with its time in milliseconds and the zone.
     /// </summary>
-    internal static LearnerDays Parse(string? noted) =>
-        noted is null
+    internal static LearnerDays Parse(string? history) =>
+        history is null
             ? Unknown
-            : new LearnerDays([.. noted.Split('\n').Select(ParseZoneChange).Where(stay => stay.Zone is not null)])
+            : new LearnerDays([.. history.Split('\n').Select(ParseZoneChange).Where(stay => stay.Zone is not null)])
             {
-                Source = noted,
-                LatestZone = noted[(noted.LastIndexOf(' ') + 1)..],
+                Source = history,
+                LatestZone = history[(history.LastIndexOf(' ') + 1)..],
             };
 
     /// <summary>Returns the history with the learner's current time zone added, or null if nothing changed.</summary>
-    internal static string? AppendZoneChange(string? noted, string zone, DateTimeOffset now)
+    internal static string? AppendZoneChange(string? history, string zone, DateTimeOffset now)
     {
-        var stays = noted?.Split('\n') ?? [];
-        return stays is [.., var last] && last.EndsWith($" {zone}", StringComparison.Ordinal)
+        var changes = history?.Split('\n') ?? [];
+        return changes is [.., var last] && last.EndsWith($" {zone}", StringComparison.Ordinal)
             ? null
-            : string.Join('\n', stays.TakeLast(MaxZoneChanges - 1).Append(string.Create(
+            : string.Join('\n', changes.TakeLast(MaxZoneChanges - 1).Append(string.Create(
                 CultureInfo.InvariantCulture, $"{now.ToUnixTimeMilliseconds()} {zone}")));
     }
 
     /// <summary>Converts a moment to a clock on which the learner's days start at midnight.</summary>
     private DateTime ToShiftedTime(DateTimeOffset moment, TimeZoneInfo defaultZone)
     {
-        var zone = _stays.LastOrDefault(stay => stay.Since <= moment).Zone
-            ?? _stays.FirstOrDefault().Zone
+        var zone = _zoneChanges.LastOrDefault(stay => stay.Since <= moment).Zone
+            ?? _zoneChanges.FirstOrDefault().Zone
             ?? defaultZone;
         return TimeZoneInfo.ConvertTime(moment, zone).DateTime - DayRolloverTime;
     }

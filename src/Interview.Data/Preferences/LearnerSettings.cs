@@ -8,7 +8,7 @@ namespace Interview.Data.Preferences;
 public sealed record LearnerSettings
 {
     /// <summary>The maximum daily goal, in questions.</summary>
-    public const int MostDailyQuestions = 200;
+    public const int MaxDailyQuestions = 200;
 
     /// <summary>The default settings.</summary>
     public static LearnerSettings Default { get; } = new();
@@ -54,7 +54,7 @@ public sealed record LearnerSettings
     public int DailyQuestions
     {
         get;
-        init => field = value is >= 1 and <= MostDailyQuestions
+        init => field = value is >= 1 and <= MaxDailyQuestions
             ? value
             : throw new ArgumentOutOfRangeException(nameof(value), value,
                 "The daily goal must be from 1 to 200 questions.");

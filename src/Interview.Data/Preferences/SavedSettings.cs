@@ -39,7 +39,7 @@ public sealed class SavedSettings
 
     /// <summary>Adds a learner's current time zone to their history, if it has changed.</summary>
     /// <param name="zone">The name of the time zone.</param>
-    public Task NoteZone(Guid user, string zone, DateTimeOffset now, CancellationToken cancel = default) =>
+    public Task RecordTimeZone(Guid user, string zone, DateTimeOffset now, CancellationToken cancel = default) =>
         _transactions.Run(db => SaveZone(db, user, zone, now), cancel);
 
     private static async Task<int> SaveZone(InterviewDb db, Guid user, string zone, DateTimeOffset now)

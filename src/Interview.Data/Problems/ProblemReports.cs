@@ -8,10 +8,10 @@ namespace Interview.Data.Problems;
 public sealed class ProblemReports
 {
     /// <summary>The maximum length of a report, in characters.</summary>
-    public const int TextMost = 1000;
+    public const int MaxTextLength = 1000;
 
     /// <summary>The maximum number of open reports per item.</summary>
-    public const int OpenMost = 50;
+    public const int MaxOpenPerItem = 50;
 
     private readonly ITransactionRunner _transactions;
     private readonly IDbContextFactory<InterviewDb> _contexts;
@@ -25,7 +25,7 @@ public sealed class ProblemReports
     /// <summary>Submits a problem report. A duplicate of an open report is stored only once.</summary>
     public async Task<ProblemOutcome> Send(
         string item, ProblemKind kind, string text, CancellationToken cancel = default) =>
-        string.IsNullOrWhiteSpace(text) || text.Length > TextMost
+        string.IsNullOrWhiteSpace(text) || text.Length > MaxTextLength
             ? ProblemOutcome.BadText
             : await _transactions.Run(db => Add(db, item, kind, text), cancel);
 
@@ -37,7 +37,7 @@ public sealed class ProblemReports
     }
 
     /// <summary>Returns a page of open reports, ordered by item and then oldest first.</summary>
-    public async Task<IReadOnlyList<ProblemReport>> Page(int page, int size, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<ProblemReport>> ListOpen(int page, int size, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await QueryOpen(db)
@@ -68,7 +68,7 @@ public sealed class ProblemReports
             return ProblemOutcome.Saved;
         }
 
-        if (await others.CountAsync() >= OpenMost)
+        if (await others.CountAsync() >= MaxOpenPerItem)
         {
             return ProblemOutcome.TooMany;
         }

@@ -8,7 +8,7 @@ namespace Interview.Data.Questions;
 public sealed partial class OwnPictures
 {
     /// <summary>The maximum total size of a learner's images, in megabytes.</summary>
-    public const int MegabytesMost = 20;
+    public const int MaxMegabytes = 20;
 
     private const string Folder = $"/pictures/{OwnQuestions.Module}/";
 
@@ -37,7 +37,7 @@ public sealed partial class OwnPictures
 
     /// <summary>Returns all of a learner's images, keyed by file name.</summary>
     /// <param name="user">The learner's ID, or null if no learner exists yet.</param>
-    public async Task<IReadOnlyDictionary<string, byte[]>> Of(Guid? user, CancellationToken cancel = default)
+    public async Task<IReadOnlyDictionary<string, byte[]>> ListForUser(Guid? user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var rows = await QueryByOwner(db, user ?? Guid.Empty).ToListAsync(cancel);
@@ -77,7 +77,7 @@ public sealed partial class OwnPictures
         var unseen = known.Where(row => !shown.Contains(row.Name)).Select(row => row.Id).ToList();
         var bytes = known.Where(row => !unseen.Contains(row.Id)).Sum(row => (long)row.Length)
             + fresh.Sum(picture => (long)picture.Value.Length);
-        if (bytes > MegabytesMost << 20)
+        if (bytes > MaxMegabytes << 20)
         {
             return false;
         }

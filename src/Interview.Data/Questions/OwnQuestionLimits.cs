@@ -13,20 +13,20 @@ internal static class OwnQuestionLimits
     private const int MaxFixes = 8;
 
     /// <summary>Returns the limit that a question exceeds and how to fix it, or null if there is none.</summary>
-    public static OwnReading? FindViolation(Question question)
+    public static QuestionParseResult? FindViolation(Question question)
     {
         var variants = question.Family?.Combinations ?? 1;
         return question switch
         {
-            DrillQuestion when variants > MaxDrillVariants => new OwnReading(
+            DrillQuestion when variants > MaxDrillVariants => new QuestionParseResult(
                 null,
                 $"The values make {variants} combinations, and the simulator has to solve the drill for each.",
                 $"Vary them so that there are at most {MaxDrillVariants}."),
-            FixQuestion { Drill.Offered.Length: > MaxFixes and var fixes } => new OwnReading(
+            FixQuestion { Drill.Offered.Length: > MaxFixes and var fixes } => new QuestionParseResult(
                 null,
                 $"This drill offers {fixes} fixes, and the simulator has to try every combination.",
                 $"Offer at most {MaxFixes}."),
-            _ when variants > MaxVariants => new OwnReading(
+            _ when variants > MaxVariants => new QuestionParseResult(
                 null,
                 $"The values make {variants} combinations.",
                 $"Vary them so that there are at most {MaxVariants}."),

@@ -9,13 +9,13 @@ internal sealed class OwnQuestionParser(IQuestionSource bank) : IDisposable
 {
     private const int MaxCacheSize = 10_000;
 
-    private readonly MemoryCache _read = new(new MemoryCacheOptions { SizeLimit = MaxCacheSize });
+    private readonly MemoryCache _cache = new(new MemoryCacheOptions { SizeLimit = MaxCacheSize });
 
     /// <summary>Finds a recently parsed question by its content hash.</summary>
-    public Question? FindCached(string hash) => _read.Get<Question>(hash);
+    public Question? FindCached(string hash) => _cache.Get<Question>(hash);
 
     /// <summary>Parses untrusted text.</summary>
-    public OwnReading Parse(string id, string text)
+    public QuestionParseResult Parse(string id, string text)
     {
         try
         {
@@ -30,14 +30,14 @@ internal sealed class OwnQuestionParser(IQuestionSource bank) : IDisposable
             // A drill's scenario link is known to work. Other links are validated only for bank questions.
             question = isDrill ? question : question with { Scenario = null, Check = null };
             var size = question.Family?.Combinations ?? 1;
-            _read.Set(question.ContentHash, question, new MemoryCacheEntryOptions { Size = size });
-            return new OwnReading(question) { Variant = variant };
+            _cache.Set(question.ContentHash, question, new MemoryCacheEntryOptions { Size = size });
+            return new QuestionParseResult(question) { Variant = variant };
         }
         catch (UnreadableQuestionException e)
         {
-            return new OwnReading(null, e.Fault.Problem, e.Fault.Advice);
+            return new QuestionParseResult(null, e.Fault.Problem, e.Fault.Advice);
         }
     }
 
-    public void Dispose() => _read.Dispose();
+    public void Dispose() => _cache.Dispose();
 }

@@ -13,14 +13,14 @@ public sealed class OwnQuestions : IDisposable
     public const string Module = "own";
 
     /// <summary>The maximum number of custom questions per learner.</summary>
-    public const int Most = 2000;
+    public const int MaxQuestions = 2000;
 
     private const string Prefix = Module + "/";
 
     private readonly ITransactionRunner _transactions;
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly TimeProvider _time;
-    private readonly OwnQuestionParser _texts;
+    private readonly OwnQuestionParser _parser;
 
     internal OwnQuestions(
         ITransactionRunner transactions,
@@ -29,7 +29,7 @@ public sealed class OwnQuestions : IDisposable
         TimeProvider time)
     {
         (_transactions, _contexts, _time) = (transactions, contexts, time);
-        _texts = new OwnQuestionParser(bank);
+        _parser = new OwnQuestionParser(bank);
     }
 
     /// <summary>Determines whether an ID identifies a custom question.</summary>
@@ -52,11 +52,11 @@ public sealed class OwnQuestions : IDisposable
     /// <summary>Parses source text as a custom question, without saving it.</summary>
     /// <param name="id">One of <see cref="NewIds"/>, or the id of the question that is changed.</param>
     /// <param name="text">The source in the question bank's file format, including this ID.</param>
-    public OwnReading Read(string id, string text) => _texts.Parse(id, text);
+    public QuestionParseResult Parse(string id, string text) => _parser.Parse(id, text);
 
     /// <summary>Lists a learner's custom questions, oldest first.</summary>
     /// <param name="user">The learner's ID, or null if no learner exists yet.</param>
-    public async Task<ImmutableArray<Question>> Of(Guid? user, CancellationToken cancel = default)
+    public async Task<ImmutableArray<Question>> ListForUser(Guid? user, CancellationToken cancel = default)
     {
         if (user is not { } learner)
         {
@@ -68,14 +68,14 @@ public sealed class OwnQuestions : IDisposable
             .OrderBy(row => row.Id)
             .Select(row => new { row.Id, row.ContentHash })
             .ToListAsync(cancel);
-        var known = kept.ToDictionary(row => row.Id, row => _texts.FindCached(row.ContentHash));
+        var known = kept.ToDictionary(row => row.Id, row => _parser.FindCached(row.ContentHash));
         var unknown = known.Where(question => question.Value is null).Select(question => question.Key).ToList();
         var unparsed = unknown.Count == 0
             ? []
             : await QueryByOwner(db, learner).Where(row => unknown.Contains(row.Id)).ToListAsync(cancel);
         foreach (var row in unparsed)
         {
-            known[row.Id] = _texts.Parse(FormatId(row.Id), row.Source).Question;
+            known[row.Id] = _parser.Parse(FormatId(row.Id), row.Source).Question;
         }
 
         return [.. kept.Select(row => known[row.Id]).OfType<Question>()];
@@ -91,14 +91,14 @@ public sealed class OwnQuestions : IDisposable
 
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var row = await QueryByOwner(db, learner).SingleOrDefaultAsync(row => row.Id == key, cancel);
-        return row is null ? null : _texts.FindCached(row.ContentHash) ?? _texts.Parse(id, row.Source).Question;
+        return row is null ? null : _parser.FindCached(row.ContentHash) ?? _parser.Parse(id, row.Source).Question;
     }
 
     /// <summary>
-    /// Saves questions and their images. Returns false and saves nothing if that would exceed <see cref="Most"/> or
-    /// <see cref="OwnPictures.MegabytesMost"/>.
+    /// Saves questions and their images. Returns false and saves nothing if that would exceed <see cref="MaxQuestions"/> or
+    /// <see cref="OwnPictures.MaxMegabytes"/>.
     /// </summary>
-    /// <param name="questions">The questions returned by <see cref="Read"/>.</param>
+    /// <param name="questions">The questions returned by <see cref="Parse"/>.</param>
     /// <param name="pictures">The questions' images, keyed by file name.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Add(
@@ -123,7 +123,7 @@ public sealed class OwnQuestions : IDisposable
             // Another tab may add questions concurrently.
             await db.LockUser(user);
             var keys = rows.ConvertAll(row => row.Id);
-            if (await QueryByOwner(db, user).CountAsync() + rows.Count > Most
+            if (await QueryByOwner(db, user).CountAsync() + rows.Count > MaxQuestions
                 || !await db.Users.AnyAsync(row => row.Id == user)
                 || await db.OwnQuestions.AnyAsync(row => keys.Contains(row.Id))
                 || !await OwnPictures.TrySave(db, user, rows.Select(row => row.Source), pictures))
@@ -138,15 +138,15 @@ public sealed class OwnQuestions : IDisposable
     }
 
     /// <summary>Saves questions that have no new images. Returns false if that would exceed the limit.</summary>
-    /// <param name="questions">The questions returned by <see cref="Read"/>.</param>
+    /// <param name="questions">The questions returned by <see cref="Parse"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Add(Guid user, IReadOnlyCollection<Question> questions, CancellationToken cancel = default) =>
         Add(user, questions, ImmutableDictionary<string, ReadOnlyMemory<byte>>.Empty, cancel);
 
     /// <summary>Updates a question's source. Returns false if the learner has no such question.</summary>
-    /// <param name="question">The updated question returned by <see cref="Read"/>.</param>
+    /// <param name="question">The updated question returned by <see cref="Parse"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Change(Guid user, Question question, CancellationToken cancel = default)
+    public Task<bool> Update(Guid user, Question question, CancellationToken cancel = default)
     {
         var (key, now) = (ParseKey(question.Id), _time.GetNow());
         return _transactions.Run(async db => await QueryByOwner(db, user)
@@ -167,11 +167,11 @@ public sealed class OwnQuestions : IDisposable
     }
 
     /// <inheritdoc/>
-    public void Dispose() => _texts.Dispose();
+    public void Dispose() => _parser.Dispose();
 
     /// <summary>Parses a row's question. Returns null if the current parser can no longer read it.</summary>
     internal Question? ToQuestion(OwnQuestionRow row) =>
-        _texts.FindCached(row.ContentHash) ?? _texts.Parse(FormatId(row.Id), row.Source).Question;
+        _parser.FindCached(row.ContentHash) ?? _parser.Parse(FormatId(row.Id), row.Source).Question;
 
     /// <summary>Queries a learner's questions.</summary>
     internal static IQueryable<OwnQuestionRow> QueryByOwner(InterviewDb db, Guid learner) =>

@@ -30,12 +30,12 @@ public sealed class ReviewReminders
     }
 
     /// <summary>Lists the learners who want reminders, have a confirmed email, and got none in the last day.</summary>
-    public async Task<IReadOnlyList<Reminder>> Wanted(CancellationToken cancel = default)
+    public async Task<IReadOnlyList<Reminder>> ListRecipients(CancellationToken cancel = default)
     {
-        var lately = _time.GetNow() - EmailInterval;
+        var cutoff = _time.GetNow() - EmailInterval;
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await db.Settings
-            .Where(row => row.Settings.EmailsReviews && row.RemindedAt <= lately)
+            .Where(row => row.Settings.EmailsReviews && row.RemindedAt <= cutoff)
             .Join(
                 db.Accounts.Where(account => account.EmailConfirmed && account.Email != null)
                     .Where(account => account.BlockedAt == null),
@@ -52,12 +52,12 @@ public sealed class ReviewReminders
     public Task<bool> Enqueue(Guid user, Email email, TimeSpan lifetime, CancellationToken cancel = default)
     {
         var now = _time.GetNow();
-        var lately = now - EmailInterval;
+        var cutoff = now - EmailInterval;
         var encrypted = _emails.Protect(email);
         return _transactions.Run(async db =>
         {
             if (await db.Settings
-                .Where(row => row.UserId == user && row.Settings.EmailsReviews && row.RemindedAt <= lately)
+                .Where(row => row.UserId == user && row.Settings.EmailsReviews && row.RemindedAt <= cutoff)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.RemindedAt, now)) == 0)
             {
                 return false;

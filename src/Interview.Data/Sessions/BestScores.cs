@@ -17,7 +17,7 @@ public sealed class BestScores
     /// <summary>Returns a learner's best score on each of the given questions they've answered, keyed by ID.</summary>
     /// <param name="questions">The ids of the questions.</param>
     /// <remarks>Running exams are excluded, because their scores are hidden until they end.</remarks>
-    public async Task<IReadOnlyDictionary<string, double>> Of(
+    public async Task<IReadOnlyDictionary<string, double>> GetForUser(
         Guid user, IReadOnlyCollection<string> questions, CancellationToken cancel = default)
     {
         var now = _time.GetNow();

@@ -33,7 +33,7 @@ public sealed class PracticeCards
         RecordAnswer(user, question, answer, offline: null, cancel);
 
     /// <summary>Saves a try that was made offline. A retry with the same ID is counted only once.</summary>
-    public Task<AnswerResult> AnswerLate(
+    public Task<AnswerResult> AnswerOffline(
         Guid user, Question question, CardAnswer answer, OfflineTry offline, CancellationToken cancel = default) =>
         RecordAnswer(user, question, answer, offline, cancel);
 

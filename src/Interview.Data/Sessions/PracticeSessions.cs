@@ -90,7 +90,7 @@ public sealed class PracticeSessions
         }, cancel);
 
     /// <summary>Records a hint; only the first is free. Returns false if the item allows no more hints.</summary>
-    public Task<bool> Hint(Guid user, Guid session, int place, CancellationToken cancel = default) =>
+    public Task<bool> RecordHint(Guid user, Guid session, int place, CancellationToken cancel = default) =>
         _transactions.Run(async db => await QueryOpenItem(db, user, session, place)
             .Where(item => item.Hints < MaxHints)
             .ExecuteUpdateAsync(item => item.SetProperty(it => it.Hints, it => it.Hints + 1)) == 1, cancel);
@@ -117,7 +117,8 @@ public sealed class PracticeSessions
     /// <summary>
     /// Returns the IDs of questions open in the learner's other sessions, to avoid duplicate reviews.
     /// </summary>
-    public async Task<IReadOnlySet<string>> OpenElsewhere(Guid user, Guid session, CancellationToken cancel = default)
+    public async Task<IReadOnlySet<string>> ListOpenElsewhere(
+        Guid user, Guid session, CancellationToken cancel = default)
     {
         var recently = _time.GetNow().AddHours(-1);
         await using var db = await _contexts.CreateDbContextAsync(cancel);

@@ -6,17 +6,17 @@ namespace Interview.Data.Sessions;
 
 /// <summary>The options for a practice session.</summary>
 /// <param name="Wish">The session's priority when selecting questions.</param>
-/// <param name="Length">The number of questions, from 1 to <see cref="MostQuestions"/>.</param>
+/// <param name="Length">The number of questions, from 1 to <see cref="MaxQuestions"/>.</param>
 /// <param name="Modules">The slugs of the modules to ask about; empty for all.</param>
 /// <param name="Kinds">The names of the kinds to ask; empty for all.</param>
 public sealed record PracticeWishes(
     Wish Wish, int Length, ImmutableArray<string> Modules, ImmutableArray<string> Kinds)
 {
     /// <summary>The maximum number of questions in a session.</summary>
-    public const int MostQuestions = 100;
+    public const int MaxQuestions = 100;
 
     /// <summary>The number of questions.</summary>
-    public int Length { get; private init; } = Length is >= 1 and <= MostQuestions
+    public int Length { get; private init; } = Length is >= 1 and <= MaxQuestions
         ? Length
         : throw new ArgumentOutOfRangeException(nameof(Length), Length, "A session must have from 1 to 100 questions.");
 
@@ -38,7 +38,7 @@ public sealed record PracticeWishes(
     /// The number of distinct questions asked. Earlier releases counted a repeat as a new question.
     /// </param>
     internal int CountQuestions(int asked, int distinct) =>
-        Questions.IsEmpty ? Length : Math.Min(MostQuestions, Questions.Length + asked - distinct);
+        Questions.IsEmpty ? Length : Math.Min(MaxQuestions, Questions.Length + asked - distinct);
 
     internal static PracticeWishes FromJson(string json) => JsonSerializer.Deserialize<PracticeWishes>(json)!;
 

@@ -51,7 +51,7 @@ public sealed class QuizSessions
     /// Starts a session that retries a finished session's wrong or unanswered questions. Returns null if there are
     /// none, or the session is still running or belongs to another learner.
     /// </summary>
-    public Task<Guid?> StartWrongOnes(Guid user, Guid session, CancellationToken cancel = default) =>
+    public Task<Guid?> StartRetry(Guid user, Guid session, CancellationToken cancel = default) =>
         _starter.StartRetry(user, session, cancel);
 
     /// <summary>Returns a learner's session, or null if they have no session with that ID.</summary>
@@ -72,7 +72,7 @@ public sealed class QuizSessions
         _reader.FindRunning(user, quiz, cancel);
 
     /// <summary>Returns the running session that a learner most recently answered or started, or null.</summary>
-    public Task<HistoryEntry?> LatestRunning(Guid user, CancellationToken cancel = default) =>
+    public Task<HistoryEntry?> FindLatestRunning(Guid user, CancellationToken cancel = default) =>
         _history.FindLatestRunning(user, cancel);
 
     /// <summary>Validates and commits an answer, and returns the outcome.</summary>
@@ -111,12 +111,12 @@ public sealed class QuizSessions
     /// <summary>Returns a page of a learner's session history.</summary>
     /// <param name="page">The one-based page number.</param>
     /// <param name="size">The page size, from 1 to 100.</param>
-    public Task<HistoryPage> History(
+    public Task<HistoryPage> GetHistory(
         Guid user, HistoryFilter filter, int page, int size, CancellationToken cancel = default) =>
         _history.LoadPage(user, filter, page, size, cancel);
 
     /// <summary>Returns the quizzes that a learner has taken, as a map from slug to the latest run's title.</summary>
-    public Task<IReadOnlyDictionary<string, string>> QuizzesTaken(Guid user, CancellationToken cancel = default) =>
+    public Task<IReadOnlyDictionary<string, string>> ListQuizzesTaken(Guid user, CancellationToken cancel = default) =>
         _history.ListQuizzesTaken(user, cancel);
 
     private async Task<bool> MoveTo(InterviewDb db, Guid user, Guid session, int index) =>

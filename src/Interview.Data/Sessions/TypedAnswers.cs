@@ -22,7 +22,7 @@ namespace Interview.Data.Sessions;
 public sealed class TypedAnswers
 {
     /// <summary>The maximum length of a typed answer's draft, in characters.</summary>
-    public const int TextMost = 2 * OpenQuestion.MaxLength;
+    public const int MaxTextLength = 2 * OpenQuestion.MaxLength;
 
     private readonly ITransactionRunner _transactions;
     private readonly QuestionSnapshots _questions;
@@ -44,7 +44,7 @@ public sealed class TypedAnswers
     public static TimeSpan Grace { get; } = TimeSpan.FromSeconds(15);
 
     /// <summary>Determines whether a question is answered by typing instead of by choosing.</summary>
-    public static bool AreAskedBy(Question question) => question
+    public static bool IsTyped(Question question) => question
         is OpenQuestion or CodeQuestion or NumericQuestion or ClozeQuestion { Words.IsEmpty: true }
         or PredictQuestion { Drill.Choices.IsEmpty: true };
 
@@ -73,7 +73,7 @@ public sealed class TypedAnswers
         var arrival = receivedAt ?? _time.GetNow();
         await _heartbeat.ConfirmDeadline(session, cancel);
         return await _transactions.Run(
-            async db => draft.Text.Length <= TextMost && await Find(db, browser, session, place) is { } asked
+            async db => draft.Text.Length <= MaxTextLength && await Find(db, browser, session, place) is { } asked
                 ? await SaveDraft(db, asked, draft, submission, arrival)
                 : null,
             cancel);
@@ -91,7 +91,7 @@ public sealed class TypedAnswers
         _transactions.Run(async db =>
         {
             if (await Find(db, user, session, place) is not ({ Mode: QuizMode.Exam } row, var item, _)
-                || !row.TakesText(_time.GetNow())
+                || !row.AcceptsText(_time.GetNow())
                 || await DeleteAttempts(db, item) is not { } last)
             {
                 return false;
@@ -183,7 +183,7 @@ public sealed class TypedAnswers
         }
 
         var question = (await _questions.Load(db, item.QuestionId, item.ContentHash)).Draw(unchecked((ulong)item.Seed));
-        return AreAskedBy(question) ? new AskedItem(row, item, question) : null;
+        return IsTyped(question) ? new AskedItem(row, item, question) : null;
     }
 
     private sealed record AskedItem(SessionRow Session, SessionItemRow Item, Question Question);

@@ -87,7 +87,7 @@ internal static class NumericAnswerRepair
             }
         }
 
-        return [.. found.OrderByDescending(misread => misread.Meant.Try)];
+        return [.. found.OrderByDescending(misread => misread.Corrected.Try)];
     }
 
     /// <summary>
@@ -108,8 +108,8 @@ internal static class NumericAnswerRepair
     }
 
     private static Task<int> Flag(InterviewDb db, MisgradedAnswer misread, CancellationToken cancel) => db.Attempts
-        .Where(attempt => attempt.Id == misread.Meant.Id)
-        .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Reread, misread.Meant.Response), cancel);
+        .Where(attempt => attempt.Id == misread.Corrected.Id)
+        .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Reread, misread.Corrected.Response), cancel);
 
     /// <summary>
     /// Replaces a misgraded attempt. In practice, the last try counts and a correct try would have been the last, so
@@ -117,22 +117,23 @@ internal static class NumericAnswerRepair
     /// </summary>
     private static async Task Replace(InterviewDb db, MisgradedAnswer misread, CancellationToken cancel)
     {
-        var meant = misread.Meant;
-        await AnswerRevision.Update(db, meant.UserId);
-        await db.Attempts.Where(attempt => attempt.Id == meant.Id).ExecuteDeleteAsync(cancel);
-        await AttemptLog.Add(db, meant);
+        var corrected = misread.Corrected;
+        await AnswerRevision.Update(db, corrected.UserId);
+        await db.Attempts.Where(attempt => attempt.Id == corrected.Id).ExecuteDeleteAsync(cancel);
+        await AttemptLog.Add(db, corrected);
         if (misread.Mode == QuizMode.Practice
             && await db.Attempts
-                .Where(attempt => attempt.SessionId == meant.SessionId && attempt.Place == meant.Place)
+                .Where(attempt => attempt.SessionId == corrected.SessionId && attempt.Place == corrected.Place)
                 .OrderByDescending(attempt => attempt.Try)
                 .FirstAsync(cancel) is var last
-            && last.Score < meant.Score)
+            && last.Score < corrected.Score)
         {
             await AttemptLog.Add(
-                db, meant with { Id = Guid.CreateVersion7(last.At), Try = last.Try + 1, At = last.At, TookMs = null });
+                db,
+                corrected with { Id = Guid.CreateVersion7(last.At), Try = last.Try + 1, At = last.At, TookMs = null });
         }
     }
 
     /// <summary>A corrected attempt and the kind of session it came from.</summary>
-    private sealed record MisgradedAnswer(AttemptRow Meant, QuizMode Mode, bool IsCandidates);
+    private sealed record MisgradedAnswer(AttemptRow Corrected, QuizMode Mode, bool IsCandidates);
 }

@@ -15,9 +15,9 @@ public static class EmailedNames
 
     /// <summary>Determines whether custom text can be emailed: it may span lines, but can't contain a URL.</summary>
     /// <param name="text">The text; may be empty.</param>
-    /// <param name="most">The maximum length, in characters.</param>
-    public static bool IsText(string text, int most) =>
-        text.Length <= most
+    /// <param name="maxLength">The maximum length, in characters.</param>
+    public static bool IsText(string text, int maxLength) =>
+        text.Length <= maxLength
         && !text.Contains("://", StringComparison.Ordinal)
         && !text.Contains("www.", StringComparison.OrdinalIgnoreCase)
         && !text.Any(letter => char.IsControl(letter) && letter is not ('\n' or '\t'));

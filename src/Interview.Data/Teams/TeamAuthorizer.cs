@@ -40,7 +40,7 @@ internal sealed class TeamAuthorizer(
             ? new TeamContext(
                 db, user, organization, known, time.GetNow())
             {
-                Given = GivenAssessments.GetVisibleIds(member),
+                VisibleAssessments = ViewerAccess.GetVisibleIds(member),
             }
             : null;
     }

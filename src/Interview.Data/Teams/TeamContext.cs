@@ -10,7 +10,7 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization,
     private Guid? _lastEntry;
 
     /// <summary>The assessments that the member is restricted to, or null for all, plus the team's questions.</summary>
-    public IReadOnlyList<Guid>? Given { get; init; }
+    public IReadOnlyList<Guid>? VisibleAssessments { get; init; }
 
     /// <summary>Locks the organization, blocking membership changes until the transaction ends.</summary>
     public Task Lock() => Lock(Db, Organization);
@@ -24,18 +24,18 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization,
         WriteAuditEntry(act, subject, new AuditDetails { Detail = detail });
 
     /// <summary>Logs the action, including what changed and why, and saves all pending changes.</summary>
-    public async Task<bool> WriteAuditEntry(TeamAct act, Guid subject, AuditDetails facts)
+    public async Task<bool> WriteAuditEntry(TeamAct act, Guid subject, AuditDetails details)
     {
-        var (assessment, number) = facts.Assessment is null
+        var (assessment, number) = details.Assessment is null
             ? await ResolveSubject(subject)
-            : (facts.Assessment, facts.Candidate ?? (await ResolveSubject(subject)).Number);
-        AddAuditEntry(act, subject, facts with { Assessment = assessment, Candidate = number });
+            : (details.Assessment, details.Candidate ?? (await ResolveSubject(subject)).Number);
+        AddAuditEntry(act, subject, details with { Assessment = assessment, Candidate = number });
         await Db.SaveChangesAsync();
         return true;
     }
 
     /// <summary>Adds an entry whose assessment and candidate are already known. The caller saves it.</summary>
-    public void AddAuditEntry(TeamAct act, Guid subject, AuditDetails facts) =>
+    public void AddAuditEntry(TeamAct act, Guid subject, AuditDetails details) =>
         Db.AuditEntries.Add(new AuditEntryRow
         {
             OrganizationId = Organization,
@@ -44,13 +44,13 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization,
             By = User,
             Act = act,
             Subject = subject,
-            Detail = facts.Detail,
-            AssessmentId = facts.Assessment,
-            CandidateNumber = facts.Candidate,
-            Before = facts.Before,
-            After = facts.After,
-            Reason = facts.Reason,
-            Affected = facts.Affected,
+            Detail = details.Detail,
+            AssessmentId = details.Assessment,
+            CandidateNumber = details.Candidate,
+            Before = details.Before,
+            After = details.After,
+            Reason = details.Reason,
+            Affected = details.Affected,
         });
 
     /// <summary>Locks the organization, blocking membership changes until the transaction ends.</summary>

@@ -12,7 +12,7 @@ internal static class TeamQueries
     {
         var organization = work.Organization;
         var own = work.Db.Assessments.Where(row => row.OrganizationId == organization);
-        return work.Given is { } given ? own.Where(row => given.Contains(row.Id)) : own;
+        return work.VisibleAssessments is { } given ? own.Where(row => given.Contains(row.Id)) : own;
     }
 
     /// <summary>Queries one assessment.</summary>
@@ -22,7 +22,7 @@ internal static class TeamQueries
     /// <summary>Queries the question sets. Viewers who are restricted to specific assessments see none.</summary>
     public static IQueryable<QuestionSetRow> QuerySets(this TeamContext work)
     {
-        var (organization, seesAll) = (work.Organization, work.Given is null);
+        var (organization, seesAll) = (work.Organization, work.VisibleAssessments is null);
         return work.Db.QuestionSets.Where(row => seesAll && row.OrganizationId == organization);
     }
 

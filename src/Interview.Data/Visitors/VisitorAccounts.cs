@@ -32,7 +32,7 @@ public sealed class VisitorAccounts
     }
 
     /// <summary>Checks that the database is writable by adding and deleting a visitor. Throws if it isn't.</summary>
-    public Task TryOut(CancellationToken cancel = default) => _transactions.Run(
+    public Task CheckWritable(CancellationToken cancel = default) => _transactions.Run(
         async db =>
         {
             var id = await Add(db);

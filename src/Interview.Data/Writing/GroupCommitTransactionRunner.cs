@@ -20,7 +20,7 @@ internal sealed class GroupCommitTransactionRunner : ITransactionRunner, IHosted
 
     private readonly Task _writer;
     private InterviewDb? _db;
-    private bool _isSound;
+    private bool _isHealthy;
 
     /// <summary>Starts the writer.</summary>
     /// <param name="open">Opens the database for the writer, which keeps it until it fails.</param>
@@ -80,8 +80,8 @@ internal sealed class GroupCommitTransactionRunner : ITransactionRunner, IHosted
     {
         try
         {
-            var db = _isSound ? _db! : Reopen();
-            _isSound = false;
+            var db = _isHealthy ? _db! : Reopen();
+            _isHealthy = false;
             await using var transaction = await db.Database.BeginTransactionAsync();
             foreach (var work in group)
             {
@@ -89,7 +89,7 @@ internal sealed class GroupCommitTransactionRunner : ITransactionRunner, IHosted
             }
 
             await transaction.CommitAsync();
-            _isSound = true;
+            _isHealthy = true;
         }
         catch (Exception reason)
         {

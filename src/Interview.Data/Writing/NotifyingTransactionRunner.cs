@@ -13,7 +13,7 @@ internal sealed class NotifyingTransactionRunner(ITransactionRunner transactions
         var announced = new List<Guid>();
         var result = await transactions.Run(db =>
         {
-            db.Announced = announced;
+            db.PublishedChanges = announced;
             return work(db);
         }, cancel);
         announced.ForEach(changes.Publish);

@@ -10,26 +10,26 @@ internal sealed partial class ExpressionParser
     public Call Arguments(Expression function)
     {
         var (positional, named) = (new List<Expression>(), new List<(string? Keyword, Expression Value)>());
-        while (!tokens.Sees(")"))
+        while (!tokens.IsNext(")"))
         {
-            if (tokens.Takes("**"))
+            if (tokens.TryTake("**"))
             {
-                named.Add((null, One()));
+                named.Add((null, ParseExpression()));
             }
-            else if (tokens.Next.Kind == TokenKind.Name && tokens.Ahead(1) is { Kind: TokenKind.Symbol, Text: "=" })
+            else if (tokens.Next.Kind == TokenKind.Name && tokens.Peek(1) is { Kind: TokenKind.Symbol, Text: "=" })
             {
                 tokens.Position += 2;
-                named.Add((tokens.Ahead(-2).Text, One()));
+                named.Add((tokens.Peek(-2).Text, ParseExpression()));
             }
             else
             {
-                var item = named.Count == 0 || tokens.Sees("*")
+                var item = named.Count == 0 || tokens.IsNext("*")
                     ? Item()
                     : throw tokens.Refuse("A positional argument can't follow a keyword argument.");
-                positional.Add(tokens.Sees("for") ? Comprehension(item, collector: null) : item);
+                positional.Add(tokens.IsNext("for") ? Comprehension(item, collector: null) : item);
             }
 
-            if (!tokens.Takes(","))
+            if (!tokens.TryTake(","))
             {
                 break;
             }
@@ -56,14 +56,14 @@ internal sealed partial class ExpressionParser
         { Kind: TokenKind.Name } => new Name(tokens.Take().Text),
         { Kind: TokenKind.Number } => new Literal(Number(tokens.Take())),
         { Kind: TokenKind.String } => new StringParser(source, tokens).Adjacent(),
-        _ when tokens.Takes("None") => new Literal(null),
-        _ when tokens.Takes("...") => new Intrinsic("Ellipsis"),
-        _ when tokens.Takes("True") => new Literal(true),
-        _ when tokens.Takes("False") => new Literal(false),
-        _ when tokens.Takes("(") => Closed(")", Parenthesized()),
-        _ when tokens.Takes("[") =>
-            Closed("]", tokens.Sees("]") ? new Display(DisplayKind.List, []) : Items(DisplayKind.List, Item(), "]")),
-        _ when tokens.Takes("{") => Closed("}", Braced()),
+        _ when tokens.TryTake("None") => new Literal(null),
+        _ when tokens.TryTake("...") => new Intrinsic("Ellipsis"),
+        _ when tokens.TryTake("True") => new Literal(true),
+        _ when tokens.TryTake("False") => new Literal(false),
+        _ when tokens.TryTake("(") => Closed(")", Parenthesized()),
+        _ when tokens.TryTake("[") =>
+            Closed("]", tokens.IsNext("]") ? new Display(DisplayKind.List, []) : Items(DisplayKind.List, Item(), "]")),
+        _ when tokens.TryTake("{") => Closed("}", Braced()),
         _ => throw tokens.Unexpected("a value"),
     };
 
@@ -85,24 +85,24 @@ internal sealed partial class ExpressionParser
 
     private Expression Parenthesized()
     {
-        if (tokens.Sees(")") || tokens.Sees("yield"))
+        if (tokens.IsNext(")") || tokens.IsNext("yield"))
         {
-            return tokens.Sees(")") ? new Display(DisplayKind.Tuple, []) : Yielded();
+            return tokens.IsNext(")") ? new Display(DisplayKind.Tuple, []) : Yielded();
         }
 
         var first = Item();
-        return tokens.Sees(",") || tokens.Sees("for") ? Items(DisplayKind.Tuple, first, ")") : first;
+        return tokens.IsNext(",") || tokens.IsNext("for") ? Items(DisplayKind.Tuple, first, ")") : first;
     }
 
     private Expression Items(DisplayKind kind, Expression first, string bracket)
     {
-        if (tokens.Sees("for"))
+        if (tokens.IsNext("for"))
         {
             return Comprehension(first, kind == DisplayKind.Tuple ? null : kind);
         }
 
         var items = new List<Expression> { first };
-        while (tokens.Takes(",") && !tokens.Sees(bracket))
+        while (tokens.TryTake(",") && !tokens.IsNext(bracket))
         {
             items.Add(Item());
         }
@@ -113,21 +113,21 @@ internal sealed partial class ExpressionParser
     private Expression Braced()
     {
         var entries = new List<(Expression? Key, Expression Value)>();
-        while (!tokens.Sees("}"))
+        while (!tokens.IsNext("}"))
         {
-            var key = tokens.Takes("**") ? null : Item();
-            if (key is not null && entries.Count == 0 && !tokens.Sees(":"))
+            var key = tokens.TryTake("**") ? null : Item();
+            if (key is not null && entries.Count == 0 && !tokens.IsNext(":"))
             {
                 return Items(DisplayKind.Set, key, "}");
             }
 
-            entries.Add((key, key is null || tokens.Takes(":") ? One() : throw tokens.Unexpected("`:`")));
-            if (entries is [({ } only, var value)] && tokens.Sees("for"))
+            entries.Add((key, key is null || tokens.TryTake(":") ? ParseExpression() : throw tokens.Unexpected("`:`")));
+            if (entries is [({ } only, var value)] && tokens.IsNext("for"))
             {
                 return Comprehension(new Display(DisplayKind.Tuple, [only, value]) { At = only.At }, DisplayKind.Dict);
             }
 
-            if (!tokens.Takes(","))
+            if (!tokens.TryTake(","))
             {
                 break;
             }
@@ -153,7 +153,7 @@ internal sealed partial class ExpressionParser
                 new Return(result)];
         var function = new Routine(RoutineKind.Comprehension, "<comprehension>", [new(items.Id)], body);
         var call = new Call(function, [loop.Items], []);
-        return tokens.From(element.At, collector switch
+        return tokens.WithExtent(element.At, collector switch
         {
             DisplayKind.Set => Library("set", call),
             DisplayKind.Dict => Library("dict", call),
@@ -165,12 +165,12 @@ internal sealed partial class ExpressionParser
     {
         var start = tokens.Next.At;
         tokens.Descend();
-        if (tokens.Takes("if"))
+        if (tokens.TryTake("if"))
         {
             return new If(Climb(OrLevel), [Clauses(innermost)], []) { At = start };
         }
 
-        if (!tokens.Takes("for"))
+        if (!tokens.TryTake("for"))
         {
             return innermost;
         }

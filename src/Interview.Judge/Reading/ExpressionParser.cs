@@ -29,29 +29,29 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
     };
 
     /// <summary>Parses one expression, or a comma-separated list as a tuple.</summary>
-    public Expression Several() => tokens.Sees("yield") ? Yielded() : Commas(Item);
+    public Expression ParseExpressionList() => tokens.IsNext("yield") ? Yielded() : Commas(Item);
 
     /// <summary>Parses the loop targets between <c>for</c> and <c>in</c>.</summary>
-    public Expression Targets() => Commas(() => tokens.Sees("*") ? Item() : Climb(BitsLevel));
+    public Expression Targets() => Commas(() => tokens.IsNext("*") ? Item() : Climb(BitsLevel));
 
     /// <summary>Parses an atom with an optional sign.</summary>
     public Expression Signed() => Climb(SignLevel);
 
     /// <summary>Parses a single expression.</summary>
-    public Expression One()
+    public Expression ParseExpression()
     {
         var (start, depth) = (tokens.Next.At, tokens.Depth);
         tokens.Descend();
-        var value = tokens.Takes("lambda") ? Lambda(start) : Climb(OrLevel);
-        if (value is Name name && tokens.Takes(":="))
+        var value = tokens.TryTake("lambda") ? Lambda(start) : Climb(OrLevel);
+        if (value is Name name && tokens.TryTake(":="))
         {
-            value = tokens.From(start, new Walrus(name, One()));
+            value = tokens.WithExtent(start, new Walrus(name, ParseExpression()));
         }
-        else if (tokens.Takes("if"))
+        else if (tokens.TryTake("if"))
         {
             var test = Climb(OrLevel);
             tokens.Expect("else");
-            value = tokens.From(start, new Conditional(test, value, One()));
+            value = tokens.WithExtent(start, new Conditional(test, value, ParseExpression()));
         }
 
         tokens.Depth = depth;
@@ -62,23 +62,23 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
     public List<Parameter> Parameters(string end)
     {
         var (parameters, kind) = (new List<Parameter>(), ParameterKind.Positional);
-        while (!tokens.Sees(end))
+        while (!tokens.IsNext(end))
         {
-            var own = tokens.Takes("**") ? ParameterKind.Keywords : tokens.Takes("*") ? ParameterKind.Rest : kind;
+            var own = tokens.TryTake("**") ? ParameterKind.Keywords : tokens.TryTake("*") ? ParameterKind.Rest : kind;
             kind = own == ParameterKind.Positional ? kind : ParameterKind.KeywordOnly;
-            if (tokens.Takes("/"))
+            if (tokens.TryTake("/"))
             {
                 parameters = parameters.ConvertAll(parameter => parameter with { IsPositionalOnly = true });
             }
-            else if (own != ParameterKind.Rest || !tokens.Sees(","))
+            else if (own != ParameterKind.Rest || !tokens.IsNext(","))
             {
                 var name = tokens.TakeName();
-                _ = end == ")" && tokens.Takes(":") ? Item() : null;
-                parameters.Add(new(name, own, tokens.Takes("=") ? One() : null));
+                _ = end == ")" && tokens.TryTake(":") ? Item() : null;
+                parameters.Add(new(name, own, tokens.TryTake("=") ? ParseExpression() : null));
                 RequireOrder(parameters);
             }
 
-            if (!tokens.Takes(","))
+            if (!tokens.TryTake(","))
             {
                 break;
             }
@@ -106,17 +106,17 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
     {
         var start = tokens.Next.At;
         var items = new List<Expression> { item() };
-        if (!tokens.Sees(","))
+        if (!tokens.IsNext(","))
         {
             return items[0];
         }
 
-        while (tokens.Takes(",") && BeginsExpression())
+        while (tokens.TryTake(",") && BeginsExpression())
         {
             items.Add(item());
         }
 
-        return tokens.From(start, new Display(DisplayKind.Tuple, items));
+        return tokens.WithExtent(start, new Display(DisplayKind.Tuple, items));
     }
 
     public bool BeginsExpression() => tokens.Next.Kind is TokenKind.Name or TokenKind.Number or TokenKind.String
@@ -125,21 +125,23 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
             or "..." or "await" or "yield");
 
     private Expression Item() =>
-        tokens.Next.At is var start && tokens.Takes("*") ? tokens.From(start, new Starred(Climb(BitsLevel))) : One();
+        tokens.Next.At is var start && tokens.TryTake("*")
+            ? tokens.WithExtent(start, new Starred(Climb(BitsLevel)))
+            : ParseExpression();
 
     private Yield Yielded()
     {
         var start = tokens.Take().At;
-        return tokens.Sees("from")
+        return tokens.IsNext("from")
             ? throw tokens.Unsupported("The judge supports `yield from` only as a standalone statement.")
-            : tokens.From(start, new Yield(BeginsExpression() ? Commas(Item) : new Literal(null)));
+            : tokens.WithExtent(start, new Yield(BeginsExpression() ? Commas(Item) : new Literal(null)));
     }
 
     private Routine Lambda(Extent start)
     {
         var parameters = Parameters(":");
-        var body = One();
-        return tokens.From(
+        var body = ParseExpression();
+        return tokens.WithExtent(
             start, new Routine(RoutineKind.Function, "<lambda>", parameters, [new Return(body) { At = body.At }]));
     }
 
@@ -149,7 +151,7 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
         var left = Prefixed(level);
         while (Infix(left, level) is { } longer)
         {
-            left = tokens.From(start, longer);
+            left = tokens.WithExtent(start, longer);
             tokens.Descend();
         }
 
@@ -160,20 +162,20 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
     private Expression Prefixed(int level)
     {
         var start = tokens.Next.At;
-        if (level <= NotLevel && tokens.Takes("not"))
+        if (level <= NotLevel && tokens.TryTake("not"))
         {
             tokens.Descend();
-            return tokens.From(start, new Not(Climb(NotLevel)));
+            return tokens.WithExtent(start, new Not(Climb(NotLevel)));
         }
 
-        if (!tokens.Sees("-") && !tokens.Sees("+") && !tokens.Sees("~"))
+        if (!tokens.IsNext("-") && !tokens.IsNext("+") && !tokens.IsNext("~"))
         {
             return Postfixed();
         }
 
         var sign = tokens.Take().Text;
         tokens.Descend();
-        return tokens.From<Expression>(start, (sign, Climb(SignLevel)) switch
+        return tokens.WithExtent<Expression>(start, (sign, Climb(SignLevel)) switch
         {
             ("-", Literal { Value: System.Numerics.BigInteger whole }) => new Literal(-whole),
             (_, var operand) => new Call(new Intrinsic("vm_signed"), [new Literal(sign), operand], []),
@@ -209,38 +211,38 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
 
         return links is [var (only, operand)] ? new Binary(only, left, operand)
             : links.Count > 0 ? new Chain(left, links)
-            : level <= AndLevel && tokens.Takes("and") ? new Logical(IsOr: false, left, Climb(NotLevel))
-            : level <= OrLevel && tokens.Takes("or") ? new Logical(IsOr: true, left, Climb(AndLevel))
+            : level <= AndLevel && tokens.TryTake("and") ? new Logical(IsOr: false, left, Climb(NotLevel))
+            : level <= OrLevel && tokens.TryTake("or") ? new Logical(IsOr: true, left, Climb(AndLevel))
             : null;
     }
 
     private Operator? Comparison()
     {
-        if (tokens.Sees("not") && tokens.Ahead(1).Text == "in")
+        if (tokens.IsNext("not") && tokens.Peek(1).Text == "in")
         {
             tokens.Position += 2;
             return Operator.NotIn;
         }
 
-        return tokens.Takes("<") ? Operator.Less
-            : tokens.Takes("<=") ? Operator.LessOrEqual
-            : tokens.Takes(">") ? Operator.Greater
-            : tokens.Takes(">=") ? Operator.GreaterOrEqual
-            : tokens.Takes("==") ? Operator.Equal
-            : tokens.Takes("!=") ? Operator.NotEqual
-            : tokens.Takes("in") ? Operator.In
-            : !tokens.Takes("is") ? null
-            : tokens.Takes("not") ? Operator.IsNot : Operator.Is;
+        return tokens.TryTake("<") ? Operator.Less
+            : tokens.TryTake("<=") ? Operator.LessOrEqual
+            : tokens.TryTake(">") ? Operator.Greater
+            : tokens.TryTake(">=") ? Operator.GreaterOrEqual
+            : tokens.TryTake("==") ? Operator.Equal
+            : tokens.TryTake("!=") ? Operator.NotEqual
+            : tokens.TryTake("in") ? Operator.In
+            : !tokens.TryTake("is") ? null
+            : tokens.TryTake("not") ? Operator.IsNot : Operator.Is;
     }
 
     private Expression Postfixed()
     {
         var start = tokens.Next.At;
-        var value = tokens.From(start, Atom());
-        while (tokens.Sees(".") || tokens.Sees("(") || tokens.Sees("["))
+        var value = tokens.WithExtent(start, Atom());
+        while (tokens.IsNext(".") || tokens.IsNext("(") || tokens.IsNext("["))
         {
             tokens.Descend();
-            value = tokens.From<Expression>(start, tokens.Take().Text switch
+            value = tokens.WithExtent<Expression>(start, tokens.Take().Text switch
             {
                 "." => new Member(value, tokens.TakeName()),
                 "(" => Arguments(value),
@@ -254,15 +256,15 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
     private Expression Slice()
     {
         var start = tokens.Next.At;
-        Expression Bound() => BeginsExpression() ? One() : new Literal(null);
-        var first = tokens.Sees(":") ? Bound() : One();
-        return tokens.Takes(":")
-            ? tokens.From(
+        Expression Bound() => BeginsExpression() ? ParseExpression() : new Literal(null);
+        var first = tokens.IsNext(":") ? Bound() : ParseExpression();
+        return tokens.TryTake(":")
+            ? tokens.WithExtent(
                 start,
-                new Display(DisplayKind.Slice, [first, Bound(), tokens.Takes(":") ? Bound() : new Literal(null)]))
+                new Display(DisplayKind.Slice, [first, Bound(), tokens.TryTake(":") ? Bound() : new Literal(null)]))
             : first;
     }
 
     private T Closed<T>(string bracket, T value) =>
-        tokens.Takes(bracket) ? value : throw tokens.Unexpected($"`,` or `{bracket}`");
+        tokens.TryTake(bracket) ? value : throw tokens.Unexpected($"`,` or `{bracket}`");
 }

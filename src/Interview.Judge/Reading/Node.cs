@@ -32,9 +32,9 @@ internal enum DisplayKind
 
 internal sealed record Starred(Expression Value) : Expression;
 
-internal sealed record Member(Expression Of, string Name) : Expression;
+internal sealed record Member(Expression Target, string Name) : Expression;
 
-internal sealed record Subscript(Expression Of, Expression Key) : Expression;
+internal sealed record Subscript(Expression Target, Expression Key) : Expression;
 
 /// <summary>A function call. Keyword arguments come last.</summary>
 internal sealed record Call(Expression Function, List<Expression> Arguments, List<string> Keywords) : Expression

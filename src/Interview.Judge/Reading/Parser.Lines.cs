@@ -11,30 +11,32 @@ internal sealed partial class Parser
             var start = _tokens.Next.At;
             statements.AddRange(Simple().Select(statement => statement is Expression
                 ? statement
-                : _tokens.From(start, statement)));
+                : _tokens.WithExtent(start, statement)));
         }
-        while (_tokens.Takes(";") && _tokens.Next.Kind != TokenKind.Newline);
+        while (_tokens.TryTake(";") && _tokens.Next.Kind != TokenKind.Newline);
         EndLine();
         return statements;
     }
 
     private void EndLine() =>
-        _ = _tokens.Takes(TokenKind.Newline) ? 0 : throw _tokens.Unexpected("the end of the line");
+        _ = _tokens.TryTake(TokenKind.Newline) ? 0 : throw _tokens.Unexpected("the end of the line");
 
     private List<Node> Simple() =>
-        _tokens.Takes("pass") ? []
-        : _tokens.Takes("break") ? [new Break()]
-        : _tokens.Takes("continue") ? [new Continue()]
-        : _tokens.Takes("return") ? [new Return(_expressions.BeginsExpression() ? _expressions.Several() : None)]
-        : _tokens.Takes("raise") ? [Raise()]
-        : _tokens.Takes("assert") ? [new Assert(_expressions.One(), _tokens.Takes(",") ? _expressions.One() : None)]
-        : _tokens.Takes("del") ? [new Delete(_expressions.Several())]
-        : _tokens.Takes("global") ? Each(() => new Declare(_tokens.TakeName(), IsGlobal: true))
-        : _tokens.Takes("nonlocal") ? Each(() => new Declare(_tokens.TakeName(), IsGlobal: false))
-        : _tokens.Takes("import") ? Each(Import)
-        : _tokens.Takes("from") ? ImportFrom()
-        : _tokens.Sees("yield") && _tokens.Ahead(1).Text == "from" ? [YieldFrom()]
-        : Assignment(_expressions.Several());
+        _tokens.TryTake("pass") ? []
+        : _tokens.TryTake("break") ? [new Break()]
+        : _tokens.TryTake("continue") ? [new Continue()]
+        : _tokens.TryTake(
+            "return") ? [new Return(_expressions.BeginsExpression() ? _expressions.ParseExpressionList() : None)]
+        : _tokens.TryTake("raise") ? [Raise()]
+        : _tokens.TryTake("assert") ? [new Assert(
+            _expressions.ParseExpression(), _tokens.TryTake(",") ? _expressions.ParseExpression() : None)]
+        : _tokens.TryTake("del") ? [new Delete(_expressions.ParseExpressionList())]
+        : _tokens.TryTake("global") ? Each(() => new Declare(_tokens.TakeName(), IsGlobal: true))
+        : _tokens.TryTake("nonlocal") ? Each(() => new Declare(_tokens.TakeName(), IsGlobal: false))
+        : _tokens.TryTake("import") ? Each(Import)
+        : _tokens.TryTake("from") ? ImportFrom()
+        : _tokens.IsNext("yield") && _tokens.Peek(1).Text == "from" ? [YieldFrom()]
+        : Assignment(_expressions.ParseExpressionList());
 
     private static Literal None => new(null);
 
@@ -44,7 +46,7 @@ internal sealed partial class Parser
     private List<Node> Each(Func<Node> item)
     {
         var items = new List<Node> { item() };
-        while (_tokens.Takes(",") && !_tokens.Sees(")"))
+        while (_tokens.TryTake(",") && !_tokens.IsNext(")"))
         {
             items.Add(item());
         }
@@ -54,22 +56,22 @@ internal sealed partial class Parser
 
     private Raise Raise()
     {
-        var error = _expressions.BeginsExpression() ? _expressions.One() : null;
-        return new(error is not null && _tokens.Takes("from")
-            ? new Call(new Intrinsic("_caused"), [error, _expressions.One()], [])
+        var error = _expressions.BeginsExpression() ? _expressions.ParseExpression() : null;
+        return new(error is not null && _tokens.TryTake("from")
+            ? new Call(new Intrinsic("_caused"), [error, _expressions.ParseExpression()], [])
             : error);
     }
 
     private For YieldFrom()
     {
         _tokens.Position += 2;
-        return new(new Name(".item"), _expressions.One(), [new Yield(new Name(".item"))], []);
+        return new(new Name(".item"), _expressions.ParseExpression(), [new Yield(new Name(".item"))], []);
     }
 
     private string Dotted()
     {
         var name = _tokens.TakeName();
-        while (_tokens.Takes("."))
+        while (_tokens.TryTake("."))
         {
             name += "." + _tokens.TakeName();
         }
@@ -80,7 +82,7 @@ internal sealed partial class Parser
     private Assign Import()
     {
         var module = Dotted();
-        var alias = _tokens.Takes("as") ? _tokens.TakeName() : null;
+        var alias = _tokens.TryTake("as") ? _tokens.TakeName() : null;
         module = alias is null ? module.Split('.')[0] : module;
         return new([new Name(alias ?? module)], Library("vm_import", module));
     }
@@ -89,13 +91,13 @@ internal sealed partial class Parser
     {
         var (at, module) = (_tokens.Next.At, Dotted());
         _tokens.Expect("import");
-        if (_tokens.Takes("*"))
+        if (_tokens.TryTake("*"))
         {
             return [Library("vm_import_all", module) with { At = at }];
         }
 
-        var isParenthesized = _tokens.Takes("(");
-        var imports = Each(() => _tokens.TakeName() is var name && _tokens.Takes("as")
+        var isParenthesized = _tokens.TryTake("(");
+        var imports = Each(() => _tokens.TakeName() is var name && _tokens.TryTake("as")
             ? new Assign([new Name(_tokens.TakeName())], Library("vm_import", module, name))
             : new Assign([new Name(name)], Library("vm_import", module, name)));
         if (isParenthesized)
@@ -108,7 +110,7 @@ internal sealed partial class Parser
 
     private List<Node> Assignment(Expression first)
     {
-        if (_tokens.Takes(":"))
+        if (_tokens.TryTake(":"))
         {
             return Annotation(first);
         }
@@ -117,13 +119,13 @@ internal sealed partial class Parser
             && ExpressionParser.Arithmetic(symbol) is var (op, _))
         {
             _tokens.Take();
-            return [new AugmentedAssign(first, op, _expressions.Several())];
+            return [new AugmentedAssign(first, op, _expressions.ParseExpressionList())];
         }
 
         var all = new List<Expression> { first };
-        while (_tokens.Takes("="))
+        while (_tokens.TryTake("="))
         {
-            all.Add(_expressions.Several());
+            all.Add(_expressions.ParseExpressionList());
         }
 
         return [all.Count == 1 ? first : new Assign(all[..^1], all[^1])];
@@ -131,13 +133,15 @@ internal sealed partial class Parser
 
     private List<Node> Annotation(Expression target)
     {
-        var annotation = _expressions.One();
+        var annotation = _expressions.ParseExpression();
         var kind = annotation is Subscript(var generic, _) ? generic : annotation;
         var isField = kind is Name("InitVar") or Member(_, "InitVar")
             ? throw new UnsupportedException(
                 "The judge doesn't support `InitVar`. Make it an ordinary field.", target.At.Line)
             : kind is not (Name("ClassVar") or Member(_, "ClassVar"));
         List<Node> statements = target is Name(var name) && isField ? [new Annotated(name)] : [];
-        return _tokens.Takes("=") ? [.. statements, new Assign([target], _expressions.Several())] : statements;
+        return _tokens.TryTake("=")
+            ? [.. statements, new Assign([target], _expressions.ParseExpressionList())]
+            : statements;
     }
 }

@@ -30,7 +30,7 @@ internal sealed partial class Parser
     private List<Node> Statements(TokenKind until)
     {
         var statements = new List<Node>();
-        while (!_tokens.Takes(until) && !_tokens.Takes(TokenKind.End))
+        while (!_tokens.TryTake(until) && !_tokens.TryTake(TokenKind.End))
         {
             var (start, depth) = (_tokens.Next.At, _tokens.Depth);
             _tokens.Descend();
@@ -45,8 +45,8 @@ internal sealed partial class Parser
     /// <summary>Skips <c>if __name__ == "__main__":</c> and its block, whatever that contains.</summary>
     private bool SkipsDemo()
     {
-        if (!_tokens.Sees("if") || _tokens.Ahead(1).Text != "__name__" || _tokens.Ahead(2).Text != "=="
-            || _tokens.Ahead(3).Text is not ("\"__main__\"" or "'__main__'"))
+        if (!_tokens.IsNext("if") || _tokens.Peek(1).Text != "__name__" || _tokens.Peek(2).Text != "=="
+            || _tokens.Peek(3).Text is not ("\"__main__\"" or "'__main__'"))
         {
             return false;
         }
@@ -59,12 +59,12 @@ internal sealed partial class Parser
     private void SkipBlock()
     {
         var depth = 0;
-        while (_tokens.Ahead(0).Kind is var kind and not TokenKind.End)
+        while (_tokens.Peek(0).Kind is var kind and not TokenKind.End)
         {
             _tokens.Position++;
             depth += kind == TokenKind.Indent ? 1 : kind == TokenKind.Dedent ? -1 : 0;
             if (depth == 0 && kind is TokenKind.Newline or TokenKind.Dedent
-                && _tokens.Ahead(0).Kind != TokenKind.Indent)
+                && _tokens.Peek(0).Kind != TokenKind.Indent)
             {
                 break;
             }
@@ -74,27 +74,27 @@ internal sealed partial class Parser
     private List<Node> Block()
     {
         _tokens.Expect(":");
-        if (!_tokens.Takes(TokenKind.Newline))
+        if (!_tokens.TryTake(TokenKind.Newline))
         {
             return Line();
         }
 
-        return _tokens.Takes(TokenKind.Indent)
+        return _tokens.TryTake(TokenKind.Indent)
             ? Statements(until: TokenKind.Dedent)
             : throw new RefusedException(
                 "This line needs an indented block below it. Write `pass` if there's nothing to do.",
-                _tokens.Ahead(-1).At.Line);
+                _tokens.Peek(-1).At.Line);
     }
 
-    private List<Node> Else() => _tokens.Takes("else") ? Block() : [];
+    private List<Node> Else() => _tokens.TryTake("else") ? Block() : [];
 
     private Node? Compound() =>
-        _tokens.Takes("if") ? If()
-        : _tokens.Takes("while") ? new While(_expressions.One(), Block(), Else())
-        : _tokens.Takes("for") ? For()
-        : _tokens.Takes("try") ? Try()
-        : _tokens.Takes("with") ? With(_tokens.Sees("(") && HasParenthesizedItems() && _tokens.Takes("("))
-        : _tokens.Sees("def") || _tokens.Sees("class") || _tokens.Sees("@") || SeesAsyncDef() ? Definition()
+        _tokens.TryTake("if") ? If()
+        : _tokens.TryTake("while") ? new While(_expressions.ParseExpression(), Block(), Else())
+        : _tokens.TryTake("for") ? For()
+        : _tokens.TryTake("try") ? Try()
+        : _tokens.TryTake("with") ? With(_tokens.IsNext("(") && HasParenthesizedItems() && _tokens.TryTake("("))
+        : _tokens.IsNext("def") || _tokens.IsNext("class") || _tokens.IsNext("@") || SeesAsyncDef() ? Definition()
         : SeesMatch() ? Match()
         : null;
 
@@ -103,22 +103,22 @@ internal sealed partial class Parser
     {
         var ahead = 0;
         while (_tokens.Next.Text == "match"
-            && _tokens.Ahead(ahead + 1).Kind is not (TokenKind.Newline or TokenKind.End))
+            && _tokens.Peek(ahead + 1).Kind is not (TokenKind.Newline or TokenKind.End))
         {
             ahead++;
         }
 
-        return _tokens.Next.Kind == TokenKind.Name && ahead > 0 && _tokens.Ahead(ahead).Text == ":";
+        return _tokens.Next.Kind == TokenKind.Name && ahead > 0 && _tokens.Peek(ahead).Text == ":";
     }
 
     /// <summary>Parses a <c>match</c> into an assignment to a hidden variable and an <c>if</c> for each case.</summary>
     private If Match()
     {
         var subject = new Name($".match{_tokens.Take().At.Start}");
-        var assignment = new Assign([subject], _expressions.Several());
+        var assignment = new Assign([subject], _expressions.ParseExpressionList());
         _tokens.Expect(":");
         EndLine();
-        _ = _tokens.Takes(TokenKind.Indent) ? 0 : throw _tokens.Unexpected("an indented `case`");
+        _ = _tokens.TryTake(TokenKind.Indent) ? 0 : throw _tokens.Unexpected("an indented `case`");
         return new(new Literal(true), [assignment, Case(subject)], []);
     }
 
@@ -126,43 +126,43 @@ internal sealed partial class Parser
     {
         var (start, depth) = (_tokens.Next.At, _tokens.Depth);
         _ = _tokens.Next.Text == "case" ? _tokens.Take() : throw _tokens.Unexpected("`case`");
-        var test = _tokens.From(start, new PatternParser(_tokens, _expressions).Case(subject));
+        var test = _tokens.WithExtent(start, new PatternParser(_tokens, _expressions).Case(subject));
         _tokens.Depth = depth;
         _tokens.Descend();
-        return new(test, Block(), _tokens.Takes(TokenKind.Dedent) ? [] : [Case(subject)]) { At = start };
+        return new(test, Block(), _tokens.TryTake(TokenKind.Dedent) ? [] : [Case(subject)]) { At = start };
     }
 
     private If If()
     {
         _tokens.Descend();
-        var (start, test) = (_tokens.Next.At, _expressions.One());
-        return new(test, Block(), _tokens.Takes("elif") ? [If()] : Else()) { At = start };
+        var (start, test) = (_tokens.Next.At, _expressions.ParseExpression());
+        return new(test, Block(), _tokens.TryTake("elif") ? [If()] : Else()) { At = start };
     }
 
     private For For()
     {
         var target = _expressions.Targets();
         _tokens.Expect("in");
-        return new(target, _expressions.Several(), Block(), Else());
+        return new(target, _expressions.ParseExpressionList(), Block(), Else());
     }
 
     private Node Try()
     {
         var (at, body, handlers) = (_tokens.Next.At, Block(), new List<Handler>());
-        while (_tokens.Next.At is var start && _tokens.Takes("except"))
+        while (_tokens.Next.At is var start && _tokens.TryTake("except"))
         {
-            if (_tokens.Sees("*"))
+            if (_tokens.IsNext("*"))
             {
                 throw _tokens.Unsupported("The judge doesn't support `except*`. Catch one exception at a time.");
             }
 
-            var caught = _tokens.Sees(":") ? null : _expressions.One();
-            var target = _tokens.Takes("as") ? new Name(_tokens.TakeName()) : null;
+            var caught = _tokens.IsNext(":") ? null : _expressions.ParseExpression();
+            var target = _tokens.TryTake("as") ? new Name(_tokens.TakeName()) : null;
             handlers.Add(new(caught, target, Block()) { At = start });
         }
 
         var guarded = handlers.Count > 0 ? [new TryExcept(body, handlers, Else()) { At = at }] : body;
-        return _tokens.Takes("finally") ? new TryFinally(guarded, Block())
+        return _tokens.TryTake("finally") ? new TryFinally(guarded, Block())
             : handlers.Count > 0 ? guarded[0]
             : throw new RefusedException("This `try` needs an `except` or a `finally`.", at.Line);
     }
@@ -173,18 +173,18 @@ internal sealed partial class Parser
         var (ahead, depth) = (0, 0);
         do
         {
-            depth += _tokens.Ahead(ahead++).Text switch { "(" => 1, ")" => -1, _ => 0 };
+            depth += _tokens.Peek(ahead++).Text switch { "(" => 1, ")" => -1, _ => 0 };
         }
-        while (depth > 0 && _tokens.Ahead(ahead).Kind != TokenKind.End);
-        return _tokens.Ahead(ahead).Text == ":";
+        while (depth > 0 && _tokens.Peek(ahead).Kind != TokenKind.End);
+        return _tokens.Peek(ahead).Text == ":";
     }
 
     private With With(bool isParenthesized)
     {
         _tokens.Descend();
-        var manager = _expressions.One();
-        var target = _tokens.Takes("as") ? _expressions.One() : null;
-        if (_tokens.Takes(",") && !_tokens.Sees(")"))
+        var manager = _expressions.ParseExpression();
+        var target = _tokens.TryTake("as") ? _expressions.ParseExpression() : null;
+        if (_tokens.TryTake(",") && !_tokens.IsNext(")"))
         {
             return new(manager, target, [With(isParenthesized)]) { At = manager.At };
         }
@@ -200,10 +200,10 @@ internal sealed partial class Parser
     private Assign Definition()
     {
         var start = _tokens.Next.At;
-        if (_tokens.Takes("@"))
+        if (_tokens.TryTake("@"))
         {
             _tokens.Descend();
-            var decorator = _expressions.One();
+            var decorator = _expressions.ParseExpression();
             EndLine();
             var inner = Definition();
             decorator = decorator is Call factory ? factory with { IsDecorator = true } : decorator;
@@ -212,7 +212,7 @@ internal sealed partial class Parser
         }
 
         var position = _tokens.Position;
-        var name = _tokens.Ahead(SeesAsyncDef() ? 2 : 1).Text;
+        var name = _tokens.Peek(SeesAsyncDef() ? 2 : 1).Text;
         try
         {
             return FunctionOrClass(start);
@@ -227,7 +227,7 @@ internal sealed partial class Parser
         }
     }
 
-    private bool SeesAsyncDef() => _tokens.Sees("async") && _tokens.Ahead(1).Text == "def";
+    private bool SeesAsyncDef() => _tokens.IsNext("async") && _tokens.Peek(1).Text == "def";
 
     private Assign FunctionOrClass(Extent start)
     {
@@ -236,14 +236,14 @@ internal sealed partial class Parser
             throw _tokens.Unsupported("The judge doesn't support `async` or `await`. Use threads.");
         }
 
-        var isClass = _tokens.Takes("class") || (_tokens.Takes("def") ? false : throw _tokens.Unexpected("`def`"));
+        var isClass = _tokens.TryTake("class") || (_tokens.TryTake("def") ? false : throw _tokens.Unexpected("`def`"));
         var name = _tokens.TakeName();
-        while (_tokens.Takes("[") || _tokens.Ahead(-1).Text == ",")
+        while (_tokens.TryTake("[") || _tokens.Peek(-1).Text == ",")
         {
             // Python 3.12 type parameters are ignored, like annotations.
             _tokens.TakeName();
-            _ = _tokens.Takes(":") ? _expressions.One() : null;
-            _ = _tokens.Takes(",") || _tokens.Takes("]") ? 0 : throw _tokens.Unexpected("`]`");
+            _ = _tokens.TryTake(":") ? _expressions.ParseExpression() : null;
+            _ = _tokens.TryTake(",") || _tokens.TryTake("]") ? 0 : throw _tokens.Unexpected("`]`");
         }
 
         Expression value = isClass ? Class(name, start) : Function(name);
@@ -254,14 +254,14 @@ internal sealed partial class Parser
     {
         _tokens.Expect("(");
         var parameters = _expressions.Parameters(")");
-        _ = _tokens.Takes("->") ? _expressions.One() : null;
+        _ = _tokens.TryTake("->") ? _expressions.ParseExpression() : null;
         return new(RoutineKind.Function, name, parameters, Block());
     }
 
     /// <summary>Parses a class definition into a call to its body with its base classes.</summary>
     private Call Class(string name, Extent start)
     {
-        var head = _tokens.Takes("(") ? _expressions.Arguments(new Name(name)) : new(new Name(name), [], []);
+        var head = _tokens.TryTake("(") ? _expressions.Arguments(new Name(name)) : new(new Name(name), [], []);
         var bases = head.Arguments[..^head.Keywords.Count];
         var isAbstract = head is { Keywords: ["metaclass"], Arguments: [.., Name("ABCMeta") or Member(_, "ABCMeta")] };
         if (head.Function is Intrinsic || (head.Keywords is not ([] or ["total"]) && !isAbstract))

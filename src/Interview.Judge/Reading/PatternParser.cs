@@ -12,8 +12,8 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
     public Expression Case(Name subject)
     {
         var first = Item();
-        var test = (tokens.Sees(",") || first.IsStarred ? Sequence(first, end: null) : first.Pattern)(subject);
-        return Library("bool", tokens.Takes("if") ? All(test, expressions.One()) : test);
+        var test = (tokens.IsNext(",") || first.IsStarred ? Sequence(first, end: null) : first.Pattern)(subject);
+        return Library("bool", tokens.TryTake("if") ? All(test, expressions.ParseExpression()) : test);
     }
 
     private static Call Library(string name, params List<Expression> arguments) =>
@@ -32,7 +32,8 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
     private static Expression Inside(Name subject, Pattern pattern, Expression part) =>
         new Name(subject.Id + "'") is var inner ? All(Bind(inner, part), pattern(inner)) : True;
 
-    private (Pattern Pattern, bool IsStarred) Item() => tokens.Takes("*") ? (Simple(), true) : (Alternatives(), false);
+    private (Pattern Pattern, bool IsStarred) Item() =>
+        tokens.TryTake("*") ? (Simple(), true) : (Alternatives(), false);
 
     private Pattern Alternatives() => Named(Either());
 
@@ -40,7 +41,7 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
     {
         tokens.Descend();
         var first = Simple();
-        if (tokens.Takes("|") && Either() is var rest)
+        if (tokens.TryTake("|") && Either() is var rest)
         {
             return subject => new Logical(IsOr: true, first(subject), rest(subject));
         }
@@ -48,22 +49,22 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
         return first;
     }
 
-    private Pattern Named(Pattern pattern) => tokens.Takes("as") && new Name(tokens.TakeName()) is var name
+    private Pattern Named(Pattern pattern) => tokens.TryTake("as") && new Name(tokens.TakeName()) is var name
         ? subject => All(pattern(subject), Bind(name, subject))
         : pattern;
 
     private Pattern Simple()
     {
-        if (tokens.Takes("[") || tokens.Takes("("))
+        if (tokens.TryTake("[") || tokens.TryTake("("))
         {
-            var end = tokens.Ahead(-1).Text == "[" ? "]" : ")";
-            var first = tokens.Sees(end) ? default : Item();
-            return end == ")" && first is { Pattern: not null, IsStarred: false } && tokens.Takes(")")
+            var end = tokens.Peek(-1).Text == "[" ? "]" : ")";
+            var first = tokens.IsNext(end) ? default : Item();
+            return end == ")" && first is { Pattern: not null, IsStarred: false } && tokens.TryTake(")")
                 ? first.Pattern
                 : Sequence(first, end);
         }
 
-        if (tokens.Takes("{"))
+        if (tokens.TryTake("{"))
         {
             return Mapping();
         }
@@ -71,7 +72,7 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
         var value = tokens.Next.Kind == TokenKind.Name ? Dotted() : expressions.Signed();
         return value switch
         {
-            _ when tokens.Takes("(") => Instance(value),
+            _ when tokens.TryTake("(") => Instance(value),
             Name("_") => _ => True,
             Name name => subject => Bind(name, subject),
             _ => subject => new Binary(value is Literal(null or bool) ? Operator.Is : Operator.Equal, subject, value),
@@ -81,7 +82,7 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
     private Expression Dotted()
     {
         Expression value = new Name(tokens.TakeName());
-        while (tokens.Takes("."))
+        while (tokens.TryTake("."))
         {
             tokens.Descend();
             value = new Member(value, tokens.TakeName());
@@ -93,7 +94,7 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
     private Pattern Sequence((Pattern Pattern, bool IsStarred) first, string? end)
     {
         List<(Pattern Pattern, bool IsStarred)> items = first.Pattern is null ? [] : [first];
-        while (tokens.Takes(",") && !tokens.Sees(end ?? ":") && !tokens.Sees("if"))
+        while (tokens.TryTake(",") && !tokens.IsNext(end ?? ":") && !tokens.IsNext("if"))
         {
             items.Add(Item());
         }
@@ -115,15 +116,15 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
     private Pattern Mapping()
     {
         var entries = new List<(Expression Key, Pattern Pattern)>();
-        while (!tokens.Takes("}"))
+        while (!tokens.TryTake("}"))
         {
-            var key = tokens.Sees("**")
+            var key = tokens.IsNext("**")
                 ? throw tokens.Unsupported(
                     "The judge doesn't support `**` in a pattern. Read other keys below the `case`.")
                 : expressions.Signed();
             tokens.Expect(":");
             entries.Add((key, Alternatives()));
-            _ = tokens.Takes(",") || tokens.Sees("}") ? 0 : throw tokens.Unexpected("`,` or `}`");
+            _ = tokens.TryTake(",") || tokens.IsNext("}") ? 0 : throw tokens.Unexpected("`,` or `}`");
         }
 
         return subject => All([
@@ -136,16 +137,17 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
     private Pattern Instance(Expression owner)
     {
         var tests = new List<Pattern> { subject => Library("isinstance", subject, owner) };
-        while (!tokens.Takes(")"))
+        while (!tokens.TryTake(")"))
         {
-            var keyword = tokens.Ahead(1).Text == "=" ? new Literal(tokens.TakeName()) : null;
-            var (at, pattern) = (Number(tests.Count - 1), keyword is null || tokens.Takes("=") ? Alternatives() : null);
+            var keyword = tokens.Peek(1).Text == "=" ? new Literal(tokens.TakeName()) : null;
+            var (at, pattern) =
+                (Number(tests.Count - 1), keyword is null || tokens.TryTake("=") ? Alternatives() : null);
             tests.Add(subject => keyword is null
                 ? Inside(subject, pattern!, Library("_argument", subject, owner, at))
                 : All(
                     Library("hasattr", subject, keyword),
                     Inside(subject, pattern!, Library("getattr", subject, keyword))));
-            _ = tokens.Takes(",") || tokens.Sees(")") ? 0 : throw tokens.Unexpected("`,` or `)`");
+            _ = tokens.TryTake(",") || tokens.IsNext(")") ? 0 : throw tokens.Unexpected("`,` or `)`");
         }
 
         return subject => All(tests.Select(test => test(subject)));

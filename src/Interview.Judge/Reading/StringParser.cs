@@ -69,8 +69,8 @@ internal sealed class StringParser(string source, TokenReader tokens)
         var start = _at;
         SkipExpression();
         var inner = new TokenReader(new Lexer(source, new(start, _at, _line)).ReadExpression(), tokens.Depth);
-        var value = new ExpressionParser(source, inner).Several();
-        _ = inner.Takes(TokenKind.End) ? 0 : throw inner.Unexpected("`}`");
+        var value = new ExpressionParser(source, inner).ParseExpressionList();
+        _ = inner.TryTake(TokenKind.End) ? 0 : throw inner.Unexpected("`}`");
         var label = Takes('=') ? source[start.._at] : "";
         while (Takes(' '))
         {

@@ -3,7 +3,7 @@ namespace Interview.Judge.Reading;
 /// <summary>The parser's cursor over a list of tokens.</summary>
 internal sealed class TokenReader(List<Token> tokens, int depth = 0)
 {
-    private const int MostDepth = 100;
+    private const int MaxDepth = 100;
 
     /// <summary>How deeply the tree is nested here. Compiling recurses as deeply, so it's limited.</summary>
     public int Depth { get; set; } = depth;
@@ -15,9 +15,9 @@ internal sealed class TokenReader(List<Token> tokens, int depth = 0)
         : throw new RefusedException(tokens[Position].Text, tokens[Position].At.Line);
 
     /// <summary>Peeks at the token at an offset from the next one, without throwing on an error token.</summary>
-    public Token Ahead(int count) => tokens[Math.Min(Position + count, tokens.Count - 1)];
+    public Token Peek(int count) => tokens[Math.Min(Position + count, tokens.Count - 1)];
 
-    public bool Sees(string symbol) => Next.Kind == TokenKind.Symbol && Next.Text == symbol;
+    public bool IsNext(string symbol) => Next.Kind == TokenKind.Symbol && Next.Text == symbol;
 
     public Token Take()
     {
@@ -26,15 +26,15 @@ internal sealed class TokenReader(List<Token> tokens, int depth = 0)
         return token;
     }
 
-    public bool Takes(string symbol) => Sees(symbol) && Take() is not null;
+    public bool TryTake(string symbol) => IsNext(symbol) && Take() is not null;
 
-    public bool Takes(TokenKind kind) => Next.Kind == kind && Take() is not null;
+    public bool TryTake(TokenKind kind) => Next.Kind == kind && Take() is not null;
 
     public void Expect(string symbol)
     {
-        if (!Takes(symbol))
+        if (!TryTake(symbol))
         {
-            throw Sees("=") && symbol == ":"
+            throw IsNext("=") && symbol == ":"
                 ? Refuse("`=` assigns. To compare, write `==`.")
                 : Unexpected($"`{symbol}`");
         }
@@ -43,14 +43,14 @@ internal sealed class TokenReader(List<Token> tokens, int depth = 0)
     public string TakeName() => Next.Kind == TokenKind.Name ? Take().Text : throw Unexpected("a name");
 
     /// <summary>Returns the node with its extent set from a start position through the last consumed token.</summary>
-    public T From<T>(Extent start, T node)
+    public T WithExtent<T>(Extent start, T node)
         where T : Node => (T)((Node)node with { At = start with { End = tokens[Position - 1].At.End } });
 
     public void Descend()
     {
-        if (++Depth > MostDepth)
+        if (++Depth > MaxDepth)
         {
-            throw Refuse($"This is nested more than {MostDepth} levels deep. Split it into smaller parts.");
+            throw Refuse($"This is nested more than {MaxDepth} levels deep. Split it into smaller parts.");
         }
     }
 

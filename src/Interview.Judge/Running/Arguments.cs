@@ -15,7 +15,7 @@ internal readonly ref struct Arguments(Value self, ReadOnlySpan<Value> values, R
     public Value this[int index] => !self.IsSet ? _values[index] : index == 0 ? self : _values[index - 1];
 
     /// <summary>Returns these arguments with a value prepended.</summary>
-    public Arguments After(Value first) => new(first, self.IsSet ? All() : _values, Keywords);
+    public Arguments Prepend(Value first) => new(first, self.IsSet ? All() : _values, Keywords);
 
     public Value[] All() => self.IsSet ? [self, .. _values] : [.. _values];
 }

@@ -25,7 +25,7 @@ internal sealed class Choices
     }
 
     /// <summary>Returns the next combination of choices, or null if all have been tried.</summary>
-    public int[]? Following()
+    public int[]? NextScript()
     {
         var last = _made.Count == 0 ? -1 : _made.FindLastIndex(choice => choice.Taken + 1 < choice.Count);
         return last < 0 ? null : [.. Taken[..last], _made[last].Taken + 1];

@@ -34,7 +34,7 @@ internal sealed partial class Machine
             RequirePublic(owner, this.TextOf(name));
         }
 
-        var own = this.Own(of, name);
+        var own = this.GetOwn(of, name);
         var skip = self == of ? 0 : Array.IndexOf(owner.Order, Pool[Heap[of, 0]]) + 1;
         var value = own.IsSet ? own : Find(owner, name, skip);
         value = value.IsSet ? value : this.BuiltInAttribute(of, name);
@@ -52,7 +52,7 @@ internal sealed partial class Machine
         _ when member == self => Push(member),
         Kind.StaticMethod => Push(Heap[member, 0]),
         Kind.ClassMethod => Push(Heap.New(Kind.Method, Heap[member, 0], owner.Value)),
-        Kind.Instance when this.Hook(member, "__get__") is { IsSet: true } hook =>
+        Kind.Instance when this.FindHook(member, "__get__") is { IsSet: true } hook =>
             Call(hook, new(member, [self == owner.Value ? Value.None : self, owner.Value]), Then.Push),
         _ when self == owner.Value => Push(member),
         Kind.Property => Call(Heap[member, 0], new(self, []), Then.Push),
@@ -65,7 +65,7 @@ internal sealed partial class Machine
 
     private bool Miss(Value of, Class owner, Value name)
     {
-        if (this.Hook(of, "__getattr__") is { IsSet: true } hook)
+        if (this.FindHook(of, "__getattr__") is { IsSet: true } hook)
         {
             return Call(hook, new(of, [name]), Then.Push);
         }
@@ -79,7 +79,7 @@ internal sealed partial class Machine
 
         if (Heap.KindOf(of) == Kind.Super ? PythonNames.IsAttribute(owner, text) : this.Lacks(of, text))
         {
-            throw new UnsupportedException(Lacking.Attribute(owner.Name, text));
+            throw new UnsupportedException(UnsupportedMessages.Attribute(owner.Name, text));
         }
 
         var hint = owner.Author == Author.Learner && Actor() == Author.Check
@@ -107,7 +107,7 @@ internal sealed partial class Machine
             return StoreMember(owner, name, value);
         }
 
-        if (of == owner.Value && this.Hook(of, "__setattr__") is { IsSet: true } hook)
+        if (of == owner.Value && this.FindHook(of, "__setattr__") is { IsSet: true } hook)
         {
             return Call(hook, new(of, []), Then.Drop);
         }
@@ -151,7 +151,7 @@ internal sealed partial class Machine
     {
         if (owner.Author != Author.Learner)
         {
-            return _code.Author != Author.Learner || !this.Hook(owner.Value, "__native__").IsSet;
+            return _code.Author != Author.Learner || !this.FindHook(owner.Value, "__native__").IsSet;
         }
 
         return Array.Exists(owner.Order, ancestor => ancestor.Body is not null && HasSlot(ancestor, this.TextOf(name)));
@@ -172,8 +172,9 @@ internal sealed partial class Machine
             return Call(hook, new(of, value.IsSet ? [name, value] : [name]), Then.Drop);
         }
 
-        var (own, member) = (this.Own(of, name), Find(owner, name));
-        if (value.IsSet && Heap.KindOf(member) == Kind.Instance && this.Hook(member, "__set__") is { IsSet: true } set)
+        var (own, member) = (this.GetOwn(of, name), Find(owner, name));
+        if (value.IsSet && Heap.KindOf(member) == Kind.Instance
+            && this.FindHook(member, "__set__") is { IsSet: true } set)
         {
             return Call(set, new(member, [of, value]), Then.Drop);
         }

@@ -10,7 +10,7 @@ namespace Interview.Judge.Running;
 internal sealed partial class Machine
 {
     /// <summary>The maximum recursion depth of built-in code, which uses the .NET stack.</summary>
-    private const int MostNesting = 150;
+    private const int MaxNesting = 150;
 
     private int _nesting;
 
@@ -57,7 +57,7 @@ internal sealed partial class Machine
     public Nested Nest()
     {
         Budget.Spend(4);
-        _nesting = _nesting < MostNesting
+        _nesting = _nesting < MaxNesting
             ? _nesting + 1
             : throw this.Error("RecursionError", "maximum recursion depth exceeded");
         return new(this);
@@ -73,7 +73,7 @@ internal sealed partial class Machine
         if (kind == Kind.Method)
         {
             Observer?.Used(Heap[function, 1]);
-            return CallNested(Heap[function, 0], arguments.After(Heap[function, 1]), then, result);
+            return CallNested(Heap[function, 0], arguments.Prepend(Heap[function, 1]), then, result);
         }
 
         return Pool.DefinitionOf(kind == Kind.Function ? Heap[function, 0] : function) switch
@@ -83,8 +83,8 @@ internal sealed partial class Machine
             Class made => Instantiate(made, arguments, then),
             Unavailable when _code.Sites[_next - 1] is Call { IsDecorator: true } => Deliver(function, then),
             Unavailable missing => throw missing.Refusal,
-            _ => this.Hook(function, "__call__") is { IsSet: true } hook
-                ? CallNested(hook, arguments.After(function), then, result)
+            _ => this.FindHook(function, "__call__") is { IsSet: true } hook
+                ? CallNested(hook, arguments.Prepend(function), then, result)
                 : throw this.TypeError($"'{this.ClassOf(function).Name}' object is not callable"),
         };
     }
@@ -148,7 +148,8 @@ internal sealed partial class Machine
 
     private bool CallNative(Native native, in Arguments arguments, Then then, Value result)
     {
-        if (native.Hook is { } name && arguments.Count == 1 && this.Hook(arguments[0], name) is { IsSet: true } hook)
+        if (native.Hook is { } name && arguments.Count == 1
+            && this.FindHook(arguments[0], name) is { IsSet: true } hook)
         {
             return CallNested(hook, arguments, then, result);
         }
@@ -196,7 +197,7 @@ internal sealed partial class Machine
         if (made.Constructor.IsSet)
         {
             return CallNested(
-                made.Constructor, made.Body is null ? arguments : arguments.After(made.Value), then, default);
+                made.Constructor, made.Body is null ? arguments : arguments.Prepend(made.Value), then, default);
         }
 
         var instance = made.Layout != Kind.Immediate
@@ -207,9 +208,9 @@ internal sealed partial class Machine
             this.SetOwn(instance, Names.Args, this.NewTuple(arguments.All().AsSpan(0, arguments.Count)));
         }
 
-        SkipsFinalizer |= made.Author == Author.Learner && this.Hook(instance, "__del__").IsSet;
+        SkipsFinalizer |= made.Author == Author.Learner && this.FindHook(instance, "__del__").IsSet;
         Observer?.Used(instance);
-        return CallNested(Find(made, Names.Init), arguments.After(instance), then, instance);
+        return CallNested(Find(made, Names.Init), arguments.Prepend(instance), then, instance);
     }
 
     private bool Apply()

@@ -9,7 +9,7 @@ namespace Interview.Judge.Running;
 internal sealed partial class Machine
 {
     /// <summary>CPython's recursion limit.</summary>
-    private const int MostDepth = 1000;
+    private const int MaxDepth = 1000;
 
     /// <summary>A replay keeps dead locals in order to show them, as long as the state stays small.</summary>
     private const int MaxHeapWithDeadLocals = 10_000;
@@ -113,7 +113,7 @@ internal sealed partial class Machine
 
     private bool Enter(Value frame, Then then, Value result)
     {
-        if (_depth == MostDepth)
+        if (_depth == MaxDepth)
         {
             throw this.Error("RecursionError", "maximum recursion depth exceeded");
         }

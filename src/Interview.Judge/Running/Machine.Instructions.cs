@@ -98,7 +98,7 @@ internal sealed partial class Machine
     private bool Branch(in Instruction instruction)
     {
         var test = Pop();
-        if (test.Tag == Tag.Object && (this.Hook(test, "__bool__").IsSet || this.Hook(test, "__len__").IsSet))
+        if (test.Tag == Tag.Object && (this.FindHook(test, "__bool__").IsSet || this.FindHook(test, "__len__").IsSet))
         {
             return CallLibrary("_truth", Then.Retry, test);
         }
@@ -109,9 +109,9 @@ internal sealed partial class Machine
         }
 
         var truth = test == Value.True || (test != Value.False && this.IsTrue(test));
-        if (instruction.Extra != (int)Telling.Silently)
+        if (instruction.Extra != (int)TestNarration.Silently)
         {
-            Observer?.Tested(truth == (instruction.Extra == (int)Telling.AsItIs));
+            Observer?.Tested(truth == (instruction.Extra == (int)TestNarration.AsItIs));
         }
 
         return truth != (instruction.Op == Op.JumpIfTrue) || JumpTo(instruction.Argument);
@@ -125,7 +125,7 @@ internal sealed partial class Machine
             return Push(left == right == (op == Operator.Is));
         }
 
-        if (op is Operator.In or Operator.NotIn && (this.IsLazy(right) || this.Hook(right, "__contains__").IsSet))
+        if (op is Operator.In or Operator.NotIn && (this.IsLazy(right) || this.FindHook(right, "__contains__").IsSet))
         {
             return CallLibrary("_contains", Then.Push, right, left, op == Operator.In);
         }
@@ -138,7 +138,7 @@ internal sealed partial class Machine
     {
         var (key, of) = (Pop(), Pop());
         Observer?.Indexed(key);
-        if (this.Hook(of, "__getitem__") is { IsSet: true } hook)
+        if (this.FindHook(of, "__getitem__") is { IsSet: true } hook)
         {
             return Call(hook, new(of, [key]), Then.Push);
         }
@@ -154,7 +154,7 @@ internal sealed partial class Machine
             return (!isShared || HasRead(item)) && Push(item);
         }
 
-        return this.Hook(of, "__missing__") is { IsSet: true } missing
+        return this.FindHook(of, "__missing__") is { IsSet: true } missing
             ? Call(missing, new(of, [key]), Then.Push)
             : Unwind(this.NewError("KeyError", key));
     }
@@ -163,7 +163,7 @@ internal sealed partial class Machine
     {
         var (key, of, value) = (Pop(), Pop(), Pop());
         Observer?.Indexed(key);
-        if (this.Hook(of, value.IsSet ? "__setitem__" : "__delitem__") is { IsSet: true } hook)
+        if (this.FindHook(of, value.IsSet ? "__setitem__" : "__delitem__") is { IsSet: true } hook)
         {
             return Call(hook, new(of, value.IsSet ? [key, value] : [key]), Then.Drop);
         }
@@ -202,7 +202,7 @@ internal sealed partial class Machine
             return Push(source);
         }
 
-        return this.Hook(source, "__iter__").IsSet
+        return this.FindHook(source, "__iter__").IsSet
             ? CallLibrary("_each", Then.Push, source)
             : (Heap.KindOf(source) == Kind.List || !IsShared(source) || Touch()) && Push(this.NewIterator(source));
     }

@@ -12,7 +12,7 @@ namespace Interview.Judge.Running;
 internal sealed partial class Machine
 {
     /// <summary>The maximum loop iterations per step, so that the search can detect infinite loops.</summary>
-    private const int MostTurns = 256;
+    private const int MaxIterationsPerStep = 256;
 
     private readonly bool _mergesSteps;
     private readonly HashSet<int> _reassigned = [];
@@ -155,7 +155,7 @@ internal sealed partial class Machine
 
     private bool JumpTo(int target)
     {
-        if (target < _next && _atomic == 0 && (++_turns > MostTurns || Heap.Top > Heap.Capacity / 2))
+        if (target < _next && _atomic == 0 && (++_turns > MaxIterationsPerStep || Heap.Top > Heap.Capacity / 2))
         {
             _halt = Halt.Paused;
         }

@@ -168,7 +168,7 @@ internal sealed partial class Machine
                 SetMember(made, name, value);
             }
 
-            if (Heap.KindOf(value) == Kind.Instance && this.Hook(value, "__set_name__") is { IsSet: true } hook)
+            if (Heap.KindOf(value) == Kind.Instance && this.FindHook(value, "__set_name__") is { IsSet: true } hook)
             {
                 CallQuietly(hook, value, made.Value, name);
             }

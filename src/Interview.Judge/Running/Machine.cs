@@ -15,7 +15,7 @@ namespace Interview.Judge.Running;
 /// </remarks>
 internal sealed partial class Machine
 {
-    public const int MostThreads = 50;
+    public const int MaxThreads = 50;
 
     private readonly Value[] _cells;
     private readonly List<Value> _started = [];
@@ -121,9 +121,9 @@ internal sealed partial class Machine
     /// <summary>Starts a thread or a process that calls a function with its object.</summary>
     public void Start(Value number, Value threadObject, Value main, bool isProcess)
     {
-        if (Threads.Length == MostThreads)
+        if (Threads.Length == MaxThreads)
         {
-            throw new OverBudgetException($"starts more than {MostThreads} threads");
+            throw new OverBudgetException($"starts more than {MaxThreads} threads");
         }
 
         var memory = isProcess ? Heap.Graft(Modules.InitialMemory) : Heap[Running, Thread.Memory];

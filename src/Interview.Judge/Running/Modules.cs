@@ -42,7 +42,7 @@ internal sealed class Modules
         }
 
         Builtins = _library["builtins"];
-        Words = machine.Pool.Define(new Module("vm", Author.Library));
+        IntrinsicModule = machine.Pool.Define(new Module("vm", Author.Library));
         Learner = machine.Pool.Define(new Module("solution", Author.Learner));
         Check = machine.Pool.Define(new Module("check", Author.Check));
     }
@@ -50,7 +50,7 @@ internal sealed class Modules
     public Module Builtins { get; }
 
     /// <summary>The built-in functions that only the library can call.</summary>
-    public Module Words { get; }
+    public Module IntrinsicModule { get; }
 
     public Module Learner { get; }
 
@@ -100,7 +100,7 @@ internal sealed class Modules
     {
         if (module.Author == Author.Library)
         {
-            return _machine.MemberOf(Words, name);
+            return _machine.MemberOf(IntrinsicModule, name);
         }
 
         var text = _machine.TextOf(name);
@@ -112,13 +112,15 @@ internal sealed class Modules
             : FromStarImports(text);
     }
 
-    public Exception Undefined(Module module, Value name) => Lacking.Builtin(_machine.TextOf(name)) is { } reason
+    public Exception Undefined(
+        Module module, Value name) => UnsupportedMessages.Builtin(_machine.TextOf(name)) is { } reason
         ? new UnsupportedException(reason)
         : _machine.Error("NameError", $"name '{_machine.TextOf(name)}' is not defined"
             + (module == Check ? ". The check expects your code to define it, with exactly this name." : ""));
 
     public Value Intrinsic(Value name) =>
-        Builtins.Constants.TryGetValue(name.Bits, out var value) || Words.Constants.TryGetValue(name.Bits, out value)
+        Builtins.Constants.TryGetValue(name.Bits, out var value)
+        || IntrinsicModule.Constants.TryGetValue(name.Bits, out value)
             ? value
             : throw Undefined(Builtins, name);
 
@@ -211,8 +213,8 @@ internal sealed class Modules
         }
 
         return Missing(name, isStandard || PythonNames.IsPopularPackage(package)
-            ? new UnsupportedException(Lacking.Import(name))
-            : new RefusedException(Lacking.Import(name)));
+            ? new UnsupportedException(UnsupportedMessages.Import(name))
+            : new RefusedException(UnsupportedMessages.Import(name)));
     }
 
     private Value Forbidden(string name) =>
@@ -233,7 +235,7 @@ internal sealed class Modules
         }
 
         var name = $"{module}.{member}";
-        return Missing(name, new UnsupportedException(Lacking.Import(name)));
+        return Missing(name, new UnsupportedException(UnsupportedMessages.Import(name)));
     }
 
     private bool Exports(Module module, Value name) =>

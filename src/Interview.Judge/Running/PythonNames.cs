@@ -40,7 +40,7 @@ internal static class PythonNames
         var lacks = m.ClassLacks(owner, method) || m.Lacks(m.Unwrap(value), method);
         if (lacks && !m.ClassLacks(builtIn, method))
         {
-            throw new UnsupportedException(Lacking.Attribute(owner.Name, method));
+            throw new UnsupportedException(UnsupportedMessages.Attribute(owner.Name, method));
         }
     }
 

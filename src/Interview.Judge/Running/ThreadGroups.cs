@@ -39,7 +39,7 @@ internal static class ThreadGroups
     public static void VerifyJoin(Machine machine, Value threadObject)
     {
         var attribute = machine.Pool.Text(Attribute);
-        var group = machine.Own(threadObject, attribute);
+        var group = machine.GetOwn(threadObject, attribute);
         if (!group.IsSet || GetSize(machine, group) == 1)
         {
             return;
@@ -50,7 +50,7 @@ internal static class ThreadGroups
         machine.Budget.Spend(joined.Length * (1L + (joined.Length / 32)));
         for (var i = 0; i < joined.Length; i++)
         {
-            if (machine.Own(joined[i], attribute) == group && joined.IndexOf(joined[i]) == i)
+            if (machine.GetOwn(joined[i], attribute) == group && joined.IndexOf(joined[i]) == i)
             {
                 members++;
             }

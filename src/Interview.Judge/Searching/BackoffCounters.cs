@@ -122,7 +122,7 @@ internal sealed class BackoffCounters(Machine machine)
     /// <summary>The value of a constant global or of a module's member, or unset.</summary>
     private Value Resolve(Code code, Expression expression)
     {
-        if (expression is Member member && machine.Pool.DefinitionOf(Resolve(code, member.Of)) is Module module)
+        if (expression is Member member && machine.Pool.DefinitionOf(Resolve(code, member.Target)) is Module module)
         {
             return machine.MemberOf(module, machine.Pool.Text(member.Name));
         }

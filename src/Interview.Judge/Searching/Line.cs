@@ -3,15 +3,15 @@ namespace Interview.Judge.Searching;
 /// <summary>A narration step under construction: one thread's actions on one line.</summary>
 internal sealed class Line(int thread, Place place)
 {
-    private const int MostDeeds = 4;
+    private const int MaxActions = 4;
 
     public int Thread => thread;
 
     public Place Place => place;
 
-    public List<(Weight Weight, string Phrase)> Deeds { get; } = [];
+    public List<(Weight Weight, string Phrase)> Actions { get; } = [];
 
-    public List<string> Said { get; } = [];
+    public List<string> Comments { get; } = [];
 
     public List<(string Name, string Value)> Fields { get; set; } = [];
 
@@ -32,23 +32,23 @@ internal sealed class Line(int thread, Place place)
     /// <summary>Whether the step only reports that the thread is blocked.</summary>
     public bool IsWait { get; init; }
 
-    public bool Matters => Said.Count > 0 || Deeds.Exists(deed => deed.Weight >= Weight.Decision);
+    public bool Matters => Comments.Count > 0 || Actions.Exists(deed => deed.Weight >= Weight.Decision);
 
     public RunStep ToStep(int index, string subject)
     {
-        if (Deeds.Count == 0)
+        if (Actions.Count == 0)
         {
-            return new(index, place, Said[^1], string.Join(' ', Said)) { IsEvent = IsEvent };
+            return new(index, place, Comments[^1], string.Join(' ', Comments)) { IsEvent = IsEvent };
         }
 
-        var phrases = Deeds.CountBy(deed => deed.Phrase).TakeLast(MostDeeds)
+        var phrases = Actions.CountBy(deed => deed.Phrase).TakeLast(MaxActions)
             .Select(each => each.Key + each.Value switch { 1 => "", 2 => " twice", var times => $" {times} times" })
             .ToList();
         var all = phrases.Count < 3
             ? string.Join(phrases[0].Contains(" and ", StringComparison.Ordinal) ? ", then " : " and ", phrases)
             : $"{string.Join(", ", phrases[..^1])}, and {phrases[^1]}";
-        var chief = Enumerable.Reverse(Deeds).MaxBy(deed => deed.Weight).Phrase;
-        return new(index, place, Reasons.Capitalized(chief), $"{subject} {all}.") { Said = [.. Said] };
+        var chief = Enumerable.Reverse(Actions).MaxBy(deed => deed.Weight).Phrase;
+        return new(index, place, Reasons.Capitalized(chief), $"{subject} {all}.") { Said = [.. Comments] };
     }
 }
 

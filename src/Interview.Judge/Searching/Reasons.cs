@@ -7,7 +7,7 @@ namespace Interview.Judge.Searching;
 /// <summary>Creates judgments with their explanatory messages.</summary>
 internal static class Reasons
 {
-    private const int MostCharacters = 500;
+    private const int MaxLength = 500;
 
     public static Judgment Refused(RefusedException refusal, Place? place) =>
         new(Verdict.Refused, place is null ? refusal.Message : $"{Capitalized(Line(place))}: {refusal.Message}")
@@ -40,7 +40,7 @@ internal static class Reasons
 
     public static Judgment Broken(Failure failure)
     {
-        var text = failure.Message.Length > MostCharacters ? failure.Message[..MostCharacters] + "…" : failure.Message;
+        var text = failure.Message.Length > MaxLength ? failure.Message[..MaxLength] + "…" : failure.Message;
         var where = failure.Place is null ? "" : $" on {Line(failure.Place)}";
         var message = failure.Error.Length > 0 ? $"`{failure.Error}`{where}{(text.Length > 0 ? $": {text}" : ".")}"
             : text.Length > 0 ? text
@@ -52,11 +52,11 @@ internal static class Reasons
     public static Judgment Stuck(List<(string Name, ThreadStanding Standing)> threads)
     {
         // Omit the check's own thread, which is obviously waiting for the others.
-        var told = threads.FindAll(each => each.Standing.Place?.Source == Source.Code);
-        var sentences = (told.Count > 0 ? told : threads).Select(each => $"{each.Name} "
+        var inCode = threads.FindAll(each => each.Standing.Place?.Source == Source.Code);
+        var sentences = (inCode.Count > 0 ? inCode : threads).Select(each => $"{each.Name} "
             + (each.Standing.Status == ThreadStatus.Waiting ? $"waits for {each.Standing.WaitsFor}" : "loops forever")
             + (each.Standing.Place is { Source: Source.Code } place ? $" on line {place.Line}." : "."));
-        var only = told.Count == 1 ? told[0].Standing.Place : null;
+        var only = inCode.Count == 1 ? inCode[0].Standing.Place : null;
         return new(Verdict.Stuck, string.Join(' ', sentences)) { Place = only };
     }
 

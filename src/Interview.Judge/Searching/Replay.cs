@@ -7,9 +7,9 @@ namespace Interview.Judge.Searching;
 internal sealed class Replay(Machine machine, Sources sources)
 {
     /// <summary>Only the end of a longer run is narrated.</summary>
-    private const int MostTold = 400;
+    private const int MaxNarratedSteps = 400;
 
-    private readonly Cast _cast = new(machine);
+    private readonly ThreadRoster _roster = new(machine);
 
     public Judgment Judge(State start, IReadOnlyList<Move> moves)
     {
@@ -27,44 +27,44 @@ internal sealed class Replay(Machine machine, Sources sources)
 
     private Judgment Narrate(State start, IReadOnlyList<Move> moves, Failure? failure)
     {
-        var values = new ValueFormatter(machine, _cast);
+        var values = new ValueFormatter(machine, _roster);
         var scene = new Scene(machine, sources, values);
-        var transcript = new Transcript(machine, _cast, scene);
+        var transcript = new Transcript(machine, _roster, scene);
         var story = new Story(machine, sources, scene, values, transcript);
         machine.Budget.Renew();
         machine.Load(start.Heap);
         scene.WatchGlobalServices();
-        var end = Tell(machine.Snapshot(), moves, story, transcript);
+        var end = RunMoves(machine.Snapshot(), moves, story, transcript);
 
         machine.Budget.Renew();
-        var last = failure is null ? _cast.Standings(end) : [];
-        story.EndStuck(_cast, last);
+        var last = failure is null ? _roster.Standings(end) : [];
+        story.EndStuck(_roster, last);
         var judgment = failure is null
-            ? Reasons.Stuck([.. last.Select(each => (_cast[each.Key], each.Value))])
+            ? Reasons.Stuck([.. last.Select(each => (_roster[each.Key], each.Value))])
             : Reasons.Broken(failure);
-        var lines = transcript.Lines.TakeLast(MostTold).ToList();
+        var lines = transcript.Lines.TakeLast(MaxNarratedSteps).ToList();
         List<int> threads = [.. lines.Select(line => line.Thread).Prepend(0).Distinct().Order()];
         var ending = failure is null
             ? string.Join(' ', last.Select(each => $"{each.Key} {each.Value.WaitsFor}"))
             : failure.Error.Length > 0 ? failure.Error : failure.Message;
         return judgment with
         {
-            Threads = [.. threads.Select(number => _cast[number])],
-            Run = new StepBuilder(lines, threads, _cast).Build(),
+            Threads = [.. threads.Select(number => _roster[number])],
+            Run = new StepBuilder(lines, threads, _roster).Build(),
             Advice = story.Advice,
             Outline = $"{story.Outline} {ending}",
         };
     }
 
     /// <summary>Takes the steps, and returns the last state.</summary>
-    private Value[] Tell(Value[] state, IReadOnlyList<Move> moves, Story story, Transcript transcript)
+    private Value[] RunMoves(Value[] state, IReadOnlyList<Move> moves, Story story, Transcript transcript)
     {
         var after = new List<(List<Line> Lines, Value[] State)>();
         foreach (var (index, move) in moves.Index())
         {
             machine.Load(state);
             machine.Choices.Set(move.Choices);
-            (machine.Observer, story.IsListening) = (story, moves.Count - index <= MostTold);
+            (machine.Observer, story.IsListening) = (story, moves.Count - index <= MaxNarratedSteps);
             machine.Step(move.Thread);
             machine.Observer = null;
             if (move.Next.Failure is { } failure)
@@ -79,7 +79,7 @@ internal sealed class Replay(Machine machine, Sources sources)
         // Do this last, because even trying a step can make the machine end later steps sooner.
         foreach (var (lines, heap) in after)
         {
-            var standings = _cast.Standings(heap);
+            var standings = _roster.Standings(heap);
             lines.ForEach(line => line.Standings = standings);
         }
 

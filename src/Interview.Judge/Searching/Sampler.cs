@@ -11,14 +11,14 @@ namespace Interview.Judge.Searching;
 /// <remarks>M. Emmi, S. Qadeer, Z. Rakamarić, "Delay-Bounded Scheduling", POPL 2011, with randomized delays.</remarks>
 internal sealed class Sampler(Machine machine, ProgramSystem system)
 {
-    private const int MostSteps = 400;
+    private const int MaxSteps = 400;
     private const int StepsPerDelay = 30;
-    private const int MostChoices = 8;
+    private const int MaxChoices = 8;
 
     /// <summary>The share of the budget at which to stop.</summary>
     private const double Share = 0.97;
 
-    private readonly Xoshiro256 _chance = new(seed: 1);
+    private readonly Xoshiro256 _random = new(seed: 1);
 
     /// <summary>The moves of a broken run, or null if none turned up.</summary>
     public List<Move>? FindBrokenRun()
@@ -44,13 +44,13 @@ internal sealed class Sampler(Machine machine, ProgramSystem system)
     private List<Move> Run()
     {
         var (state, moves, delayed) = (system.Initial, new List<Move>(), new List<int>());
-        while (state.Heap.Length > 0 && moves.Count < MostSteps && machine.Budget.Used < Share)
+        while (state.Heap.Length > 0 && moves.Count < MaxSteps && machine.Budget.Used < Share)
         {
             machine.Load(state.Heap);
             var order = machine.Threads.ToArray()
                 .Select((thread, at) => (At: at, Number: machine.Heap[thread, Fields.Thread.Number].Payload))
                 .Reverse().OrderBy(thread => delayed.LastIndexOf(thread.Number)).ToList();
-            int[] script = [.. Enumerable.Range(0, MostChoices).Select(_ => _chance.Below(int.MaxValue))];
+            int[] script = [.. Enumerable.Range(0, MaxChoices).Select(_ => _random.Below(int.MaxValue))];
             machine.Budget.Spend(200);
             var (number, move) = order.Select(thread => (thread.Number, Move: system.Try(state, thread.At, script)))
                 .FirstOrDefault(each => each.Move is not null);
@@ -59,7 +59,7 @@ internal sealed class Sampler(Machine machine, ProgramSystem system)
                 break;
             }
 
-            delayed.AddRange(_chance.Below(StepsPerDelay) == 0 ? [number] : []);
+            delayed.AddRange(_random.Below(StepsPerDelay) == 0 ? [number] : []);
             moves.Add(move);
             state = move.Next;
         }

@@ -32,7 +32,7 @@ internal sealed class Scheduler(Machine machine)
         var threads = machine.Threads.Length;
         for (var thread = 0; thread < threads; thread++)
         {
-            for (int[]? script = []; script is not null; script = machine.Choices.Following())
+            for (int[]? script = []; script is not null; script = machine.Choices.NextScript())
             {
                 var halt = RunTransition(state.Span, thread, script);
                 if (halt != Halt.Blocked)

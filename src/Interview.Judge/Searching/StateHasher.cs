@@ -24,7 +24,7 @@ internal sealed class StateHasher(Machine machine)
     private readonly Value _ident = machine.Pool.Text("ident");
 
     /// <summary>For each thread, a hash of the library objects that store its number.</summary>
-    private readonly ulong[] _roles = new ulong[Machine.MostThreads];
+    private readonly ulong[] _roles = new ulong[Machine.MaxThreads];
     private int _cells;
 
     private bool IsSymmetric => machine.Reductions.HasFlag(Reductions.Symmetry);

@@ -9,7 +9,7 @@ internal sealed class StateQueue
 
     private readonly Queue<byte[]> _pages = [];
     private readonly Stack<byte[]> _sparePages = [];
-    private readonly Value[] _state = new Value[Heap.MostInSnapshot];
+    private readonly Value[] _state = new Value[Heap.MaxSnapshotCells];
     private byte[] _writePage = [];
     private byte[] _readPage = [];
     private int _writeOffset;

@@ -106,7 +106,7 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
     {
         // A test that follows from a call on the same line would say it twice.
         if (Direct is { } at && !(at.Syntax is Call or Not(Call)
-            && transcript.GetLine(at).Deeds.Exists(deed => deed.Weight > Weight.Aside)))
+            && transcript.GetLine(at).Actions.Exists(deed => deed.Weight > Weight.Aside)))
         {
             Add(at, Weight.Decision, $"finds {Quote(at)} {(outcome ? "true" : "false")}");
         }
@@ -178,7 +178,7 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
             ReturnToCheck(from, result);
         }
         else if (from.Code is { Author: Author.Check, IsAtomic: true } && IsNarrating
-            && Cast.Site(machine.Calls()) is { } site)
+            && ThreadRoster.Site(machine.Calls()) is { } site)
         {
             // What a callback changes belongs to its step, and not to the next thread's.
             transcript.FindOpenLine(site.Place)?.Fields = scene.GetFields();
@@ -189,7 +189,7 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
     {
         var name = machine.ClassOf(error).Name;
         var isInternal = name is "AttributeError" or "StopIteration" && Direct is null;
-        if (IsListening && !isInternal && Cast.Site(machine.Calls()) is { Code.Author: Author.Learner } at)
+        if (IsListening && !isInternal && ThreadRoster.Site(machine.Calls()) is { Code.Author: Author.Learner } at)
         {
             EndServiceCall(at);
             var phrase = at.Syntax is Raise ? $"raises `{name}`" : $"gets `{name}` from {Quote(at)}";
@@ -200,7 +200,7 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
 
     public void Said(string text)
     {
-        if (IsListening && Cast.Site(machine.Calls()) is { } at)
+        if (IsListening && ThreadRoster.Site(machine.Calls()) is { } at)
         {
             transcript.AddEvent(at, Sources.Shorten(text, MaxEventLength));
         }
@@ -208,7 +208,7 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
 
     public void Crashed()
     {
-        if (IsListening && Cast.Site(machine.Calls()) is { } at)
+        if (IsListening && ThreadRoster.Site(machine.Calls()) is { } at)
         {
             _outline.AddTurn(transcript.CurrentThread, "crash");
             transcript.AddCrash(at, at.Code.Author == Author.Learner ? $"crashes in {Quote(at)}" : "crashes");
@@ -219,7 +219,7 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
     public void Fail(Failure failure)
     {
         var message = Reasons.Broken(failure).Message;
-        if (failure.Error.Length > 0 || Cast.Site(machine.Calls()) is not { } at)
+        if (failure.Error.Length > 0 || ThreadRoster.Site(machine.Calls()) is not { } at)
         {
             transcript.AddUncaught(failure.Place ?? new(Source.Code, 1), message);
             return;
@@ -235,11 +235,11 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
             Add(at, Weight.Failure, $"{(EndServiceCall(at) ? "is in" : "calls")} {Quote(at)}", outline: service);
         }
 
-        transcript.GetLine(at).Said.Add(message);
+        transcript.GetLine(at).Comments.Add(message);
     }
 
     /// <summary>Ends the story of a stuck run with what the threads wait for.</summary>
-    public void EndStuck(Cast cast, SortedDictionary<int, ThreadStanding> standings)
+    public void EndStuck(ThreadRoster cast, SortedDictionary<int, ThreadStanding> standings)
     {
         foreach (var (thread, standing) in standings.Where(entry => entry.Value.Place?.Source == Source.Code))
         {
@@ -259,7 +259,7 @@ internal sealed class Story(Machine machine, Sources sources, Scene scene, Value
             return false;
         }
 
-        transcript.FindOpenLine(at.Place)?.Deeds.RemoveAll(deed => deed.Weight == Weight.OpenCall);
+        transcript.FindOpenLine(at.Place)?.Actions.RemoveAll(deed => deed.Weight == Weight.OpenCall);
         return transcript.Lines.Count > call.Lines;
     }
 

@@ -3,7 +3,7 @@ using Interview.Judge.Running;
 namespace Interview.Judge.Searching;
 
 /// <summary>Collects the lines of a run in order, each with the data as it was at that moment.</summary>
-internal sealed class Transcript(Machine machine, Cast cast, Scene scene)
+internal sealed class Transcript(Machine machine, ThreadRoster cast, Scene scene)
 {
     private readonly List<Line> _lines = [];
     private readonly List<Line> _changed = [];
@@ -12,7 +12,7 @@ internal sealed class Transcript(Machine machine, Cast cast, Scene scene)
 
     public IReadOnlyList<Line> Lines => _lines;
 
-    public int CurrentThread => cast.Meet(machine.Running);
+    public int CurrentThread => cast.Register(machine.Running);
 
     /// <summary>The running thread's call from the check into the judged code.</summary>
     public EntryCall? CurrentCall
@@ -29,7 +29,7 @@ internal sealed class Transcript(Machine machine, Cast cast, Scene scene)
     {
         var line = GetLine(position);
         Announce(line);
-        line.Deeds.Add((weight, phrase));
+        line.Actions.Add((weight, phrase));
         return line;
     }
 
@@ -62,7 +62,7 @@ internal sealed class Transcript(Machine machine, Cast cast, Scene scene)
         CurrentCall?.CanFold = false;
         _lines.Add(new(CurrentThread, position.Place) { Call = CurrentCall, IsEvent = true });
         var line = GetLine(position);
-        line.Said.Add(text);
+        line.Comments.Add(text);
         line.IsClosed = true;
     }
 
@@ -70,14 +70,14 @@ internal sealed class Transcript(Machine machine, Cast cast, Scene scene)
     public void AddCrash(Position position, string phrase)
     {
         List<string> comments = [];
-        if (_changed is [.., { IsEvent: true } last] && last.Said[0].Contains("crash", StringComparison.Ordinal))
+        if (_changed is [.., { IsEvent: true } last] && last.Comments[0].Contains("crash", StringComparison.Ordinal))
         {
-            comments = last.Said;
+            comments = last.Comments;
             _lines.Remove(last);
         }
 
         var line = Add(position, Weight.Failure, phrase);
-        line.Said.AddRange(comments);
+        line.Comments.AddRange(comments);
         line.IsLast = true;
     }
 
@@ -90,8 +90,8 @@ internal sealed class Transcript(Machine machine, Cast cast, Scene scene)
             _lines.RemoveAt(_lines.Count - 1);
         }
 
-        var line = _lines is [.., { Deeds: [.., (Weight.Failure, _)] } last] ? last : GetLine(place);
-        line.Said.Add(message);
+        var line = _lines is [.., { Actions: [.., (Weight.Failure, _)] } last] ? last : GetLine(place);
+        line.Comments.Add(message);
     }
 
     public void AddEndlessWait(int thread, string phrase, SortedDictionary<int, ThreadStanding> standings)
@@ -106,7 +106,7 @@ internal sealed class Transcript(Machine machine, Cast cast, Scene scene)
             Locals = scene.GetLocals(position),
         };
         Announce(line);
-        line.Deeds.Add((Weight.Failure, phrase));
+        line.Actions.Add((Weight.Failure, phrase));
         ShowHeldLocks(thread);
         _lines.Add(line);
     }
@@ -131,7 +131,7 @@ internal sealed class Transcript(Machine machine, Cast cast, Scene scene)
     {
         if (line.Call is { IsAnnounced: false } call)
         {
-            line.Deeds.Add((Weight.Aside, $"enters {call.Text}"));
+            line.Actions.Add((Weight.Aside, $"enters {call.Text}"));
             call.IsAnnounced = true;
         }
     }
@@ -159,10 +159,10 @@ internal sealed class Transcript(Machine machine, Cast cast, Scene scene)
     private void ShowHeldLocks(int thread)
     {
         var deeds = _lines.Where(line => line.Thread == thread)
-            .SelectMany(line => line.Deeds.Select((deed, at) => (line, at, Verb: deed.Phrase.Split(" `")[0])));
+            .SelectMany(line => line.Actions.Select((deed, at) => (line, at, Verb: deed.Phrase.Split(" `")[0])));
         foreach (var (line, at, verb) in deeds.Reverse().TakeWhile(each => each.Verb is not ("releases" or "waits on")))
         {
-            line.Deeds[at] = verb == "takes" ? line.Deeds[at] with { Weight = Weight.Change } : line.Deeds[at];
+            line.Actions[at] = verb == "takes" ? line.Actions[at] with { Weight = Weight.Change } : line.Actions[at];
         }
     }
 }

@@ -13,7 +13,7 @@ namespace Interview.Judge.Searching;
 /// <param name="limits">The resource limits.</param>
 internal sealed class Trial(string code, Exercise? exercise, Limits limits, CancellationToken cancel)
 {
-    private const int MostCheckBytes = 2 * CodeJudge.MostBytes;
+    private const int MaxCheckBytes = 2 * CodeJudge.MostBytes;
 
     private readonly Machine _machine = new(new(limits.Work, cancel), limits.MergesSteps);
     private readonly Sources _sources = new(Clean(code), Clean(exercise?.Check ?? ""));
@@ -70,7 +70,7 @@ internal sealed class Trial(string code, Exercise? exercise, Limits limits, Canc
         _machine.SeesTasksBegin = !limits.MergesSteps || _sources.Mention("cancel", "running");
         modules.LoadLibrary(name => _sources.Mention(name));
         var learner = modules.Compile(modules.Learner, Parse(Source.Code, CodeJudge.MostBytes));
-        var check = modules.Compile(modules.Check, Parse(Source.Check, MostCheckBytes));
+        var check = modules.Compile(modules.Check, Parse(Source.Check, MaxCheckBytes));
         _machine.CallQuietly(learner.Value);
         modules.InitialMemory = _machine.Heap.Copy(_machine.Heap[_machine.Running, Thread.Memory]);
         _machine.CallQuietly(check.Value);
@@ -83,12 +83,12 @@ internal sealed class Trial(string code, Exercise? exercise, Limits limits, Canc
         return _machine.Begin(main);
     }
 
-    private Routine Parse(Source source, int mostBytes)
+    private Routine Parse(Source source, int maxBytes)
     {
         _reading = source;
-        return Encoding.UTF8.GetByteCount(_sources[source]) <= mostBytes
+        return Encoding.UTF8.GetByteCount(_sources[source]) <= maxBytes
             ? Parser.Parse(_sources[source])
-            : throw new RefusedException($"This is longer than {mostBytes / 1024} KB, the most that the judge reads.");
+            : throw new RefusedException($"This is longer than {maxBytes / 1024} KB, the most that the judge reads.");
     }
 
     private Reductions GetReductions()

@@ -6,7 +6,7 @@ using Interview.Judge.Running.Values;
 namespace Interview.Judge.Searching;
 
 /// <summary>Formats values for a run, without running any Python. Locks and the like get a number.</summary>
-internal sealed class ValueFormatter(Machine machine, Cast cast)
+internal sealed class ValueFormatter(Machine machine, ThreadRoster cast)
 {
     private const int MaxLength = 200;
     private const int MaxAttributes = 6;
@@ -132,7 +132,7 @@ internal sealed class ValueFormatter(Machine machine, Cast cast)
     {
         // Every formatted item passes through here, so this bounds the work for deeply nested data.
         machine.Budget.Spend(10);
-        Value Own(string name) => machine.Own(value, machine.Pool.Text(name));
+        Value Own(string name) => machine.GetOwn(value, machine.Pool.Text(name));
         if (machine.ClassOf(value).Author != Author.Library || machine.Heap.KindOf(value) != Kind.Instance)
         {
             return null;
@@ -142,7 +142,7 @@ internal sealed class ValueFormatter(Machine machine, Cast cast)
             ? Array.ConvertAll(machine.Elements(Own("_sleepers")), number => cast[number.Payload])
             : [];
         var waiting = sleepers.Length == 0 ? "" : $"; waiting: {string.Join(", ", sleepers)}";
-        var holder = Own("_guard").IsSet ? machine.Own(Own("_guard"), machine.Pool.Text("_holder")) : Own("_holder");
+        var holder = Own("_guard").IsSet ? machine.GetOwn(Own("_guard"), machine.Pool.Text("_holder")) : Own("_holder");
         return holder.IsSet ? (holder == Value.None ? "free" : $"held by {cast[holder.Payload]}") + waiting
             : Own("_flag").IsSet ? (Own("_flag") == Value.True ? "set" : "clear") + waiting
             : Own("_permits") is { IsSet: true } permits ? $"permits: {machine.Describe(permits)}"

@@ -11,7 +11,7 @@ namespace Interview.Mocks.Conversation;
 internal sealed record AnswerGuidance(string Asked, string Answer, string? IfStuck)
 {
     /// <summary>Returns guidance for the interviewer's latest question, or null if the script has no answer.</summary>
-    public static AnswerGuidance? Of(Round round) =>
+    public static AnswerGuidance? Find(Round round) =>
         round.Lines.LastOrDefault(line => line is { Cue.IsAside: false, Words: not "" } or { Cue.Move: CueKind.Stage })
             is { Cue: { } cue } line && FindAnswer(round, cue) is { Length: > 0 } answer
             ? new AnswerGuidance(

@@ -49,7 +49,7 @@ internal sealed record RuleFindings(
         return spoken.Concat(written).Concat(FindInEstimates(round, point, asked)).Concat(FindInQuestions(round, point))
             .MinBy(heard => heard.IsHelped);
 
-        bool IsHeard(Utterance text) => round.IsLegacy ? point.Heard.AreIn(text) : round.Listener.Hears(point, text);
+        bool IsHeard(Utterance text) => round.IsLegacy ? point.Heard.AreIn(text) : round.Listener.Detects(point, text);
     }
 
     /// <summary>The answer to a curveball so far.</summary>
@@ -75,7 +75,7 @@ internal sealed record RuleFindings(
             line is { IsCandidates: true, RepliesTo.Cue: { } cue } && moves.Contains(cue.Move) && cue.Number == number);
 
         MatchedQuote? FindFirstMatch(Phrases phrases, IEnumerable<TranscriptLine> lines) => lines
-            .Where(line => round.IsLegacy ? phrases.AreIn(line.Stated) : round.Listener.Hears(phrases, line.Stated))
+            .Where(line => round.IsLegacy ? phrases.AreIn(line.Stated) : round.Listener.Detects(phrases, line.Stated))
             .Select(line => new MatchedQuote(line, ExtractQuote(phrases, line.Stated), IsHelped: false))
             .FirstOrDefault();
     }

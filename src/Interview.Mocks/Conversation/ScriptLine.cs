@@ -6,8 +6,8 @@ namespace Interview.Mocks.Conversation;
 /// <param name="Cue">The line's purpose.</param>
 /// <param name="When">When to say it.</param>
 /// <param name="Words">The sentence.</param>
-/// <param name="Said">The events to record when the line is used.</param>
-internal sealed record ScriptLine(Cue Cue, string When, string Words, NewMockEvent[] Said)
+/// <param name="Events">The events to record when the line is used.</param>
+internal sealed record ScriptLine(Cue Cue, string When, string Words, NewMockEvent[] Events)
 {
     /// <summary>The line's identifier in forms, which makes a double click idempotent.</summary>
     public string Key => $"{Cue.Move}:{Cue.About}";

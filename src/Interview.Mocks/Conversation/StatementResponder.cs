@@ -52,7 +52,7 @@ internal static class StatementResponder
     private static NewMockEvent[]? ChallengeRedFlag(Round round, Utterance message) => (
         from flag in round.Script.Flags.Index()
         let cue = new Cue(CueKind.Flag, flag.Index)
-        where round.Stage > 0 && round.Listener.Hears(flag.Item.Heard, message) && !flag.Item.Unless.AreIn(message)
+        where round.Stage > 0 && round.Listener.Detects(flag.Item.Heard, message) && !flag.Item.Unless.AreIn(message)
             && !round.HasCue(cue)
         select new[] { cue.Say(flag.Item.Ask) }).FirstOrDefault();
 

@@ -89,8 +89,9 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
     private PointSuggestion Suggest(Listener listener, RubricPoint point)
     {
         var closest = listener.Rank(point, _passages, passage => passage)
-            .FirstOrDefault(passage => listener.IsRelated(point, passage) || listener.Hears(point, passage));
-        return new PointSuggestion(closest is not null && listener.Hears(point, WholeText), closest?.Text, point.Model);
+            .FirstOrDefault(passage => listener.IsRelated(point, passage) || listener.Detects(point, passage));
+        return new PointSuggestion(
+            closest is not null && listener.Detects(point, WholeText), closest?.Text, point.Model);
     }
 
     /// <summary>A term such as "idempot" also stands for the words in the answer that start with it.</summary>

@@ -36,11 +36,11 @@ internal sealed class Listener
         ByScript.GetValue(bank.Scripts.Of(mock), script => new Listener(bank.Scripts.Lexicon, script.Points));
 
     /// <summary>Whether a message or a line of notes seems to make a point.</summary>
-    public bool Hears(RubricPoint point, Utterance text) =>
+    public bool Detects(RubricPoint point, Utterance text) =>
         point.Curveballs is null && Score(point, text) >= PointMatcher.Threshold;
 
     /// <summary>Whether a text affirms one of the phrases, such as those of a red flag, word for word.</summary>
-    public bool Hears(Phrases phrases, Utterance text)
+    public bool Detects(Phrases phrases, Utterance text)
     {
         if (!phrases.AreIn(text))
         {

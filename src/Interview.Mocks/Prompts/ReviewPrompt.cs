@@ -82,5 +82,5 @@ internal static class ReviewPrompt
             MockBrief.Json);
     }
 
-    private static string Truncate(string text, int most) => text[..Math.Min(text.Length, most)];
+    private static string Truncate(string text, int maxLength) => text[..Math.Min(text.Length, maxLength)];
 }

@@ -44,7 +44,8 @@ public sealed record InterviewReport(
     public (int Count, int Of) LedByModel { get; init; }
 
     /// <summary>The number of rubric points that were graded, and how many were met.</summary>
-    public Tally Marked => MockGrades.Sum(Stages.SelectMany(stage => stage.Points).Select(point => point.Counted));
+    public Tally Marked =>
+        MockGrades.Sum(Stages.SelectMany(stage => stage.Points).Select(point => point.EffectiveGrade));
 
     /// <summary>How many points the rubric has.</summary>
     public int PointCount => Stages.Sum(stage => stage.Points.Length);

@@ -25,7 +25,7 @@ public sealed record ReportedStage(
     ImmutableArray<BrokenClaim> Broken)
 {
     /// <summary>The number of rubric points that were graded, and how many were met.</summary>
-    public Tally Marked => MockGrades.Sum(Points.Select(point => point.Counted));
+    public Tally Marked => MockGrades.Sum(Points.Select(point => point.EffectiveGrade));
 
     /// <summary>Whether it is certain that fewer than half of the points are met.</summary>
     public bool IsWeak => (Marked.Count - Marked.Sum) * 2 > Points.Length;
@@ -47,7 +47,7 @@ public sealed record ReportedPoint(
     string? Found)
 {
     /// <summary>The effective grade, or null if the point is ungraded.</summary>
-    public bool? Counted => MockGrades.GetEffectiveGrade(Candidate, Interviewer);
+    public bool? EffectiveGrade => MockGrades.GetEffectiveGrade(Candidate, Interviewer);
 
     /// <summary>One participant's grade.</summary>
     public bool? GetGrade(MockRole role) => role == MockRole.Candidate ? Candidate : Interviewer;

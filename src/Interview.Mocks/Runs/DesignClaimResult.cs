@@ -8,9 +8,9 @@ namespace Interview.Mocks.Runs;
 /// <summary>A candidate's claim about their design, and the result of searching for a counterexample.</summary>
 /// <param name="Design">What the candidate stated, as settings of the claim's scenario.</param>
 /// <param name="Tried">The number of runs examined.</param>
-/// <param name="IsWhole">Whether the search was exhaustive.</param>
+/// <param name="IsExhaustive">Whether the search was exhaustive.</param>
 /// <param name="Run">The scenario and settings of a run that breaks it; null where none was found.</param>
-public sealed record DesignClaimResult(Claim Claim, Settings Design, int Tried, bool IsWhole, string? Run)
+public sealed record DesignClaimResult(Claim Claim, Settings Design, int Tried, bool IsExhaustive, string? Run)
 {
     private static readonly TimeSpan Budget = TimeSpan.FromSeconds(2);
 
@@ -40,5 +40,5 @@ public sealed record DesignClaimResult(Claim Claim, Settings Design, int Tried, 
     public override string ToString() =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{Claim.Id}?{Design.Query} {Tried} {(IsWhole ? "all" : "some")} {Run ?? "-"}");
+            $"{Claim.Id}?{Design.Query} {Tried} {(IsExhaustive ? "all" : "some")} {Run ?? "-"}");
 }

@@ -22,12 +22,12 @@ internal sealed class ReviewLog(IEnumerable<MockEvent> events)
         Converters = { new JsonStringEnumConverter() },
     };
 
-    private readonly ILookup<string, MockEvent> _noted = events.Where(
+    private readonly ILookup<string, MockEvent> _eventsByTag = events.Where(
         mockEvent => mockEvent.Kind == MockEventKind.Reviewed)
         .ToLookup(mockEvent => mockEvent.Text.Split(' ', 2)[0], StringComparer.Ordinal);
 
     /// <summary>How often a model was asked for its review.</summary>
-    public int TimesAsked => _noted[AskedTag].Count();
+    public int TimesAsked => _eventsByTag[AskedTag].Count();
 
     /// <summary>The model's review, or null if it hasn't responded.</summary>
     public ModelReview? Model => field ??= ReadAll<ModelReview>(ModelTag).LastOrDefault();
@@ -36,7 +36,7 @@ internal sealed class ReviewLog(IEnumerable<MockEvent> events)
     public RoundResult? Result => ReadAll<RoundResult>(ResultTag).LastOrDefault();
 
     /// <summary>The time of the first result, or null if there is none.</summary>
-    public DateTimeOffset? SettledAt => _noted[ResultTag].FirstOrDefault()?.At;
+    public DateTimeOffset? SettledAt => _eventsByTag[ResultTag].FirstOrDefault()?.At;
 
     private IReadOnlyList<GradeCorrection> Corrections => field ??= [.. ReadAll<GradeCorrection>(CorrectionTag)];
 
@@ -63,7 +63,7 @@ internal sealed class ReviewLog(IEnumerable<MockEvent> events)
         new(by, MockEventKind.Reviewed, $"{word} {JsonSerializer.Serialize(what, Json)}");
 
     private IEnumerable<T> ReadAll<T>(string word) =>
-        _noted[word].Select(mockEvent => JsonSerializer.Deserialize<T>(mockEvent.Text[word.Length..], Json)!);
+        _eventsByTag[word].Select(mockEvent => JsonSerializer.Deserialize<T>(mockEvent.Text[word.Length..], Json)!);
 }
 
 /// <summary>The answer that is closest to what the candidate said in a deep dive.</summary>

@@ -38,7 +38,8 @@ internal static class BoardDiagramConverter
         return new MockDiagram([.. parts], [.. arrows], [new DiagramStep(0, 0, "", [])]);
     }
 
-    private static string Truncate(string text, int most) => text.Length <= most ? text : $"{text[..(most - 1)]}…";
+    private static string Truncate(string text, int maxLength) =>
+        text.Length <= maxLength ? text : $"{text[..(maxLength - 1)]}…";
 
     private static PartShape GetShape(BoardNodeKind part) => part switch
     {

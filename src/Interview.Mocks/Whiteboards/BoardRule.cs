@@ -7,10 +7,15 @@ namespace Interview.Mocks.Whiteboards;
 /// <param name="Finds">Finds each match in a drawing, as the boxes that fill {0} and {1} in the questions.</param>
 /// <param name="Ask">The question.</param>
 /// <param name="OrAsk">Another way to ask, for another round.</param>
-/// <param name="Then">The follow-up question if the answer misses the point.</param>
+/// <param name="FollowUp">The follow-up question if the answer misses the point.</param>
 /// <param name="Point">The comma-separated phrases that identify a good answer.</param>
 internal sealed record BoardRule(
-    string Name, Func<BoardGraph, IEnumerable<BoardNode[]>> Finds, string Ask, string OrAsk, string Then, string Point)
+    string Name,
+    Func<BoardGraph, IEnumerable<BoardNode[]>> Finds,
+    string Ask,
+    string OrAsk,
+    string FollowUp,
+    string Point)
 {
     /// <summary>Whether the rule is skipped at mid-level and prioritized at staff level.</summary>
     public bool IsSenior { get; init; }
@@ -18,5 +23,5 @@ internal sealed record BoardRule(
     /// <summary>Whether the rule detects a flaw in the drawing itself, which earlier remarks can't excuse.</summary>
     public bool IsFlaw { get; init; }
 
-    public Phrases Heard { get; } = new(Point.Split(", "));
+    public Phrases AnswerPhrases { get; } = new(Point.Split(", "));
 }

@@ -24,19 +24,20 @@ internal static class BoardRules
             where !(rule.IsSenior && level == InterviewLevel.Mid) && !round.HasCue(cue)
             where round.Mock.IsDesign || !rule.IsFlaw // A sketch that explains an idea needn't be a whole system.
             from boxes in rule.Finds(design).Take(1)
-            where rule.IsFlaw || !round.OwnWords.Any(rule.Heard.AreIn)
+            where rule.IsFlaw || !round.OwnWords.Any(rule.AnswerPhrases.AreIn)
             select cue.Say(FormatQuestion(isOtherWay ? rule.OrAsk : rule.Ask, boxes))).FirstOrDefault();
     }
 
     /// <summary>Asks the follow-up question of a cue's rule.</summary>
     public static NewMockEvent? AskFollowUp(Cue asked, string introduction = "") =>
-        FindRule(asked) is { } rule ? new Cue(CueKind.Then, rule.Name).Say(introduction + rule.Then) : null;
+        FindRule(asked) is { } rule ? new Cue(CueKind.Then, rule.Name).Say(introduction + rule.FollowUp) : null;
 
     /// <summary>
     /// Whether the answer covers the point, or the drawing has changed so that the question no longer applies.
     /// </summary>
     public static bool IsResolved(Round round, Cue asked, Utterance message) =>
-        FindRule(asked) is not { } rule || rule.Heard.AreIn(message) || !rule.Finds(BoardGraph.Of(round.Board)).Any();
+        FindRule(asked) is not { } rule || rule.AnswerPhrases.AreIn(message)
+        || !rule.Finds(BoardGraph.Of(round.Board)).Any();
 
     private static BoardRule? FindRule(Cue cue) => All.FirstOrDefault(rule => rule.Name == cue.About);
 

@@ -51,8 +51,10 @@ internal static class DiagramShapes
         return $"M{FormatPoint(tip + back)} {FormatPoint(foot + side)} {FormatPoint(foot - side)}z";
     }
 
-    private static Point MoveToward(Point from, Point to, int most) =>
-        from + new Size(Math.Clamp((to.X - from.X) / 2, -most, most), Math.Clamp((to.Y - from.Y) / 2, -most, most));
+    private static Point MoveToward(Point from, Point to, int maxDistance) =>
+        from + new Size(
+            Math.Clamp((to.X - from.X) / 2, -maxDistance, maxDistance),
+            Math.Clamp((to.Y - from.Y) / 2, -maxDistance, maxDistance));
 
     private static string BuildRoundedBox(Rectangle box, int r)
     {

@@ -19,11 +19,11 @@ internal sealed class GridPlacer
     private readonly bool[] _isLabeled;
     private readonly Point[] _cells;
     private readonly int[] _parts;
-    private uint _chance;
+    private uint _randomState;
 
     private GridPlacer(MockDiagram diagram, DiagramViewport screen, int seed)
     {
-        (_diagram, _screen, _chance) = (diagram, screen, (uint)seed);
+        (_diagram, _screen, _randomState) = (diagram, screen, (uint)seed);
         _isLabeled = [.. diagram.Arrows.Select(arrow => DiagramTextMetrics.MeasureWidest(arrow.Mentions) > 0)];
         _cells = new Point[diagram.Parts.Length];
 
@@ -77,9 +77,9 @@ internal sealed class GridPlacer
             var (first, other) = (GetIndex(_cells[GetRandom(_cells.Length)]), GetRandom(_parts.Length));
             Swap(first, other);
             var heat = 0.3 + (2.7 * (SwapCount - trade) / SwapCount);
-            var most = cost - (heat * Math.Log((GetRandom(1000) + 1) / 1000.0));
-            var then = ComputeCost(most);
-            if (then > most)
+            var limit = cost - (heat * Math.Log((GetRandom(1000) + 1) / 1000.0));
+            var then = ComputeCost(limit);
+            if (then > limit)
             {
                 Swap(first, other);
                 continue;
@@ -93,7 +93,7 @@ internal sealed class GridPlacer
     }
 
     /// <summary>The placement's cost. Most swaps are bad, so it stops early once the cost exceeds the limit.</summary>
-    private double ComputeCost(double most)
+    private double ComputeCost(double limit)
     {
         var cost = 0.0;
         for (var i = 0; i < _cells.Length; i++)
@@ -104,12 +104,12 @@ internal sealed class GridPlacer
                 + (i == 0 ? (1.5 * along) + (0.6 * across) : 0) + (0.08 * _cells[i].Y);
         }
 
-        for (var i = 0; i < _isLabeled.Length && cost <= most; i++)
+        for (var i = 0; i < _isLabeled.Length && cost <= limit; i++)
         {
             cost += ComputeArrowCost(i);
         }
 
-        for (var i = 0; i < _isLabeled.Length && cost <= most; i++)
+        for (var i = 0; i < _isLabeled.Length && cost <= limit; i++)
         {
             cost += 3 * CountCrossings(_cells[_diagram.Arrows[i].From], _cells[_diagram.Arrows[i].To]);
         }
@@ -188,7 +188,7 @@ internal sealed class GridPlacer
 
     private int GetRandom(int below)
     {
-        _chance = unchecked((_chance * 1664525) + 1013904223);
-        return (int)((_chance >> 12) % below);
+        _randomState = unchecked((_randomState * 1664525) + 1013904223);
+        return (int)((_randomState >> 12) % below);
     }
 }

@@ -26,21 +26,21 @@ internal static class Prose
     };
 
     /// <summary>Formats a count with its noun, such as "1 replica" or "3 replicas".</summary>
-    public static string FormatCount(double count, string item, string? many = null) =>
-        FormatNumber(count) is var number && number == "1" ? $"1 {item}" : $"{number} {many ?? item + "s"}";
+    public static string FormatCount(double count, string singular, string? plural = null) =>
+        FormatNumber(count) is var number && number == "1" ? $"1 {singular}" : $"{number} {plural ?? singular + "s"}";
 
     /// <summary>Joins names as "S1", "S1 and S2", or "S1, S2, and S3".</summary>
     public static string FormatList(IEnumerable<string> names) => names.ToArray() switch
     {
         [] => "none",
-        [var item] => item,
+        [var singular] => singular,
         [var first, var second] => $"{first} and {second}",
         [.. var first, var last] => $"{string.Join(", ", first)}, and {last}",
     };
 
     /// <summary>Names with their verb, such as "S1 stores" or "S1 and S2 store".</summary>
-    public static string FormatList(IReadOnlyCollection<string> names, string item, string many) =>
-        $"{FormatList(names)} {(names.Count == 1 ? item : many)}";
+    public static string FormatList(IReadOnlyCollection<string> names, string singular, string plural) =>
+        $"{FormatList(names)} {(names.Count == 1 ? singular : plural)}";
 
     /// <summary>A duration in the unit that people use for it.</summary>
     public static string FormatTime(double seconds) => seconds switch

@@ -25,19 +25,19 @@ internal abstract record StageScene
     public static double Round(double number) => Math.Round(number, 4);
 
     /// <summary>Serializes the scene for its drawing script.</summary>
-    /// <param name="words">An optional function that rewrites each string.</param>
-    public JsonNode ToJson(Func<string, string>? words = null)
+    /// <param name="rewrite">An optional function that rewrites each string.</param>
+    public JsonNode ToJson(Func<string, string>? rewrite = null)
     {
         var json = JsonSerializer.SerializeToNode(this, GetType(), JsonOptions)!;
-        return words is null ? json : RewriteStrings(json, words)!;
+        return rewrite is null ? json : RewriteStrings(json, rewrite)!;
     }
 
-    private static JsonNode? RewriteStrings(JsonNode? json, Func<string, string> words) => json switch
+    private static JsonNode? RewriteStrings(JsonNode? json, Func<string, string> rewrite) => json switch
     {
         JsonObject keys => new JsonObject(keys.Select(pair => KeyValuePair.Create(
-            pair.Key, pair.Key is "kind" or "look" ? pair.Value?.DeepClone() : RewriteStrings(pair.Value, words)))),
-        JsonArray items => new JsonArray([.. items.Select(item => RewriteStrings(item, words))]),
-        JsonValue text when text.GetValueKind() == JsonValueKind.String => words(text.GetValue<string>()),
+            pair.Key, pair.Key is "kind" or "look" ? pair.Value?.DeepClone() : RewriteStrings(pair.Value, rewrite)))),
+        JsonArray items => new JsonArray([.. items.Select(item => RewriteStrings(item, rewrite))]),
+        JsonValue text when text.GetValueKind() == JsonValueKind.String => rewrite(text.GetValue<string>()),
         _ => json?.DeepClone(),
     };
 

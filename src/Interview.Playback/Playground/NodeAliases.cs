@@ -13,14 +13,15 @@ internal sealed class NodeAliases
 
     /// <summary>Names the nodes.</summary>
     /// <param name="names">The pasted names, repeated once per action.</param>
-    /// <param name="most">The maximum number of nodes.</param>
+    /// <param name="maxNodes">The maximum number of nodes.</param>
     /// <param name="others">The name of the node shared by the least active names.</param>
     /// <param name="taken">Names that other nodes have.</param>
-    public NodeAliases(IEnumerable<string> names, int most, string others, params ImmutableArray<string> taken)
+    public NodeAliases(IEnumerable<string> names, int maxNodes, string others, params ImmutableArray<string> taken)
     {
         var counted = names.CountBy(name => name, StringComparer.Ordinal).ToArray();
         var own =
-            counted.OrderByDescending(pair => pair.Value).Take(counted.Length > most ? most - 1 : most).ToHashSet();
+            counted.OrderByDescending(pair => pair.Value).Take(counted.Length > maxNodes ? maxNodes - 1 : maxNodes)
+                .ToHashSet();
         var used = taken.ToHashSet(StringComparer.Ordinal);
         List<string> nodes = [];
         foreach (var pair in counted.Where(own.Contains))
@@ -29,7 +30,7 @@ internal sealed class NodeAliases
         }
 
         Others = MakeUnique(others, used);
-        Nodes = counted.Length > most ? [.. nodes, Others] : [.. nodes];
+        Nodes = counted.Length > maxNodes ? [.. nodes, Others] : [.. nodes];
     }
 
     /// <summary>The names on the stage.</summary>

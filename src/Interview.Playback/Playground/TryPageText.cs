@@ -11,7 +11,7 @@ internal static class TryPageText
         count == 1 ? $"1 {item}" : $"{FormatNumber(count)} {item}{ending}";
 
     /// <summary>Truncates text to a maximum length without splitting an emoji.</summary>
-    public static string Truncate(string text, int most) => text.Length <= most
+    public static string Truncate(string text, int maxLength) => text.Length <= maxLength
         ? text
-        : $"{text.AsSpan(0, char.IsHighSurrogate(text[most - 2]) ? most - 2 : most - 1)}…";
+        : $"{text.AsSpan(0, char.IsHighSurrogate(text[maxLength - 2]) ? maxLength - 2 : maxLength - 1)}…";
 }

@@ -17,28 +17,28 @@ internal static class UrlTextCodec
     private const int MaxBytes = 64 * 1024;
 
     /// <summary>Encodes text for a URL. Returns null if it's too long.</summary>
-    public static string? Encode(string text, int lettersMax = MaxLength)
+    public static string? Encode(string text, int maxLength = MaxLength)
     {
         var bytes = Encoding.UTF8.GetBytes(text);
-        var packed = new byte[lettersMax / 4 * 3];
+        var packed = new byte[maxLength / 4 * 3];
         return BrotliEncoder.TryCompress(bytes, packed, out var written, bytes.Length > MaxBytes ? 5 : 9, window: 22)
             ? Base64Url.EncodeToString(packed.AsSpan(0, written))
             : null;
     }
 
     /// <summary>Decodes text from a URL. Returns null if the URL was truncated or altered.</summary>
-    public static string? Decode(string letters, int lettersMax = MaxLength, int bytesMax = MaxBytes)
+    public static string? Decode(string encoded, int maxLength = MaxLength, int maxBytes = MaxBytes)
     {
-        if (letters.Length > lettersMax || !Base64Url.IsValid(letters))
+        if (encoded.Length > maxLength || !Base64Url.IsValid(encoded))
         {
             return null;
         }
 
-        var text = ArrayPool<byte>.Shared.Rent(bytesMax);
+        var text = ArrayPool<byte>.Shared.Rent(maxBytes);
         try
         {
-            var packed = Base64Url.DecodeFromChars(letters);
-            return BrotliDecoder.TryDecompress(packed, text.AsSpan(0, bytesMax), out var end)
+            var packed = Base64Url.DecodeFromChars(encoded);
+            return BrotliDecoder.TryDecompress(packed, text.AsSpan(0, maxBytes), out var end)
                 ? Encoding.UTF8.GetString(text.AsSpan(0, end))
                 : null;
         }

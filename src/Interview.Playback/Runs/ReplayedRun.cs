@@ -15,7 +15,7 @@ internal sealed class ReplayedRun
     public ReplayedRun(IPlayback leader, IPlayback follower, RunRenamer names)
     {
         Playback = follower;
-        for (var step = 0; step < leader.Length && PartedAt is null; step++)
+        for (var step = 0; step < leader.Length && Divergence is null; step++)
         {
             leader.GoTo(step);
             var taken = leader.Options.Single(option => option.Choice == leader.Choices[step]).Name;
@@ -25,7 +25,7 @@ internal sealed class ReplayedRun
             }
             else
             {
-                PartedAt = $"Step {step + 1}, “{names.FormatStep(taken)}”, isn't possible here.";
+                Divergence = $"Step {step + 1}, “{names.FormatStep(taken)}”, isn't possible here.";
             }
         }
 
@@ -36,5 +36,5 @@ internal sealed class ReplayedRun
     public IPlayback Playback { get; }
 
     /// <summary>A sentence about the first step that couldn't be replayed, or null if all could.</summary>
-    public string? PartedAt { get; }
+    public string? Divergence { get; }
 }

@@ -45,7 +45,7 @@ internal sealed record ResolvedRun(ScenarioPageUrl Address)
         }
 
         return query.Contains(ScenarioPageUrl.FinishKey) && address.State.Choices is not null ? FinishRun(address)
-            : query.Contains(ScenarioPageUrl.ReplayKey) && address.Left is [var left, ..]
+            : query.Contains(ScenarioPageUrl.ReplayKey) && address.PreviousRuns is [var left, ..]
                 ? ReplayRun(address, playable, left, names)
             : new(address);
     }
@@ -74,7 +74,7 @@ internal sealed record ResolvedRun(ScenarioPageUrl Address)
     {
         var run = address.State.CreatePlayback();
         var from = run.Step;
-        SteeringChoices.ContinueWithoutFaults(run, address.Late);
+        SteeringChoices.ContinueWithoutFaults(run, address.DelayedMessages);
         var kept = address.State.Choices is { } made && run.Choices.AsSpan().StartsWith(made.AsSpan());
         var state = address.State.WithChoices(run.Choices, Math.Min(from + 1, run.Length));
         return new((kept ? address : address.WithRunInHistory()) with { State = state }) { Plays = true };
@@ -89,13 +89,13 @@ internal sealed record ResolvedRun(ScenarioPageUrl Address)
             var followed = new ReplayedRun(leader, scenario.Model(address.State.Settings).Start(), names);
             return new(address with { State = address.State.WithChoices(followed.Playback.Choices) })
             {
-                Followed = $"Your run is replayed with the new settings. {followed.PartedAt}".TrimEnd(),
+                Followed = $"Your run is replayed with the new settings. {followed.Divergence}".TrimEnd(),
             };
         }
         catch (ArgumentOutOfRangeException)
         {
             // The URL was edited by hand and refers to an impossible run.
-            return new(address with { Left = address.Left[1..] });
+            return new(address with { PreviousRuns = address.PreviousRuns[1..] });
         }
     }
 }

@@ -29,21 +29,21 @@ internal sealed record ScenarioPageUrl(ScenarioState State)
     private const int MaxDelayedMessages = 20;
 
     /// <summary>The user's previous runs, most recent first.</summary>
-    public ImmutableArray<RunId> Left { get; init; } = [];
+    public ImmutableArray<RunId> PreviousRuns { get; init; } = [];
 
     /// <summary>The send event numbers of the messages that the user delayed.</summary>
-    public ImmutableArray<int> Late { get; init; } = [];
+    public ImmutableArray<int> DelayedMessages { get; init; } = [];
 
     /// <summary>Whether the diagram shows vector clocks.</summary>
     public bool HasClocks { get; init; }
 
-    public string Url => UrlQuery.Append(State.Address, Carried);
+    public string Url => UrlQuery.Append(State.Address, PreservedQuery);
 
     /// <summary>The query parameters that every link on the page preserves.</summary>
-    public IEnumerable<KeyValuePair<string, string?>> Carried =>
+    public IEnumerable<KeyValuePair<string, string?>> PreservedQuery =>
     [
-        .. Left.Select(run => KeyValuePair.Create(PreviousRunKey, (string?)RunLink.Write(run))),
-        new(DelayedKey, Late.IsEmpty || State.Choices is null ? null : string.Join('.', Late)),
+        .. PreviousRuns.Select(run => KeyValuePair.Create(PreviousRunKey, (string?)RunLink.Write(run))),
+        new(DelayedKey, DelayedMessages.IsEmpty || State.Choices is null ? null : string.Join('.', DelayedMessages)),
         new(ClocksKey, HasClocks ? Switch.On : null),
     ];
 
@@ -54,9 +54,9 @@ internal sealed record ScenarioPageUrl(ScenarioState State)
             .SelectMany(group => group.Select(value => KeyValuePair.Create(group.Key, value)));
         return new ScenarioPageUrl(ScenarioState.Parse(scenario, own, words))
         {
-            Left = [.. query[PreviousRunKey].Take(MaxPreviousRuns)
+            PreviousRuns = [.. query[PreviousRunKey].Take(MaxPreviousRuns)
                 .Select(text => ParseRunId(scenario, text)).OfType<RunId>()],
-            Late = [.. query[DelayedKey].SelectMany(text => text.Split('.')).Take(MaxDelayedMessages)
+            DelayedMessages = [.. query[DelayedKey].SelectMany(text => text.Split('.')).Take(MaxDelayedMessages)
                 .Select(ParseNumber).OfType<int>()],
             HasClocks = query.Contains(ClocksKey),
         };
@@ -69,8 +69,9 @@ internal sealed record ScenarioPageUrl(ScenarioState State)
     /// <summary>The same URL, remembering the current run if the user steered it.</summary>
     public ScenarioPageUrl WithRunInHistory() => State.Choices is not { IsEmpty: false } ? this : this with
     {
-        Left = [.. Left.Prepend(State.Id).DistinctBy(RunLink.Write, StringComparer.Ordinal).Take(MaxPreviousRuns)],
-        Late = [],
+        PreviousRuns =
+            [.. PreviousRuns.Prepend(State.Id).DistinctBy(RunLink.Write, StringComparer.Ordinal).Take(MaxPreviousRuns)],
+        DelayedMessages = [],
     };
 
     /// <summary>The URL of another state, with a way back to the current run.</summary>
@@ -78,10 +79,10 @@ internal sealed record ScenarioPageUrl(ScenarioState State)
 
     /// <summary>Adds a way back to the current run to any URL of the scenario.</summary>
     public string BuildUrl(string address) =>
-        UrlQuery.Append(address, (WithRunInHistory() with { Late = [] }).Carried);
+        UrlQuery.Append(address, (WithRunInHistory() with { DelayedMessages = [] }).PreservedQuery);
 
     /// <summary>The URL that returns to a previous run.</summary>
-    public string BuildBackUrl(RunId run) => (this with { Left = Left.Remove(run) })
+    public string BuildBackUrl(RunId run) => (this with { PreviousRuns = PreviousRuns.Remove(run) })
         .BuildUrl($"/scenarios/{State.Scenario.Id}?{ScenarioState.RunKey}={RunLink.Write(run)}");
 
     private static bool IsPageKey(string key) =>

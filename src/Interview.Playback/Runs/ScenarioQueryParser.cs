@@ -37,7 +37,7 @@ internal sealed class ScenarioQueryParser(
             Selection = _given[ScenarioState.SelectionKey].FirstOrDefault() ?? "",
             Prediction = ParsePrediction(),
             IsAsked = _given.Contains(ScenarioState.AskKey),
-            Said = guess,
+            PredictedValue = guess,
             HasRun = guess is not null || link is not null || Has(ScenarioState.RunKey, ScenarioState.Yes),
         };
         return ApplyComparison(ApplyStep(ApplyChoices(state, link))) with { Notices = _notices };
@@ -129,7 +129,7 @@ internal sealed class ScenarioQueryParser(
             ? _given[name].FirstOrDefault() ?? ComparisonDefaults.GetAlternative(named, state.Settings)
             : change[^1];
         var compared = state.WithComparison(change[0], value);
-        if (compared.Beside is null)
+        if (compared.Comparison is null)
         {
             _notices = _notices.Add($"This run can't be compared with “{Truncate(text)}”: it must be another setting, "
                 + "such as w_2.").AddRange(compared.Notices);

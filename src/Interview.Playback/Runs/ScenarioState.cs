@@ -47,7 +47,7 @@ public sealed record ScenarioState
     public bool IsAsked { get; internal init; }
 
     /// <summary>What the learner predicted, or null.</summary>
-    public string? Said { get; internal init; }
+    public string? PredictedValue { get; internal init; }
 
     /// <summary>Whether the URL names a run, not just settings.</summary>
     public bool HasRun { get; internal init; }
@@ -62,7 +62,7 @@ public sealed record ScenarioState
     public ImmutableArray<ushort>? ChoicesToMoment => Choices is { } all ? all[..(At ?? all.Length)] : null;
 
     /// <summary>The setting that an older link compares, or null.</summary>
-    public SettingChange? Beside { get; internal init; }
+    public SettingChange? Comparison { get; internal init; }
 
     /// <summary>A message for each URL parameter that was invalid or adjusted.</summary>
     public ImmutableArray<string> Notices { get; internal init; }
@@ -87,9 +87,9 @@ public sealed record ScenarioState
                 [RunKey] = HasRun ? RunLink.Write(Id) : null,
                 [SteeredKey] = HasRun && Choices is { IsEmpty: true } ? Yes : null,
                 [AtKey] = HasRun ? At?.ToString(CultureInfo.InvariantCulture) : null,
-                [ComparisonKey] = HasRun && Beside is { } change ? $"{change.Parameter.Name}_{change.To}" : null,
+                [ComparisonKey] = HasRun && Comparison is { } change ? $"{change.Parameter.Name}_{change.To}" : null,
                 [AskKey] = IsAsked ? Prediction.Fact : null,
-                [PredictedKey] = Said,
+                [PredictedKey] = PredictedValue,
                 [SelectionKey] = Selection.Length == 0 ? null : Selection,
             };
             var page = $"/scenarios/{Scenario.Id}";
@@ -107,11 +107,12 @@ public sealed record ScenarioState
         run.Facts.Single(fact => fact.Definition.Name == Prediction.Fact);
 
     /// <summary>Whether the run matches the prediction, or null if none was made.</summary>
-    public bool? IsPredictionCorrect(ScenarioRun run) => Said is null ? null : GetAnswer(run).Value.IsSaidBy(Said);
+    public bool? IsPredictionCorrect(ScenarioRun run) =>
+        PredictedValue is null ? null : GetAnswer(run).Value.IsSaidBy(PredictedValue);
 
     /// <summary>The settings of the comparison run, or null.</summary>
-    public Settings? SettingsBeside =>
-        Beside is { } change ? Settings.With(change.Parameter.Name, change.To).Settings : null;
+    public Settings? ComparisonSettings =>
+        Comparison is { } change ? Settings.With(change.Parameter.Name, change.To).Settings : null;
 
     /// <summary>Creates a playback of the run, positioned at the current step.</summary>
     public IPlayback CreatePlayback()
@@ -135,7 +136,7 @@ public sealed record ScenarioState
         return this with
         {
             Notices = reading.Notices,
-            Beside = changed is null || !reading.Notices.IsEmpty || reading.Settings.Equals(Settings)
+            Comparison = changed is null || !reading.Notices.IsEmpty || reading.Settings.Equals(Settings)
                 ? null
                 : new(changed, Settings.Text(changed.Name), reading.Settings.Text(changed.Name)),
         };
@@ -143,13 +144,14 @@ public sealed record ScenarioState
 
     /// <summary>Returns to the state before the run.</summary>
     public ScenarioState WithoutRun() =>
-        this with { IsAsked = false, Said = null, HasRun = false, Choices = null, At = null, Beside = null };
+        this with { IsAsked =
+            false, PredictedValue = null, HasRun = false, Choices = null, At = null, Comparison = null };
 
     /// <summary>Shows a steered run at one of its steps.</summary>
     /// <param name="choices">The index chosen at each step.</param>
     /// <param name="at">The zero-based step to show, or null for the end.</param>
     public ScenarioState WithChoices(ImmutableArray<ushort> choices, int? at = null) =>
-        this with { IsAsked = false, Said = null, Choices = choices, At = at, HasRun = true, Notices = [] };
+        this with { IsAsked = false, PredictedValue = null, Choices = choices, At = at, HasRun = true, Notices = [] };
 
     /// <summary>Moves to a step of the run, or to its end if null.</summary>
     public ScenarioState WithStep(int? at) => this with { At = at };

@@ -16,7 +16,7 @@ public sealed class ScenarioView
     private ScenarioView(
         ScenarioStory? story, ILookup<string, string> query, SituationRunCache runs, ResolvedRun arrival)
     {
-        (Story, Query, _runs, Arrival, Names) = (story, query, runs, arrival, new RunRenamer(story));
+        (Story, Query, _runs, Resolved, Names) = (story, query, runs, arrival, new RunRenamer(story));
     }
 
     internal ScenarioStory? Story { get; }
@@ -24,11 +24,11 @@ public sealed class ScenarioView
     internal ILookup<string, string> Query { get; }
 
     /// <summary>The run that the URL resolves to.</summary>
-    internal ResolvedRun Arrival { get; }
+    internal ResolvedRun Resolved { get; }
 
     internal RunRenamer Names { get; }
 
-    internal ScenarioPageUrl Address => Arrival.Address;
+    internal ScenarioPageUrl Address => Resolved.Address;
 
     internal ScenarioState State => Address.State;
 
@@ -38,29 +38,29 @@ public sealed class ScenarioView
     internal ScenarioRun Run => field ??= _runs.GetRun(State, Story);
 
     /// <summary>The scenario's run, rewritten with the stage's display names.</summary>
-    internal ScenarioRun Named => field ??= Names.RewriteRun(Run);
+    internal ScenarioRun RenamedRun => field ??= Names.RewriteRun(Run);
 
     /// <summary>The run that was steered or found by a search, or null if the default run is shown.</summary>
-    internal SteeredRun? Own =>
-        field ??= State.Choices is null ? null : new SteeredRun(State, SteeredStory, Arrival.Search?.Property.Name);
+    internal SteeredRun? Steered =>
+        field ??= State.Choices is null ? null : new SteeredRun(State, SteeredStory, Resolved.Search?.Property.Name);
 
     /// <summary>The run on the stage.</summary>
     internal StagedRun Staged =>
-        field ??= Own?.ToStagedRun(Run, Arrival.Opening)
+        field ??= Steered?.ToStagedRun(Run, Resolved.Opening)
             ?? StagedRun.Of(Scenario, Story, State.Settings, Run, State.Selection);
 
     /// <summary>The events of the run on the stage.</summary>
-    internal Trace Trace => field ??= Own?.Trace ?? Names.RewriteTrace(Narrator.Trace);
+    internal Trace Trace => field ??= Steered?.Trace ?? Names.RewriteTrace(Narrator.Trace);
 
     /// <summary>Whether the page shows a run step by step instead of its result.</summary>
-    internal bool IsPlayback => Arrival.Search is not null || State is { Choices: not null } or { At: not null };
+    internal bool IsPlayback => Resolved.Search is not null || State is { Choices: not null } or { At: not null };
 
     /// <summary>The moment that the stage opens at.</summary>
     /// <remarks>In the default run, each step is one event, for compatibility with existing URLs.</remarks>
     internal int Start => this switch
     {
-        { Arrival.Search: { Answer.Choices: null } } => Staged.Situation.Moments.Length,
-        { Own: { } own } => own.Step,
+        { Resolved.Search: { Answer.Choices: null } } => Staged.Situation.Moments.Length,
+        { Steered: { } own } => own.Step,
         { State.At: 0 } => 0,
         { State.At: { } at } =>
             Math.Min(LastStep, Staged.Situation.Moments.TakeWhile(moment => (moment.Event ?? -1) < at - 1).Count()),
@@ -68,7 +68,7 @@ public sealed class ScenarioView
     };
 
     /// <summary>Whether the stage starts playing when the page opens.</summary>
-    internal bool Autoplays => Arrival.Plays || (Arrival.Search is null && State is { Choices: null, At: 0 });
+    internal bool Autoplays => Resolved.Plays || (Resolved.Search is null && State is { Choices: null, At: 0 });
 
     private Narrator Narrator => field ??= Narrator.Create(Story, State.Settings, Run, State.Selection);
 
@@ -90,5 +90,5 @@ public sealed class ScenarioView
     }
 
     /// <summary>The same page after a search.</summary>
-    internal ScenarioView WithSearch(RunSearch search) => new(Story, Query, _runs, Arrival.WithSearch(search));
+    internal ScenarioView WithSearch(RunSearch search) => new(Story, Query, _runs, Resolved.WithSearch(search));
 }

@@ -10,7 +10,7 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
     private const int MaxVariables = 3;
     private const string Role = "role";
 
-    private readonly List<StateChange>[] _held = [.. trace.Lanes.Select(_ => new List<StateChange>())];
+    private readonly List<StateChange>[] _variables = [.. trace.Lanes.Select(_ => new List<StateChange>())];
 
     /// <summary>Whether the trace's servers have Raft logs.</summary>
     private bool HasLogs { get; } =
@@ -28,7 +28,7 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
     public IEnumerable<StageAction> Advance(int index)
     {
         var happened = trace.Events[index];
-        var (node, held) = (trace.Lanes[happened.Lane].Id, _held[happened.Lane]);
+        var (node, held) = (trace.Lanes[happened.Lane].Id, _variables[happened.Lane]);
 
         StateChange[] changes =
         [

@@ -20,7 +20,7 @@ internal sealed partial class SteeringChoices
     public SteeringChoices(SteeredRun run, ScenarioPageUrl address)
     {
         (_run, _address) = (run, address);
-        _late = [.. address.Late.Where(message => message < run.Ends[run.Step])];
+        _late = [.. address.DelayedMessages.Where(message => message < run.Ends[run.Step])];
         var options = SortOptions(run.Now.Options, _late).ToArray();
         Flights = [.. ListInFlight(options)];
         Possible =
@@ -127,7 +127,7 @@ internal sealed partial class SteeringChoices
             {
                 State = state.WithChoices([.. _run.Choices[..step], option.Choice]),
             };
-        return (next with { Late = late }).Url;
+        return (next with { DelayedMessages = late }).Url;
     }
 
     private SteeringChoice? CreateDelayChoice(InFlightMessage flight, PlayOption[] options)

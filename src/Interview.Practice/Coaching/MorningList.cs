@@ -91,7 +91,7 @@ internal sealed class MorningList
         var takesOthers = _left > 2 || (_left == 2 && !_standing.StudiedOn.Any(day => day >= _countdown.Start));
         var minutes = takesOthers ? Free - (speaks ? SmallItem : 0) : 0;
         var design = large?.Subjects.FirstOrDefault();
-        var needed = _standing.Syllabus.Designs.FirstOrDefault(one => one.Slug == design)?.Topics ?? [];
+        var needed = _standing.Syllabus.Designs.FirstOrDefault(other => other.Slug == design)?.Topics ?? [];
         _items.AddRange(NewTopics.For(minutes, _left, _standing, needed, _core));
         if (speaks && TopicToSay() is { } topic)
         {

@@ -20,7 +20,7 @@ internal static class ShorterDay
             var minutes = shorter.Sum(item => item.Minutes);
             var fits = minutes > 0 && minutes <= free;
             free -= fits ? minutes : 0;
-            foreach (var item in fits ? shorter : together.Select(one => one with { Moves = true }))
+            foreach (var item in fits ? shorter : together.Select(item => item with { Moves = true }))
             {
                 items[item.Key] = item;
             }

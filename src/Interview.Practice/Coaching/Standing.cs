@@ -29,7 +29,7 @@ internal sealed class Standing(Syllabus syllabus, Goal goal)
     public IReadOnlyCollection<DateOnly> StudiedOn => _studiedOn;
 
     /// <summary>The open knowledge gaps, in no particular order.</summary>
-    public IEnumerable<Gap> Gaps => _gaps.Select(one => one.Value).Where(gap => !IsClosed(gap));
+    public IEnumerable<Gap> Gaps => _gaps.Select(pair => pair.Value).Where(gap => !IsClosed(gap));
 
     /// <summary>The core topics, in order.</summary>
     public IEnumerable<SyllabusTopic> Core => syllabus.Topics.Where(topic => topic.IsCore);

@@ -11,15 +11,15 @@ internal static class Pairing
     {
         var fitting = Fitting(seekers, now);
         var choices = Array.ConvertAll(fitting, others => others.Count);
-        var left = Enumerable.Range(0, seekers.Count).Where(one => choices[one] > 0).ToList();
+        var left = Enumerable.Range(0, seekers.Count).Where(value => choices[value] > 0).ToList();
         var pairs = new List<Offer>();
         while (left.Count > 0)
         {
-            var first = left.MinBy(one => (choices[one], seekers[one].Since));
+            var first = left.MinBy(value => (choices[value], seekers[value].Since));
             var (partner, offer) = fitting[first]
                 .Where(other => choices[other] > 0)
                 .Select(other => (other, Offer: Fit.Offer(seekers[first], seekers[other], now)!))
-                .MinBy(one => one.Offer.Rank);
+                .MinBy(item => item.Offer.Rank);
             pairs.Add(offer);
             (choices[first], choices[partner]) = (0, 0);
             foreach (var other in fitting[first].Concat(fitting[partner]))
@@ -27,7 +27,7 @@ internal static class Pairing
                 choices[other]--;
             }
 
-            left.RemoveAll(one => choices[one] <= 0);
+            left.RemoveAll(value => choices[value] <= 0);
         }
 
         return pairs;

@@ -49,9 +49,9 @@ public sealed record ClaimSearch(Counterexample? Counterexample, int Tried, bool
     private static IEnumerable<Settings> Variants(Claim claim, Settings design) => claim.Varied
         .Aggregate(
             (IEnumerable<Circumstances>)[new Circumstances([], Changes: 0)],
-            (all, setting) => all.SelectMany(one => one.With(setting)))
-        .OrderBy(one => one.Changes)
-        .Select(one => design.With(one.Values))
+            (all, setting) => all.SelectMany(circumstances => circumstances.With(setting)))
+        .OrderBy(circumstances => circumstances.Changes)
+        .Select(circumstances => design.With(circumstances.Values))
         .Where(reading => reading.Notices.IsEmpty)
         .Select(reading => reading.Settings);
 

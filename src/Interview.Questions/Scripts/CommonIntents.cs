@@ -21,7 +21,7 @@ internal sealed record CommonIntents(
         ImmutableArray<Intent> intents =
         [
             .. fields.Maps("intents")
-                .Select(one => IntentOf(new Fields(one, file.Faults, ["id", "means", "words", "asked", "not", "says"])))
+                .Select(map => IntentOf(new Fields(map, file.Faults, ["id", "means", "words", "asked", "not", "says"])))
                 .DistinctBy(intent => intent.Id, StringComparer.Ordinal),
         ];
         var replies = new StockReplies(

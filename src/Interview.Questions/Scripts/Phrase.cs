@@ -18,7 +18,7 @@ internal readonly record struct Phrase(ImmutableArray<string> Parts)
         .Split(' ', StringSplitOptions.RemoveEmptyEntries)
         .Aggregate(
             (IEnumerable<string>)[""],
-            (starts, word) => starts.SelectMany(start => word.Split('/').Select(one => $"{start} {one}")))
+            (starts, word) => starts.SelectMany(start => word.Split('/').Select(value => $"{start} {value}")))
         .Take(MostReadings)
         .Select(text => new Phrase([.. read(text)]))
         .Where(phrase => phrase.Words.Any());

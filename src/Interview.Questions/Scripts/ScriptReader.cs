@@ -66,7 +66,7 @@ internal sealed class ScriptReader
         }
 
         var rest = _mock.Stages[0].Prompts.Index()
-            .Where(prompt => intents.Values.All(one => one.Prompt != prompt.Index));
+            .Where(prompt => intents.Values.All(intent => intent.Prompt != prompt.Index));
         return [.. intents.Values, .. rest.Select(prompt => FromMock(prompt.Index, prompt.Item))];
     }
 
@@ -74,7 +74,7 @@ internal sealed class ScriptReader
     {
         var own = CommonIntents.IntentOf(question) with { IsFact = true };
         var prompts = _mock.Stages[0].Prompts;
-        var prompt = Named(question, "file", prompts.Select(one => one.Question), "clarifying question");
+        var prompt = Named(question, "file", prompts.Select(prompt => prompt.Question), "clarifying question");
         if (Named(question, "meets", Rubric.Select(point => point.Text), "point of the rubric") is { } point)
         {
             _meets.Add((Rubric.ElementAt(point).Text, own.Id));
@@ -126,7 +126,7 @@ internal sealed class ScriptReader
         var points = Rubric
             .Select(point => point with
             {
-                Intents = [.. _meets.Where(one => one.Point == point.Text).Select(one => one.Intent)],
+                Intents = [.. _meets.Where(meet => meet.Point == point.Text).Select(meet => meet.Intent)],
             })
             .ToArray();
         string[] keys = ["point", "model", "dive", "heard", "numbers", "curveballs", "ask", "unheard", "open", "read"];
@@ -205,7 +205,7 @@ internal sealed class ScriptReader
             return null;
         }
 
-        var place = known.ToList().FindIndex(one => Stems.Words(one).AsSpan().SequenceEqual(Stems.Words(text)));
+        var place = known.ToList().FindIndex(value => Stems.Words(value).AsSpan().SequenceEqual(Stems.Words(text)));
         if (place < 0)
         {
             _faults.Add(entry.LineOf(key), $"The mock has no {what} \"{text}\".", "Write it as the mock does.");

@@ -29,7 +29,8 @@ internal sealed partial class Utterance(string text)
 
     /// <summary>Its sentences and lines that have a word.</summary>
     public ImmutableArray<Utterance> Sentences => field.IsDefault
-        ? field = [.. Ends.Split(text).Select(one => new Utterance(one.Trim())).Where(one => one.Length > 0)]
+        ? field =
+            [.. Ends.Split(text).Select(value => new Utterance(value.Trim())).Where(utterance => utterance.Length > 0)]
         : field;
 
     /// <summary>The numbers that it contains, in order.</summary>

@@ -24,7 +24,7 @@ internal sealed class EventNames
         _names =
             [.. trace.Events.Select((_, index) => NamesOf(index).Distinct(StringComparer.Ordinal).ToImmutableArray())];
         _events = _names.SelectMany((names, index) => names.Select(name => (Name: name, Index: index)))
-            .ToLookup(one => one.Name, one => one.Index, StringComparer.Ordinal);
+            .ToLookup(item => item.Name, item => item.Index, StringComparer.Ordinal);
     }
 
     /// <summary>How many events the run has.</summary>

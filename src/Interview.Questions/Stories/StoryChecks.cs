@@ -31,7 +31,7 @@ internal static class StoryChecks
         }
 
         WidgetChecks.CheckLabels(read.Story, scenario, faults);
-        foreach (var situation in read.Situations.Where(one => !one.Situation.Moments.IsEmpty))
+        foreach (var situation in read.Situations.Where(situation => !situation.Situation.Moments.IsEmpty))
         {
             Check(situation, scenario.Id, faults);
         }

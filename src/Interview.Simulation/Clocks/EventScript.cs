@@ -20,15 +20,15 @@ public sealed class EventScript
         Processes = processes;
         Events = events;
         Sendings = sendings;
-        Execution = [.. InOrderOfCause([.. events.Select(item => (item, Position: 0))])];
+        Execution = [.. SortCausally([.. events.Select(item => (item, Position: 0))])];
     }
 
     private EventScript(EventScriptReader read)
     {
         Processes = read.Processes;
-        Events = [.. read.Events.Select(one => one.Event)];
-        Sendings = [.. read.Events.Select(one => SendingOf(one.Event, one.Position))];
-        Execution = [.. InOrderOfCause(read.Events)];
+        Events = [.. read.Events.Select(other => other.Event)];
+        Sendings = [.. read.Events.Select(other => FindSend(other.Event, other.Position))];
+        Execution = [.. SortCausally(read.Events)];
     }
 
     /// <summary>The processes, in script order.</summary>
@@ -83,7 +83,7 @@ public sealed class EventScript
         return [.. stamps];
     }
 
-    private int? SendingOf(ScriptEvent receipt, int position)
+    private int? FindSend(ScriptEvent receipt, int position)
     {
         if (receipt.Sends is { } sent && Events.Count(other => Same(other.Sends, sent)) > 1)
         {
@@ -101,7 +101,7 @@ public sealed class EventScript
             : throw ScriptCursor.Fault(position, $"\"{message}\" is received and never sent.");
     }
 
-    private List<int> InOrderOfCause(IReadOnlyList<(ScriptEvent Event, int Position)> written)
+    private List<int> SortCausally(IReadOnlyList<(ScriptEvent Event, int Position)> written)
     {
         var waiting = Enumerable.Range(0, Processes.Length)
             .Select(process => new Queue<int>(

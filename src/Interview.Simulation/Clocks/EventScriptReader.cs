@@ -25,7 +25,7 @@ internal sealed class EventScriptReader(string text)
         {
             ReadProcess();
         }
-        while (_cursor.Takes(';'));
+        while (_cursor.TryTake(';'));
 
         if (!_cursor.IsAtEnd)
         {
@@ -42,14 +42,14 @@ internal sealed class EventScriptReader(string text)
             throw ScriptCursor.Fault(position, $"there is already a process named \"{name}\".");
         }
 
-        var start = _cursor.TakesWord("from") ? Stamp() : default;
+        var start = _cursor.TryTakeWord("from") ? Stamp() : default;
         _cursor.Take(':', start == default ? "\":\" or \"from\"" : "\":\"");
         _processes.Add(new ScriptProcess(name, start));
         do
         {
             ReadEvent();
         }
-        while (_cursor.Takes(','));
+        while (_cursor.TryTake(','));
     }
 
     private void ReadEvent()
@@ -61,9 +61,9 @@ internal sealed class EventScriptReader(string text)
             throw ScriptCursor.Fault(position, $"there is already an event named \"{name}\".");
         }
 
-        long? reading = _cursor.Takes('@') ? _cursor.Number("a clock reading") : null;
+        long? reading = _cursor.TryTake('@') ? _cursor.Number("a clock reading") : null;
         var read = new ScriptEvent(name, _processes.Count - 1, reading);
-        if (_cursor.Takes('('))
+        if (_cursor.TryTake('('))
         {
             read = Action(read);
             _cursor.Take(')', "\")\"");
@@ -74,12 +74,12 @@ internal sealed class EventScriptReader(string text)
 
     private ScriptEvent Action(ScriptEvent read)
     {
-        if (_cursor.TakesWord("send"))
+        if (_cursor.TryTakeWord("send"))
         {
             return read with { Sends = _cursor.Name("the name of a message") };
         }
 
-        if (!_cursor.TakesWord("receive"))
+        if (!_cursor.TryTakeWord("receive"))
         {
             throw _cursor.Expected("\"send\" or \"receive\"");
         }

@@ -35,7 +35,7 @@ internal sealed class ScriptCursor(string text)
 
     public bool IsAt(char character) => !IsAtEnd && text[_next] == character;
 
-    public bool Takes(char character)
+    public bool TryTake(char character)
     {
         if (!IsAt(character))
         {
@@ -48,18 +48,18 @@ internal sealed class ScriptCursor(string text)
 
     public void Take(char character, string what)
     {
-        if (!Takes(character))
+        if (!TryTake(character))
         {
             throw Expected(what);
         }
     }
 
     /// <summary>Consumes a keyword, unless it is only the prefix of a longer name.</summary>
-    public bool TakesWord(string word)
+    public bool TryTakeWord(string word)
     {
         var end = SkipBlanks() + word.Length;
         if (!text.AsSpan(_next).StartsWith(word, StringComparison.Ordinal)
-            || (end < text.Length && IsOfName(text[end])))
+            || (end < text.Length && IsNameCharacter(text[end])))
         {
             return false;
         }
@@ -71,7 +71,7 @@ internal sealed class ScriptCursor(string text)
     public string Name(string what)
     {
         var start = SkipBlanks();
-        while (_next < text.Length && IsOfName(text[_next]))
+        while (_next < text.Length && IsNameCharacter(text[_next]))
         {
             _next++;
         }
@@ -94,5 +94,5 @@ internal sealed class ScriptCursor(string text)
             : throw Fault(start, $"expected {what}, a whole number.");
     }
 
-    private static bool IsOfName(char character) => char.IsAsciiLetterOrDigit(character) || character == '-';
+    private static bool IsNameCharacter(char character) => char.IsAsciiLetterOrDigit(character) || character == '-';
 }

@@ -8,23 +8,23 @@ internal static class Cluster
 {
     /// <summary>Throws if a value is outside an inclusive range.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The value is out of range.</exception>
-    public static void CheckRange(double value, double least, double most, string name)
+    public static void CheckRange(double value, double min, double max, string name)
     {
-        if (!(value >= least && value <= most))
+        if (!(value >= min && value <= max))
         {
             throw new ArgumentOutOfRangeException(
                 name,
                 value,
-                string.Create(CultureInfo.InvariantCulture, $"{name} is {value} but must be from {least} to {most}."));
+                string.Create(CultureInfo.InvariantCulture, $"{name} is {value} but must be from {min} to {max}."));
         }
     }
 
     /// <summary>Returns the value, or throws if it is outside an inclusive range.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The value is out of range.</exception>
-    public static T InRange<T>(T value, double least, double most, string name)
+    public static T InRange<T>(T value, double min, double max, string name)
         where T : INumber<T>
     {
-        CheckRange(double.CreateChecked(value), least, most, name);
+        CheckRange(double.CreateChecked(value), min, max, name);
         return value;
     }
 

@@ -7,7 +7,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
 {
-    private readonly MessagesUnderWay<TMessage> _messages = new(network);
+    private readonly InFlightMessages<TMessage> _messages = new(network);
     private readonly Parts<TState> _states = new(node);
     private readonly Parts<ClientHistory> _histories = new(node);
     private readonly Parts<Surroundings> _allSurroundings = new(node);
@@ -23,7 +23,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
     {
         _messages.Load([]);
         _nodes = Array.ConvertAll([.. nodes.Items], PartOf);
-        (_history, _surroundings, Surroundings) = (_histories.Of(history, history.Digest), null, new());
+        (_history, _surroundings, Surroundings) = (_histories.Intern(history, history.Digest), null, new());
     }
 
     /// <summary>Returns the state after an action.</summary>
@@ -45,30 +45,30 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
         }
         else if (action.Kind == ClusterActionKind.Duplicate)
         {
-            _messages.Repeat(action);
+            _messages.Duplicate(action);
         }
 
         if (reaction is not null)
         {
-            Carry(action.Process, reaction);
+            Apply(action.Process, reaction);
         }
 
         return Finish();
     }
 
     /// <summary>Builds a state from its parts. Each link's messages must be in order.</summary>
-    public ClusterState<TState, TMessage> Of(
+    public ClusterState<TState, TMessage> Build(
         Part<TState>[] nodes, Part<Envelope<TMessage>>[] messages, ClientHistory history, Surroundings surroundings)
     {
         _messages.Load([]);
         Array.ForEach(messages, _messages.Send);
-        (_nodes, _history) = (nodes, _histories.Of(history, history.Digest));
+        (_nodes, _history) = (nodes, _histories.Intern(history, history.Digest));
         (_surroundings, Surroundings) = (null, surroundings);
         return Finish();
     }
 
     /// <summary>Applies the state change and effects of one process step.</summary>
-    public void Carry(int process, Reaction<TState, TMessage> reaction)
+    public void Apply(int process, Reaction<TState, TMessage> reaction)
     {
         if (!ReferenceEquals(_nodes[process], reaction.After))
         {
@@ -79,7 +79,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
         if (reaction.Client.Length > 0)
         {
             var history = _history!.Value.After(process, reaction.Client);
-            _history = _histories.Of(history, history.Digest);
+            _history = _histories.Intern(history, history.Digest);
         }
 
         foreach (var request in reaction.Timers)
@@ -95,7 +95,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
 
     public void Set(SetTimer timer, bool isSet) => Surroundings = Surroundings.With(timer, isSet);
 
-    public void Send(int from, int to, in TMessage message) => _messages.Send(Sealed(from, to, message));
+    public void Send(int from, int to, in TMessage message) => _messages.Send(CreateEnvelope(from, to, message));
 
     /// <summary>Converts a process's new state and effects into reusable state parts.</summary>
     public Reaction<TState, TMessage> ReactionOf(
@@ -104,7 +104,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
         var sent = new Part<Envelope<TMessage>>[effects.SentSpan.Length];
         for (var i = 0; i < sent.Length; i++)
         {
-            sent[i] = Sealed(process, effects.SentSpan[i].To, effects.SentSpan[i].Message);
+            sent[i] = CreateEnvelope(process, effects.SentSpan[i].To, effects.SentSpan[i].Message);
         }
 
         return new(
@@ -116,7 +116,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
         var messages = _messages.ToArray();
         if (_surroundings is null || !ReferenceEquals(_surroundings.Value, Surroundings))
         {
-            _surroundings = _allSurroundings.Of(Surroundings, Surroundings.Digest());
+            _surroundings = _allSurroundings.Intern(Surroundings, Surroundings.Digest());
         }
 
         return new(_nodes, messages, _history!, _surroundings);
@@ -126,15 +126,15 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
     {
         var digest = new Fingerprint();
         node.AddTo(state, digest);
-        return _states.Of(state, digest.SignedValue);
+        return _states.Intern(state, digest.SignedValue);
     }
 
-    public Part<Envelope<TMessage>> Sealed(int from, int to, in TMessage message)
+    public Part<Envelope<TMessage>> CreateEnvelope(int from, int to, in TMessage message)
     {
         Cluster.CheckReceiver(to, _nodes.Length);
         var digest = new Fingerprint();
         node.AddTo(message, digest);
-        var part = MessagesUnderWay<TMessage>.Sealed(new(from, to, message, digest.Value));
-        return Part<Envelope<TMessage>>.Weighed(part.Value, part.Digest, node);
+        var part = InFlightMessages<TMessage>.ToPart(new(from, to, message, digest.Value));
+        return Part<Envelope<TMessage>>.CreateMeasured(part.Value, part.Digest, node);
     }
 }

@@ -10,12 +10,12 @@ internal sealed class ClusterNarrator<TState, TMessage> : INarrator<ClusterState
 {
     private readonly ClusterSystem<TState, TMessage> _system;
     private readonly ClusterReactions<TState, TMessage> _reactions;
-    private readonly ClusterWords<TState, TMessage> _words;
-    private readonly ClusterStory<TState, TMessage> _story;
+    private readonly ClusterDescriber<TState, TMessage> _words;
+    private readonly ClusterTraceWriter<TState, TMessage> _story;
     private readonly Effects<TMessage> _effects = new() { KeepsNotes = true };
 
     /// <summary>The in-flight messages and their send events, oldest first.</summary>
-    private readonly List<(Envelope<TMessage> Message, int Sending)> _underWay = [];
+    private readonly List<(Envelope<TMessage> Message, int Sending)> _inFlight = [];
 
     public ClusterNarrator(ClusterSystem<TState, TMessage> system)
     {
@@ -27,7 +27,7 @@ internal sealed class ClusterNarrator<TState, TMessage> : INarrator<ClusterState
         {
             _effects.Clear();
             _story.Start(i, system.Node.Start(i, _effects));
-            TellEffects(i);
+            RecordEffects(i);
         }
     }
 
@@ -58,39 +58,40 @@ internal sealed class ClusterNarrator<TState, TMessage> : INarrator<ClusterState
                 _story.Drop(process, lost.From, lost.Message, sent);
                 break;
             case ClusterActionKind.Duplicate:
-                _underWay.Add(Take(action, stays: true));
-                _story.Say(process, TraceEventKind.Local, _words.Name(before, action));
+                _inFlight.Add(Take(action, stays: true));
+                _story.AddEvent(process, TraceEventKind.Local, _words.Name(before, action));
                 break;
             default:
-                _story.Say(process, ClusterWords<TState, TMessage>.KindOf(action.Kind), _words.Name(before, action));
+                _story.AddEvent(
+                    process, ClusterDescriber<TState, TMessage>.KindOf(action.Kind), _words.Name(before, action));
                 break;
         }
 
         if (reacts)
         {
-            TellEffects(process);
+            RecordEffects(process);
         }
     }
 
-    private void TellEffects(int process)
+    private void RecordEffects(int process)
     {
         _story.Effects(process, _effects);
         foreach (var (to, message) in _effects.SentSpan)
         {
             var digest = new Fingerprint();
             _system.Node.AddTo(message, digest);
-            _underWay.Add((new(process, to, message, digest.Value), _story.Send(process, to, message)));
+            _inFlight.Add((new(process, to, message, digest.Value), _story.Send(process, to, message)));
         }
     }
 
     /// <summary>Returns the oldest in-flight message that matches an action.</summary>
     private (Envelope<TMessage> Message, int Sending) Take(ClusterAction action, bool stays)
     {
-        var index = _underWay.FindIndex(one => one.Message.IsMeantBy(action));
-        var found = _underWay[index];
+        var index = _inFlight.FindIndex(item => item.Message.Matches(action));
+        var found = _inFlight[index];
         if (!stays)
         {
-            _underWay.RemoveAt(index);
+            _inFlight.RemoveAt(index);
         }
 
         return found;

@@ -26,7 +26,7 @@ public sealed record ClusterOptions(int Processes, Network Network)
 
     /// <summary>Validates the options and returns them with defaults filled in.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A number is out of range.</exception>
-    internal ClusterOptions Checked()
+    internal ClusterOptions Validate()
     {
         Cluster.CheckRange(Processes, 1, 64, nameof(Processes));
         Cluster.CheckRange(FaultyProcesses, 0, Processes, nameof(Faulty));

@@ -127,7 +127,7 @@ public sealed class ClusterState<TState, TMessage> : IEquatable<ClusterState<TSt
 
     /// <summary>Returns the in-flight messages with their senders and receivers.</summary>
     public ImmutableArray<(int From, int To, TMessage Message)> Messages() =>
-        [.. MessageParts.Select(one => (one.Value.From, one.Value.To, one.Value.Message))];
+        [.. MessageParts.Select(part => (part.Value.From, part.Value.To, part.Value.Message))];
 
     /// <inheritdoc/>
     public bool Equals(ClusterState<TState, TMessage>? other) =>
@@ -147,7 +147,7 @@ public sealed class ClusterState<TState, TMessage> : IEquatable<ClusterState<TSt
 
     /// <summary>Returns the index of the message that an action refers to, or -1.</summary>
     internal int IndexOf(ClusterAction action) =>
-        MessagesUnderWay<TMessage>.IndexOf(MessageParts, action);
+        InFlightMessages<TMessage>.IndexOf(MessageParts, action);
 }
 
 /// <summary>A process's pending timer.</summary>

@@ -11,7 +11,7 @@ internal sealed class ClusterSymmetry<TState, TMessage>
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
 {
-    private const int MostProcesses = 6;
+    private const int MaxProcesses = 6;
 
     /// <summary>Symmetry is checked for the first N states, and for about one in N after that.</summary>
     private const int Sample = 256;
@@ -29,10 +29,10 @@ internal sealed class ClusterSymmetry<TState, TMessage>
         var node = system.Node as ISymmetricNode<TState, TMessage> ?? throw new ArgumentException(
             "The node doesn't say which processes are interchangeable: implement ISymmetricNode.", nameof(system));
         var (first, count) = node.Interchangeable.GetOffsetAndLength(system.Options.Processes);
-        Cluster.CheckRange(count, 0, MostProcesses, "The number of interchangeable processes");
+        Cluster.CheckRange(count, 0, MaxProcesses, "The number of interchangeable processes");
         (_system, _draft, _all) = (system, draft, Renumbering.All(system.Options.Processes, first, count));
         _nodes = new(_all, (state, other) => draft.PartOf(node.Renumbered(state, other.Numbers)));
-        _messages = new(_all, (sent, other) => draft.Sealed(
+        _messages = new(_all, (sent, other) => draft.CreateEnvelope(
             other.Numbers[sent.From], other.Numbers[sent.To], node.Renumbered(sent.Message, other.Numbers)));
     }
 
@@ -40,7 +40,7 @@ internal sealed class ClusterSymmetry<TState, TMessage>
     {
         if (_states++ < Sample || state.Digest % Sample == 0)
         {
-            RefuseIfAsymmetric(state);
+            ThrowIfAsymmetric(state);
         }
 
         _least.Clear();
@@ -59,7 +59,7 @@ internal sealed class ClusterSymmetry<TState, TMessage>
             }
         }
 
-        return _least.Select(other => Renumbered(state, other)).MinBy(one => one.Digest)!;
+        return _least.Select(other => Renumbered(state, other)).MinBy(other => other.Digest)!;
     }
 
     private int CompareProcesses(ClusterState<TState, TMessage> state, int one, int other)
@@ -78,19 +78,19 @@ internal sealed class ClusterSymmetry<TState, TMessage>
 
     private ClusterState<TState, TMessage> Renumbered(ClusterState<TState, TMessage> state, int other) => other == 0
         ? state
-        : _draft.Of(
+        : _draft.Build(
             [.. Enumerable.Range(0, state.NodeParts.Length).Select(number => Process(state, other, number))],
             Array.ConvertAll(state.MessageParts, message => _messages.Of(message, other)),
             _all[other].HistoryOf(state.History),
             _all[other].SurroundingsOf(state.SurroundingsPart.Value));
 
     /// <summary>Swapping two processes before the next step has to be the same as swapping them after it.</summary>
-    private void RefuseIfAsymmetric(ClusterState<TState, TMessage> state)
+    private void ThrowIfAsymmetric(ClusterState<TState, TMessage> state)
     {
         var next = Successors(state);
-        foreach (var (other, swap) in _all.Index().Where(one => next is not null && one.Item.IsSwap))
+        foreach (var (other, swap) in _all.Index().Where(item => next is not null && item.Item.IsSwap))
         {
-            if (Successors(Renumbered(state, other))?.SetEquals(next!.Select(one => Renumbered(one, other))) != true)
+            if (Successors(Renumbered(state, other))?.SetEquals(next!.Select(item => Renumbered(item, other))) != true)
             {
                 var first = Enumerable.Range(0, swap.Numbers.Length).First(number => swap.OldOf(number) != number);
                 throw new InvalidOperationException(
@@ -124,7 +124,7 @@ internal sealed class ClusterSymmetry<TState, TMessage>
     private sealed class Images<T>(Renumbering[] all, Func<T, Renumbering, Part<T>> renumber)
         where T : IEquatable<T>
     {
-        private const int Most = 1 << 18;
+        private const int MaxEntries = 1 << 18;
 
         private readonly Dictionary<Part<T>, Part<T>?[]> _known = [];
 
@@ -132,7 +132,7 @@ internal sealed class ClusterSymmetry<TState, TMessage>
         {
             if (!_known.TryGetValue(part, out var images))
             {
-                if (_known.Count * all.Length > Most)
+                if (_known.Count * all.Length > MaxEntries)
                 {
                     _known.Clear();
                 }

@@ -27,8 +27,8 @@ public sealed class ClusterSystem<TState, TMessage>
 {
     private readonly ClusterDraft<TState, TMessage> _draft;
     private readonly ClusterReactions<TState, TMessage> _reactions;
-    private readonly ClusterWords<TState, TMessage> _words;
-    private readonly KnownReactions<TState, TMessage> _known;
+    private readonly ClusterDescriber<TState, TMessage> _words;
+    private readonly ReactionCache<TState, TMessage> _known;
     private readonly List<ClusterAction> _candidates = [];
     private ClusterSymmetry<TState, TMessage>? _symmetry;
 
@@ -39,7 +39,7 @@ public sealed class ClusterSystem<TState, TMessage>
     public ClusterSystem(INode<TState, TMessage> node, ClusterOptions options)
     {
         Node = node;
-        Options = options.Checked();
+        Options = options.Validate();
         _draft = new(node, options.Network);
         _reactions = new(node, Options);
         _known = new(_reactions, _draft);
@@ -89,7 +89,7 @@ public sealed class ClusterSystem<TState, TMessage>
             return false;
         }
 
-        var reaction = _known.Of(state, action);
+        var reaction = _known.GetOrAdd(state, action);
         if (reaction?.IsWithoutEffect == true)
         {
             return false;
@@ -156,7 +156,7 @@ public sealed class ClusterSystem<TState, TMessage>
         && one.Process != other.Process
         && one.Kind is ClusterActionKind.Deliver or ClusterActionKind.FireTimer
         && other.Kind is ClusterActionKind.Deliver or ClusterActionKind.FireTimer
-        && (_known.Of(state, one)!.Client.Length == 0 || _known.Of(state, other)!.Client.Length == 0);
+        && (_known.GetOrAdd(state, one)!.Client.Length == 0 || _known.GetOrAdd(state, other)!.Client.Length == 0);
 
     /// <inheritdoc/>
     public string Name(in ClusterState<TState, TMessage> state, in ClusterAction action) =>
@@ -199,7 +199,7 @@ public sealed class ClusterSystem<TState, TMessage>
         _draft.Surroundings = new() { Faults = Options.Faults };
         for (var i = 0; i < Options.Processes; i++)
         {
-            _draft.Carry(i, _draft.ReactionOf(i, before: null, states[i], effects[i], isWithoutEffect: false));
+            _draft.Apply(i, _draft.ReactionOf(i, before: null, states[i], effects[i], isWithoutEffect: false));
         }
 
         return _draft.Finish();

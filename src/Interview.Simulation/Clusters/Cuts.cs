@@ -7,18 +7,18 @@ namespace Interview.Simulation.Clusters;
 /// <remarks>Supports up to 64 processes.</remarks>
 public readonly record struct Cuts
 {
-    private readonly Sequence<ulong> _unheard;
+    private readonly Sequence<ulong> _blockedSenders;
 
-    private Cuts(Sequence<ulong> unheard)
+    private Cuts(Sequence<ulong> blockedSenders)
     {
-        _unheard = unheard;
+        _blockedSenders = blockedSenders;
     }
 
     /// <summary>The empty set, with no links cut.</summary>
     public static Cuts None => default;
 
     /// <summary>Whether every link works.</summary>
-    public bool IsNone => _unheard.Count == 0;
+    public bool IsNone => _blockedSenders.Count == 0;
 
     /// <summary>Creates a set that cuts every link matching a predicate.</summary>
     /// <param name="processes">The number of processes; from 1 to 64.</param>
@@ -32,33 +32,33 @@ public readonly record struct Cuts
                 nameof(processes), processes, $"processes is {processes} but must be from 1 to 64.");
         }
 
-        var unheard = new ulong[processes];
+        var blockedSenders = new ulong[processes];
         for (var to = 0; to < processes; to++)
         {
             for (var from = 0; from < processes; from++)
             {
-                unheard[to] |= from != to && isCut(from, to) ? 1UL << from : 0;
+                blockedSenders[to] |= from != to && isCut(from, to) ? 1UL << from : 0;
             }
         }
 
-        return Array.TrueForAll(unheard, mask => mask == 0) ? None : new([.. unheard]);
+        return Array.TrueForAll(blockedSenders, mask => mask == 0) ? None : new([.. blockedSenders]);
     }
 
     /// <summary>Determines whether the link from one process to another is cut.</summary>
     /// <param name="from">The sender's process index.</param>
     /// <param name="to">The receiver's process index.</param>
-    public bool IsCut(int from, int to) => to < _unheard.Count && (_unheard[to] >> from & 1) != 0;
+    public bool IsCut(int from, int to) => to < _blockedSenders.Count && (_blockedSenders[to] >> from & 1) != 0;
 
     /// <summary>Returns the number of processes that a process can receive from, including itself.</summary>
     /// <param name="process">The process index.</param>
     /// <param name="processes">The total number of processes.</param>
     public int Heard(int process, int processes) =>
-        process < _unheard.Count ? processes - BitOperations.PopCount(_unheard[process]) : processes;
+        process < _blockedSenders.Count ? processes - BitOperations.PopCount(_blockedSenders[process]) : processes;
 
     internal void AddTo(Fingerprint digest)
     {
-        digest.Add(_unheard.Count);
-        foreach (var mask in _unheard)
+        digest.Add(_blockedSenders.Count);
+        foreach (var mask in _blockedSenders)
         {
             digest.Add(unchecked((long)mask));
         }

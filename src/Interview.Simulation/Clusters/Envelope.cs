@@ -22,7 +22,7 @@ public readonly record struct Envelope<TMessage>(int From, int To, TMessage Mess
     internal bool IsOnLinkOf(in Envelope<TMessage> other) => From == other.From && To == other.To;
 
     /// <summary>Whether an action refers to this message.</summary>
-    internal bool IsMeantBy(ClusterAction action) =>
+    internal bool Matches(ClusterAction action) =>
         Digest == action.Digest && From == action.Other && To == action.Process;
 
     internal void AddTo(Fingerprint digest) => digest.Add(From).Add(To).Add(unchecked((long)Digest));

@@ -12,7 +12,7 @@ namespace Interview.Simulation.Clusters;
 internal sealed class Part<T>(T value, ulong digest) : IEquatable<Part<T>>
     where T : IEquatable<T>
 {
-    private const int Alone = 40;
+    private const int OverheadBytes = 40;
 
     public T Value { get; } = value;
 
@@ -20,7 +20,7 @@ internal sealed class Part<T>(T value, ulong digest) : IEquatable<Part<T>>
 
     /// <summary>The estimated size in bytes, or just the overhead if the part wasn't measured.</summary>
     [field: NonSerialized]
-    public int Bytes { get; private init; } = Alone;
+    public int Bytes { get; private init; } = OverheadBytes;
 
     /// <summary>The search level that last counted this part, cached to avoid a lookup.</summary>
     [field: NonSerialized]
@@ -28,8 +28,8 @@ internal sealed class Part<T>(T value, ulong digest) : IEquatable<Part<T>>
 
     /// <summary>Creates a part and measures its size.</summary>
     /// <param name="node">The node, whose own objects are shared and so aren't counted.</param>
-    public static Part<T> Weighed(T value, ulong digest, object node) =>
-        new(value, digest) { Bytes = Alone + Unsafe.SizeOf<T>() + Weight.Of(value, node, static node => node) };
+    public static Part<T> CreateMeasured(T value, ulong digest, object node) =>
+        new(value, digest) { Bytes = OverheadBytes + Unsafe.SizeOf<T>() + Weight.Of(value, node, static node => node) };
 
     public static Sequence<T> Values(Part<T>[] parts) =>
         Sequence.Over(ImmutableCollectionsMarshal.AsImmutableArray(Array.ConvertAll(parts, part => part.Value)));
@@ -47,27 +47,27 @@ internal sealed class Parts<T>(object node)
     where T : IEquatable<T>
 {
     /// <summary>The cache is cleared at this size, which affects memory use but not results.</summary>
-    private const int Most = 1 << 16;
+    private const int MaxEntries = 1 << 16;
 
-    private const int MostBytes = 16 << 20;
+    private const int MaxBytes = 16 << 20;
 
     private readonly Dictionary<ulong, Part<T>> _known = [];
     private long _bytes;
 
-    public Part<T> Of(T value, ulong digest)
+    public Part<T> Intern(T value, ulong digest)
     {
         if (_known.TryGetValue(digest, out var known) && known.Value.Equals(value))
         {
             return known;
         }
 
-        if (_known.Count == Most || _bytes > MostBytes)
+        if (_known.Count == MaxEntries || _bytes > MaxBytes)
         {
             _known.Clear();
             _bytes = 0;
         }
 
-        var part = _known[digest] = Part<T>.Weighed(value, digest, node);
+        var part = _known[digest] = Part<T>.CreateMeasured(value, digest, node);
         _bytes += part.Bytes;
         return part;
     }

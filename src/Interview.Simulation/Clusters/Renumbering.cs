@@ -16,7 +16,7 @@ internal sealed class Renumbering
     public ReadOnlySpan<int> Numbers => _new;
 
     /// <summary>Whether this only swaps two adjacent processes. Such swaps generate all permutations.</summary>
-    public bool IsSwap => _new.Index().Sum(one => Math.Abs(one.Item - one.Index)) == 2;
+    public bool IsSwap => _new.Index().Sum(item => Math.Abs(item.Item - item.Index)) == 2;
 
     /// <summary>Returns all permutations of a range of processes, starting with the identity.</summary>
     public static Renumbering[] All(int processes, int first, int count)
@@ -24,7 +24,7 @@ internal sealed class Renumbering
         int[] same = [.. Enumerable.Range(0, processes)];
         return
         [
-            .. Orders(same[first..(first + count)])
+            .. Permutations(same[first..(first + count)])
                 .Select(order => new Renumbering([.. same[..first], .. order, .. same[(first + count)..]])),
         ];
     }
@@ -34,8 +34,9 @@ internal sealed class Renumbering
 
     public ClientHistory HistoryOf(ClientHistory history) => new(
     [
-        .. Moved(history.Clients).Select(operations =>
-            (Sequence<ClientOperation>)[.. operations.Select(one => one with { Seen = Moved(one.Seen) })]),
+        .. Permute(history.Clients).Select(operations =>
+            (Sequence<ClientOperation>)[.. operations.Select(
+                operation => operation with { Seen = Permute(operation.Seen) })]),
     ]);
 
     public Surroundings SurroundingsOf(Surroundings around) => around with
@@ -48,18 +49,18 @@ internal sealed class Renumbering
         Cuts = around.Cuts.IsNone
             ? around.Cuts
             : Cuts.Where(_new.Length, (from, to) => around.Cuts.IsCut(_old[from], _old[to])),
-        ClockJumps = around.ClockJumps.Count == 0 ? [] : Moved(around.ClockJumps),
-        Down = Moved(around.Down),
-        Paused = Moved(around.Paused),
+        ClockJumps = around.ClockJumps.Count == 0 ? [] : Permute(around.ClockJumps),
+        Down = Permute(around.Down),
+        Paused = Permute(around.Paused),
     };
 
-    private static IEnumerable<int[]> Orders(int[] numbers) => numbers.Length == 0
+    private static IEnumerable<int[]> Permutations(int[] numbers) => numbers.Length == 0
         ? [[]]
-        : numbers.SelectMany(head => Orders([.. numbers.Except([head])]).Select(tail => (int[])[head, .. tail]));
+        : numbers.SelectMany(head => Permutations([.. numbers.Except([head])]).Select(tail => (int[])[head, .. tail]));
 
-    private Sequence<T> Moved<T>(Sequence<T> byProcess) => [.. _old.Select(process => byProcess[process])];
+    private Sequence<T> Permute<T>(Sequence<T> byProcess) => [.. _old.Select(process => byProcess[process])];
 
-    private ulong Moved(ulong bits)
+    private ulong Permute(ulong bits)
     {
         var moved = 0UL;
         for (var process = 0; process < _new.Length; process++)

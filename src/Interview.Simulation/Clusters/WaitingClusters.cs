@@ -42,10 +42,10 @@ internal sealed class WaitingClusters<TState, TMessage>(int processes) : Waiting
         _nodes.AddRange(state.NodeParts);
         _messages.AddRange(state.MessageParts);
         _rests.Add(new(state.HistoryPart, state.SurroundingsPart, state.Digest, _messages.Count));
-        Weigh<TState>(state.NodeParts);
-        Weigh<Envelope<TMessage>>(state.MessageParts);
-        Weigh<ClientHistory>([state.HistoryPart]);
-        Weigh<Surroundings>([state.SurroundingsPart]);
+        CountBytes<TState>(state.NodeParts);
+        CountBytes<Envelope<TMessage>>(state.MessageParts);
+        CountBytes<ClientHistory>([state.HistoryPart]);
+        CountBytes<Surroundings>([state.SurroundingsPart]);
     }
 
     public override void Clear()
@@ -57,7 +57,7 @@ internal sealed class WaitingClusters<TState, TMessage>(int processes) : Waiting
         (_level, SharedBytes) = (new(), 0);
     }
 
-    private void Weigh<T>(ReadOnlySpan<Part<T>> parts)
+    private void CountBytes<T>(ReadOnlySpan<Part<T>> parts)
         where T : IEquatable<T>
     {
         foreach (var part in parts)

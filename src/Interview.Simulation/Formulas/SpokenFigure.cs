@@ -5,10 +5,10 @@ namespace Interview.Simulation.Formulas;
 /// <summary>Culture-invariant number formatting for prose: <c>300,000</c>, <c>26.4%</c>.</summary>
 internal static class SpokenFigure
 {
-    private const int MostDecimals = 10;
+    private const int MaxDecimals = 10;
 
     /// <summary>The tolerance for floating-point equality.</summary>
-    private const double Same = 1e-10;
+    private const double Tolerance = 1e-10;
 
     /// <summary>Formats a count with thousands separators.</summary>
     public static string Of(long count) => count.ToString("#,0", CultureInfo.InvariantCulture);
@@ -34,11 +34,11 @@ internal static class SpokenFigure
         foreach (var limit in limits)
         {
             var distance = Math.Abs(number - limit);
-            step = distance > Same ? Math.Min(step, distance) : step;
+            step = distance > Tolerance ? Math.Min(step, distance) : step;
         }
 
         // Rounding to a step moves a number by half of it at most, so never as far as the nearest limit.
-        return Of(number, step == 0 ? 1 : Math.Clamp((int)Math.Ceiling(-Math.Log10(step)), 1, MostDecimals));
+        return Of(number, step == 0 ? 1 : Math.Clamp((int)Math.Ceiling(-Math.Log10(step)), 1, MaxDecimals));
     }
 
     /// <summary>Formats a fraction as a percentage, without rounding it to 100% or onto the limit.</summary>

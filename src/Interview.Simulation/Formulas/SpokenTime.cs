@@ -12,15 +12,15 @@ internal static class SpokenTime
     /// <param name="seconds">The time, in seconds.</param>
     public static string Of(double seconds) => seconds switch
     {
-        < 2 * Minute => In(seconds, "second"),
-        < 2 * Hour => In(seconds / Minute, "minute"),
-        < Day => In(seconds / Hour, "hour"),
-        < 2 * Year => In(seconds / Day, "day"),
-        <= 1000 * Year => In(seconds / Year, "year"),
+        < 2 * Minute => FormatInUnit(seconds, "second"),
+        < 2 * Hour => FormatInUnit(seconds / Minute, "minute"),
+        < Day => FormatInUnit(seconds / Hour, "hour"),
+        < 2 * Year => FormatInUnit(seconds / Day, "day"),
+        <= 1000 * Year => FormatInUnit(seconds / Year, "year"),
         _ => "more than 1,000 years",
     };
 
-    private static string In(double number, string unit)
+    private static string FormatInUnit(double number, string unit)
     {
         // Less than a day must not round up to 24 hours.
         var text = SpokenFigure.Rounded(number, unit == "hour" ? 24 : 1);

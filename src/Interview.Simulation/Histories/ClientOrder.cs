@@ -33,7 +33,7 @@ internal sealed class ClientOrder : IOrderRule
         {
             // Use half the remaining budget, so that one expensive lag can't starve the larger ones.
             var search = new SequentialSearch<TState, TOperation, TResult>(
-                model, operations, budget.Part(budget.Left / 2), lag);
+                model, operations, budget.CreateChild(budget.Left / 2), lag);
             var found = search.Run();
             if (found.Outcome == Outcome.Legal || (found.Outcome == Outcome.Illegal && !search.IsPartial))
             {

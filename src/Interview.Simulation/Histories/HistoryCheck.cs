@@ -15,10 +15,10 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
     /// <summary>
     /// Each object's first-round state budget, on top of two per operation. It grows tenfold each round.
     /// </summary>
-    private const long FirstTurn = 1_000;
+    private const long InitialBudget = 1_000;
 
     /// <summary>The minimum history size for checking objects in parallel.</summary>
-    private const int ManyOperations = 1_000;
+    private const int MinParallelOperations = 1_000;
 
     /// <summary>The per-object history size at which full shrinking becomes the last resort.</summary>
     private const int LongHistory = 128;
@@ -28,7 +28,9 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
     {
         var parts = Parts(objectOf).ToArray();
         var orders = new SortedDictionary<int, int[]>();
-        var most = parts.Length == 1 ? long.MaxValue : FirstTurn + (2L * history.Count / Math.Max(parts.Length, 1));
+        var maxStates = parts.Length == 1
+            ? long.MaxValue
+            : InitialBudget + (2L * history.Count / Math.Max(parts.Length, 1));
         while (orders.Count < parts.Length)
         {
             if (budget.IsSpent)
@@ -37,7 +39,7 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
             }
 
             int[] open = [.. Enumerable.Range(0, parts.Length).Where(part => !orders.ContainsKey(part))];
-            foreach (var (index, found) in open.Zip(Search([.. open.Select(one => parts[one])], budget, most)))
+            foreach (var (index, found) in open.Zip(Search([.. open.Select(value => parts[value])], budget, maxStates)))
             {
                 if (found.Outcome == Outcome.Illegal)
                 {
@@ -46,48 +48,48 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
 
                 if (found.Outcome == Outcome.Legal)
                 {
-                    orders.Add(index, [.. found.Order.Select(one => parts[index][one])]);
+                    orders.Add(index, [.. found.Order.Select(value => parts[index][value])]);
                 }
             }
 
-            most = unchecked(most * 10);
+            maxStates = unchecked(maxStates * 10);
         }
 
         return new ConsistencyResult(Outcome.Legal, Merge([.. orders.Values]), [], null, null, budget.Used);
     }
 
     /// <summary>Searches for each object's order, in parallel for large histories.</summary>
-    private IEnumerable<SearchResult> Search(int[][] parts, StateBudget budget, long most)
+    private IEnumerable<SearchResult> Search(int[][] parts, StateBudget budget, long maxStates)
     {
-        if (parts.Length == 1 || history.Count < ManyOperations)
+        if (parts.Length == 1 || history.Count < MinParallelOperations)
         {
-            return parts.Select(part => rule.Find(model, Of(part), budget.Part(most)));
+            return parts.Select(part => rule.Find(model, GetOperations(part), budget.CreateChild(maxStates)));
         }
 
         var searches = Array.ConvertAll(parts, part => new SearchAhead(
-            own => rule.Find(model, Of(part), own), budget.Beside(most)));
-        Processors.Share(searches.Length, one => searches[one].Run());
-        return searches.Select(one => one.Charge(budget));
+            own => rule.Find(model, GetOperations(part), own), budget.CreateIndependent(maxStates)));
+        Processors.RunParallel(searches.Length, processor => searches[processor].Run());
+        return searches.Select(searche => searche.Charge(budget));
     }
 
     /// <summary>
     /// Groups operations by object, in order of first appearance, and sorts each group by invocation.
     /// </summary>
     private IEnumerable<int[]> Parts(Func<TOperation, string> objectOf) => history.Index()
-        .Where(one => one.Item.End != OperationEnd.Failed)
-        .GroupBy(one => objectOf(one.Item.Input), StringComparer.Ordinal)
-        .Select(part => part.OrderBy(one => one.Item.Call).Select(one => one.Index).ToArray());
+        .Where(item => item.Item.End != OperationEnd.Failed)
+        .GroupBy(item => objectOf(item.Item.Input), StringComparer.Ordinal)
+        .Select(part => part.OrderBy(item => item.Item.Call).Select(item => item.Index).ToArray());
 
-    private Operation<TOperation, TResult>[] Of(int[] part) => [.. part.Select(one => history[one])];
+    private Operation<TOperation, TResult>[] GetOperations(int[] part) => [.. part.Select(value => history[value])];
 
     private ConsistencyResult Illegal(int[] part, SearchResult found, long states, StateBudget budgetOfCore)
     {
         // The caller may change its list before it asks for the core.
-        var operations = Of(part);
+        var operations = GetOperations(part);
         return new ConsistencyResult(
             Outcome.Illegal,
             [],
-            [.. found.Order.Select(one => part[one])],
+            [.. found.Order.Select(value => part[value])],
             found.Blocking is { } blocking ? part[blocking] : null,
             Core: null,
             states).With(() => Core(part, operations, found.Blocking, budgetOfCore));
@@ -102,8 +104,8 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
         var core = near ?? new CoreSearch<TState, TOperation, TResult>(model, operations, rule, budget).Find();
         return core with
         {
-            Operations = [.. core.Operations.Select(one => part[one])],
-            Context = [.. core.Context.Select(one => part[one])],
+            Operations = [.. core.Operations.Select(operation => part[operation])],
+            Context = [.. core.Context.Select(value => part[value])],
         };
     }
 
@@ -118,15 +120,15 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
         foreach (var order in orders)
         {
             var moment = long.MinValue;
-            foreach (var one in order)
+            foreach (var value in order)
             {
-                moment = Math.Max(moment, history[one].Call);
-                moments.Add((moment, one));
+                moment = Math.Max(moment, history[value].Call);
+                moments.Add((moment, value));
             }
         }
 
         return orders.Count == 1
             ? [.. orders[0]]
-            : [.. moments.OrderBy(one => one.Moment).Select(one => one.Operation)];
+            : [.. moments.OrderBy(moment => moment.Moment).Select(moment => moment.Operation)];
     }
 }

@@ -58,7 +58,7 @@ public sealed partial record HistoryFile(
         }
         catch (FormatException refused)
         {
-            throw new FormatException($"Line {LineRefused(text.Split('\n'))}: {refused.Message}", refused);
+            throw new FormatException($"Line {FindInvalidLine(text.Split('\n'))}: {refused.Message}", refused);
         }
     }
 
@@ -102,24 +102,24 @@ public sealed partial record HistoryFile(
     /// <summary>Infers the initial value from reads of unwritten values, preferring 0.</summary>
     private static string InitialOf(ImmutableArray<Operation<Request, string>> operations) =>
         Absent.Insert(0, "0").FirstOrDefault(
-            value => operations.Any(one => one.Input.Verb == Verb.Read && one.Result == value)
-                && !operations.Any(one => one.Input.Value == value),
+            value => operations.Any(operation => operation.Input.Verb == Verb.Read && operation.Result == value)
+                && !operations.Any(operation => operation.Input.Value == value),
             "0");
 
     /// <summary>Returns the one-based number of the first line that makes the history invalid.</summary>
-    private static int LineRefused(string[] lines)
+    private static int FindInvalidLine(string[] lines)
     {
         var (low, high) = (1, lines.Length);
         while (low < high)
         {
             var middle = (low + high) / 2;
-            (low, high) = IsRefused(string.Join('\n', lines[..middle])) ? (low, middle) : (middle + 1, high);
+            (low, high) = IsInvalid(string.Join('\n', lines[..middle])) ? (low, middle) : (middle + 1, high);
         }
 
         return low;
     }
 
-    private static bool IsRefused(string text)
+    private static bool IsInvalid(string text)
     {
         try
         {
@@ -133,15 +133,16 @@ public sealed partial record HistoryFile(
     }
 
     private static HistoryFile OfTexts(ImmutableArray<Operation<Request, string>> operations) =>
-        operations.FirstOrDefault(one => one.Input.Verb is not (Verb.Read or Verb.Write or Verb.Append)) is { } wrong
+        operations.FirstOrDefault(
+            operation => operation.Input.Verb is not (Verb.Read or Verb.Write or Verb.Append)) is { } wrong
             ? throw new FormatException($"A string supports read, write, and append, but not “{wrong.Input}”.")
             : new HistoryFile(operations, ObjectKind.Text, string.Empty);
 
     private static HistoryFile Of(ImmutableArray<Operation<Request, string>> operations, string initial)
     {
         var kind = ObjectKinds.Of(operations);
-        return operations.FirstOrDefault(one => one.Input.Verb == Verb.Add && !long.TryParse(
-            one.Input.Value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _)) is { } wrong
+        return operations.FirstOrDefault(operation => operation.Input.Verb == Verb.Add && !long.TryParse(
+            operation.Input.Value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _)) is { } wrong
             ? throw new FormatException($"A counter can only add whole numbers, but the history has “{wrong.Input}”.")
             : new HistoryFile(operations, kind, initial);
     }

@@ -41,7 +41,7 @@ public static class HistoryJson
     /// <summary>Formats a history as JSON Lines, one operation per line.</summary>
     /// <param name="history">The operations.</param>
     public static string Write(IEnumerable<Operation<Request, string>> history) =>
-        string.Concat(history.Select(one => $"{Line(one)}\n"));
+        string.Concat(history.Select(operation => $"{Line(operation)}\n"));
 
     private static string Line(Operation<Request, string> operation)
     {

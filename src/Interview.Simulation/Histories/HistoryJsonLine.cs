@@ -35,7 +35,7 @@ internal sealed class HistoryJsonLine
         }
 
         return end is null
-            ? Refused("result", "no result, since there is no return time",
+            ? RequireAbsent("result", "no result, since there is no return time",
                 Operation.Unknown<Request, string>(client, call, request))
             : Operation.Returned(client, call, end.Value, request, Result(request));
     }
@@ -56,8 +56,10 @@ internal sealed class HistoryJsonLine
                     _fields.Text("key"),
                     hasValue ? _fields.Text("value") : string.Empty,
                     hasExpected ? _fields.Text("expected") : string.Empty);
-                request = hasValue ? request : Refused("value", $"no value, since {word} takes none", request);
-                return hasExpected ? request : Refused("expected", "no expected value, which only cas takes", request);
+                request = hasValue ? request : RequireAbsent("value", $"no value, since {word} takes none", request);
+                return hasExpected
+                    ? request
+                    : RequireAbsent("expected", "no expected value, which only cas takes", request);
             }
         }
 
@@ -67,7 +69,7 @@ internal sealed class HistoryJsonLine
     private bool Failed() => _fields.Find("failed") switch
     {
         null or "false" => false,
-        "true" => Refused("result", "no result, since it failed", value: true),
+        "true" => RequireAbsent("result", "no result, since it failed", value: true),
         _ => throw _fields.Fault("failed", "true or false"),
     };
 
@@ -77,6 +79,6 @@ internal sealed class HistoryJsonLine
             : HistoryText.AnswerTo(request, _fields.Text("result"));
 
     /// <summary>Returns the value, or throws if a forbidden key is present.</summary>
-    private T Refused<T>(string key, string expected, T value) =>
+    private T RequireAbsent<T>(string key, string expected, T value) =>
         _fields.Find(key) is null ? value : throw _fields.Fault(key, expected);
 }

@@ -64,7 +64,7 @@ public static class HistoryText
     /// <summary>Formats a history as text, one operation per line.</summary>
     /// <param name="history">The operations.</param>
     public static string Write(IEnumerable<Operation<Request, string>> history) =>
-        string.Concat(history.Select(one => $"{Line(one)}\n"));
+        string.Concat(history.Select(operation => $"{Line(operation)}\n"));
 
     /// <summary>Formats an operation as one line of text.</summary>
     public static string Line(Operation<Request, string> operation) => Line(operation, TimeNotation.Whole);
@@ -94,7 +94,9 @@ public static class HistoryText
     {
         var place = cursor.Position;
         var length = HistoryTimes.IsoLength(cursor.Rest);
-        var text = length > 0 ? cursor.Take(length) : HistoryTimes.Write(cursor.Whole(expected), TimeNotation.Whole);
+        var text = length > 0
+            ? cursor.Take(length)
+            : HistoryTimes.Write(cursor.ReadInteger(expected), TimeNotation.Whole);
         return length == 0 && cursor.Next is '-' or ':' or '/'
             ? throw cursor.FaultAt(place, HistoryTimes.Expected)
             : times.Read(text, wanted => cursor.FaultAt(place, wanted));
@@ -102,7 +104,7 @@ public static class HistoryText
 
     private static Operation<Request, string> ReadOperation(TextCursor cursor, HistoryTimes times)
     {
-        var client = cursor.Word("a client");
+        var client = cursor.ReadWord("a client");
         cursor.SkipBlanks();
         var call = ReadTime(cursor, times, "the call time");
         if (!cursor.TryTake(".."))
@@ -132,14 +134,14 @@ public static class HistoryText
     {
         cursor.SkipBlanks();
         var place = cursor.Position;
-        var word = cursor.Word("a request");
+        var word = cursor.ReadWord("a request");
         foreach (var (known, verb, hasExpected, hasValue) in Verbs)
         {
             if (string.Equals(word, known, StringComparison.OrdinalIgnoreCase))
             {
-                var key = cursor.Word("the name of an object");
-                var expected = hasExpected ? cursor.Word("the expected value") : string.Empty;
-                return new Request(verb, key, hasValue ? cursor.Word("a value") : string.Empty, expected);
+                var key = cursor.ReadWord("the name of an object");
+                var expected = hasExpected ? cursor.ReadWord("the expected value") : string.Empty;
+                return new Request(verb, key, hasValue ? cursor.ReadWord("a value") : string.Empty, expected);
             }
         }
 

@@ -31,7 +31,7 @@ internal sealed class JsonFields
         {
             var at = (int)(broken.BytePositionInLine ?? 0);
             var isWhole = at < Encoding.UTF8.GetByteCount(line.TrimEnd());
-            throw Fault(at, $"a JSON object; {(isWhole ? Reason(broken) : Lacking(line.TrimEnd()))}");
+            throw Fault(at, $"a JSON object; {(isWhole ? Reason(broken) : DescribeTruncation(line.TrimEnd()))}");
         }
         catch (InvalidOperationException)
         {
@@ -115,7 +115,7 @@ internal sealed class JsonFields
     };
 
     /// <summary>Describes what a truncated line is missing.</summary>
-    private static string Lacking(string line)
+    private static string DescribeTruncation(string line)
     {
         var open = new Stack<char>();
         var isText = false;

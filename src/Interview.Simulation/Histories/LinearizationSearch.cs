@@ -18,7 +18,7 @@ internal sealed class LinearizationSearch<TState, TOperation, TResult>
     private const int FewOperations = 16;
 
     /// <summary>The maximum number of events to scan for the next read.</summary>
-    private const int Sight = 128;
+    private const int MaxLookahead = 128;
 
     private readonly Operation<TOperation, TResult>[] _operations;
     private readonly IAppendOnly<TState, TOperation, TResult>? _appendOnly;
@@ -140,7 +140,7 @@ internal sealed class LinearizationSearch<TState, TOperation, TResult>
         }
 
         events.Sort();
-        return [(None, false), .. events.ConvertAll(one => (one.Operation, one.IsReturn))];
+        return [(None, false), .. events.ConvertAll(other => (other.Operation, other.IsReturn))];
     }
 
     /// <summary>Returns a call node's operation, or None for a return node, which later calls can't pass.</summary>
@@ -154,7 +154,7 @@ internal sealed class LinearizationSearch<TState, TOperation, TResult>
         var node = _next[Head];
         for (var seen = 0; node != Head && !(_nodes[node].IsReturn && IsRead(_nodes[node].Operation)); seen++)
         {
-            node = seen < Sight ? _next[node] : Head;
+            node = seen < MaxLookahead ? _next[node] : Head;
         }
 
         return node;

@@ -29,7 +29,7 @@ public static class ObjectKinds
     /// </exception>
     public static ObjectKind Of(IEnumerable<Operation<Request, string>> history)
     {
-        var requests = history.Select(one => one.Input).ToList();
+        var requests = history.Select(operation => operation.Input).ToList();
         var telling = requests.Where(input => Of(input.Verb) is not null).DistinctBy(input => Of(input.Verb)).ToArray();
         if (telling is [var first, var second, ..])
         {

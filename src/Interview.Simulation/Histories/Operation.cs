@@ -34,7 +34,7 @@ public sealed record Operation<TOperation, TResult>
     public TResult? Result { get; }
 
     /// <summary>Returns a copy with unknown timing and outcome.</summary>
-    internal Operation<TOperation, TResult> Unnoted(int number) =>
+    internal Operation<TOperation, TResult> AsUnrecorded(int number) =>
         new($"{Client} ({number})", long.MinValue, null, Input, OperationEnd.Unknown, default);
 }
 

@@ -21,12 +21,13 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
     protected const int None = Processes.None;
 
     private readonly bool[] _isRead = Array.ConvertAll(
-        operations, one => readsFirst && one.Return is not null && model.ChangesNothing(one.Input, one.Result!));
+        operations, operation =>
+            readsFirst && operation.Return is not null && model.ChangesNothing(operation.Input, operation.Result!));
     private readonly Placements<TState> _placed = new(operations.Length);
     private TState _state = model.Initial;
 
     /// <summary>The number of completed operations not yet placed. The order is legal when this reaches 0.</summary>
-    private int _unanswered = operations.Count(one => one.Return is not null);
+    private int _unanswered = operations.Count(operation => operation.Return is not null);
     private int? _blocking;
 
     /// <summary>The first candidate for the next position, or None.</summary>
@@ -50,7 +51,7 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
             if (operation == None)
             {
                 _blocking = _placed.TryNoteLongest() || _blocking is null ? Blocking() : _blocking;
-                if (!TryTurnAround(out operation))
+                if (!TryBacktrack(out operation))
                 {
                     return new SearchResult(Outcome.Illegal, _placed.Longest, _blocking);
                 }
@@ -70,7 +71,7 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
             }
             else
             {
-                TryTurnAround(out operation);
+                TryBacktrack(out operation);
             }
         }
 
@@ -140,7 +141,7 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
 
     /// <summary>Backtracks past the last update, or returns false if there is none.</summary>
     /// <param name="next">The next candidate to try, or None.</param>
-    private bool TryTurnAround(out int next)
+    private bool TryBacktrack(out int next)
     {
         while (_placed.Count > 0)
         {

@@ -25,13 +25,13 @@ internal sealed class Processes
     {
         var processes = new Processes(operations.Length);
         foreach (var client in Enumerable.Range(0, operations.Length)
-            .OrderBy(one => operations[one].Call)
-            .GroupBy(one => operations[one].Client, StringComparer.Ordinal))
+            .OrderBy(value => operations[value].Call)
+            .GroupBy(value => operations[value].Client, StringComparer.Ordinal))
         {
             var own = new List<List<int>>();
-            foreach (var one in client)
+            foreach (var value in client)
             {
-                processes.Add(one, own, earlier => operations[earlier].Return < operations[one].Call);
+                processes.Add(value, own, earlier => operations[earlier].Return < operations[value].Call);
             }
         }
 
@@ -50,7 +50,7 @@ internal sealed class Processes
     /// <summary>Gives an operation to the first process of its client that is free by then.</summary>
     private void Add(int operation, List<List<int>> own, Predicate<int> isEarlier)
     {
-        var process = own.Find(one => isEarlier(one[^1]));
+        var process = own.Find(item => isEarlier(item[^1]));
         _earlier[operation] =
         [
             .. own.Where(other => other != process)

@@ -18,13 +18,13 @@ public static class Recorded
     public static ImmutableArray<Operation<TOperation, TResult>> Of<TOperation, TResult>(
         IEnumerable<RecordedOperation> operations, Func<long, TOperation> input, Func<long, long, TResult> result) =>
     [
-        .. operations.Select(one =>
+        .. operations.Select(operation =>
         {
-            var client = string.Create(CultureInfo.InvariantCulture, $"c{one.Client}");
-            var asked = input(one.Operation);
-            return one is { Return: { } end, Result: { } answer }
-                ? Operation.Returned(client, one.Call, end, asked, result(one.Operation, answer))
-                : Operation.Unknown<TOperation, TResult>(client, one.Call, asked);
+            var client = string.Create(CultureInfo.InvariantCulture, $"c{operation.Client}");
+            var asked = input(operation.Operation);
+            return operation is { Return: { } end, Result: { } answer }
+                ? Operation.Returned(client, operation.Call, end, asked, result(operation.Operation, answer))
+                : Operation.Unknown<TOperation, TResult>(client, operation.Call, asked);
         }),
     ];
 }

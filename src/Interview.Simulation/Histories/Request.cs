@@ -39,7 +39,7 @@ public readonly record struct Request(Verb Verb, string Key, string Value = "", 
     };
 
     /// <summary>Creates an exception for a request that a model doesn't support.</summary>
-    internal static ArgumentOutOfRangeException NotFor(string kind, in Request operation, string can) =>
+    internal static ArgumentOutOfRangeException Unsupported(string kind, in Request operation, string can) =>
         new(nameof(operation), operation, $"Must be an operation that a {kind} supports: {can}.");
 }
 

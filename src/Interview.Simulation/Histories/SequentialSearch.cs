@@ -43,7 +43,7 @@ internal sealed class SequentialSearch<TState, TOperation, TResult>
     {
         _operations = operations;
         _processes = Processes.Of(operations);
-        _next = new NextOperations(_processes, Array.ConvertAll(operations, one => one.Call));
+        _next = new NextOperations(_processes, Array.ConvertAll(operations, operation => operation.Call));
         _counts = new ProcessCounts([.. _processes.All.Select(process => process.Count)]);
         _isDone = new bool[operations.Length];
         _latest = Latest(operations, lag);
@@ -104,11 +104,11 @@ internal sealed class SequentialSearch<TState, TOperation, TResult>
     /// </summary>
     private static long[] Latest(Operation<TOperation, TResult>[] operations, int lag)
     {
-        var calls = Array.ConvertAll(operations, one => one.Call);
+        var calls = Array.ConvertAll(operations, operation => operation.Call);
         Array.Sort(calls);
-        return Array.ConvertAll(operations, one =>
+        return Array.ConvertAll(operations, operation =>
         {
-            var place = one.Return is { } end ? Array.BinarySearch(calls, end) : calls.Length;
+            var place = operation.Return is { } end ? Array.BinarySearch(calls, end) : calls.Length;
             var last = (place >= 0 ? place : ~place - 1) + (long)lag;
             return last < calls.Length ? calls[last] : long.MaxValue;
         });

@@ -3,10 +3,10 @@ namespace Interview.Simulation.Histories;
 /// <summary>Counts and limits the states that a search explores.</summary>
 /// <param name="limit">The maximum number of states.</param>
 /// <param name="cancel">Stops the search at once.</param>
-/// <param name="whole">The parent budget, or null.</param>
-internal sealed class StateBudget(long limit, CancellationToken cancel, StateBudget? whole = null)
+/// <param name="parent">The parent budget, or null.</param>
+internal sealed class StateBudget(long limit, CancellationToken cancel, StateBudget? parent = null)
 {
-    private const int BetweenLooks = 1024;
+    private const int CancelCheckInterval = 1024;
 
     public long Used { get; private set; }
 
@@ -19,12 +19,12 @@ internal sealed class StateBudget(long limit, CancellationToken cancel, StateBud
     /// <summary>Consumes one state, or returns false if the budget is exhausted.</summary>
     public bool TryTake()
     {
-        if (Used >= limit || whole?.TryTake() == false)
+        if (Used >= limit || parent?.TryTake() == false)
         {
             return false;
         }
 
-        if (++Used % BetweenLooks == 0)
+        if (++Used % CancelCheckInterval == 0)
         {
             cancel.ThrowIfCancellationRequested();
         }
@@ -41,8 +41,8 @@ internal sealed class StateBudget(long limit, CancellationToken cancel, StateBud
     }
 
     /// <summary>Creates an independent budget no larger than this one's remainder.</summary>
-    public StateBudget Beside(long most) => new(Math.Min(most, Left), cancel);
+    public StateBudget CreateIndependent(long maxStates) => new(Math.Min(maxStates, Left), cancel);
 
     /// <summary>Creates a child budget that also draws on this one.</summary>
-    public StateBudget Part(long most) => new(most, cancel, this);
+    public StateBudget CreateChild(long maxStates) => new(maxStates, cancel, this);
 }

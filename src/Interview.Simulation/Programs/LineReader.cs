@@ -29,7 +29,7 @@ internal sealed class LineReader(string line, int number)
     }
 
     /// <summary>Consumes a keyword or operator if it comes next.</summary>
-    public bool Takes(string token)
+    public bool TryTake(string token)
     {
         SkipBlanks();
         if (!line.AsSpan(_at).StartsWith(token, StringComparison.Ordinal))
@@ -49,7 +49,7 @@ internal sealed class LineReader(string line, int number)
 
     public void Expect(string token, string where)
     {
-        if (!Takes(token))
+        if (!TryTake(token))
         {
             throw Expected($"\"{token}\" {where}");
         }
@@ -95,7 +95,7 @@ internal sealed class LineReader(string line, int number)
                 line.AsSpan(_at, end - _at), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value)
             || ProgramRules.IsTooLarge(value))
         {
-            throw Expected($"a number from -{ProgramRules.LargestLiteral} to {ProgramRules.LargestLiteral}");
+            throw Expected($"a number from -{ProgramRules.MaxLiteral} to {ProgramRules.MaxLiteral}");
         }
 
         _at = end;
@@ -107,11 +107,11 @@ internal sealed class LineReader(string line, int number)
         Expression expression = Term();
         while (true)
         {
-            if (Takes("+"))
+            if (TryTake("+"))
             {
                 expression = new Sum(expression, Term());
             }
-            else if (Takes("-"))
+            else if (TryTake("-"))
             {
                 expression = new Difference(expression, Term());
             }
@@ -127,12 +127,12 @@ internal sealed class LineReader(string line, int number)
         var left = Expression();
         Comparison? sign = true switch
         {
-            _ when Takes("!=") => Comparison.NotEqual,
-            _ when Takes("<=") => Comparison.AtMost,
-            _ when Takes(">=") => Comparison.AtLeast,
-            _ when Takes("=") => Comparison.Equal,
-            _ when Takes("<") => Comparison.Less,
-            _ when Takes(">") => Comparison.Greater,
+            _ when TryTake("!=") => Comparison.NotEqual,
+            _ when TryTake("<=") => Comparison.AtMost,
+            _ when TryTake(">=") => Comparison.AtLeast,
+            _ when TryTake("=") => Comparison.Equal,
+            _ when TryTake("<") => Comparison.Less,
+            _ when TryTake(">") => Comparison.Greater,
             _ => null,
         };
         return sign is { } found

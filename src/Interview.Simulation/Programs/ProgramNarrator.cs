@@ -28,7 +28,7 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
     {
         foreach (var happened in _system.Happenings(before, action))
         {
-            Tell(happened);
+            Record(happened);
             _trace.Name(Outcome(happened));
         }
 
@@ -43,7 +43,7 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
 
     public Trace Build() => _trace.Build();
 
-    private void Tell(Happening happened)
+    private void Record(Happening happened)
     {
         switch (happened.Kind)
         {
@@ -92,7 +92,7 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
     {
         var step = _system.Program.Threads[happened.Thread].Steps[happened.Step];
         var asked = _trace.Add(
-            happened.Thread, TraceEventKind.Send, $"{Name(happened)} asks: {ProgramText.Of(step)}.");
+            happened.Thread, TraceEventKind.Send, $"{Name(happened)} asks: {ProgramText.Format(step)}.");
         _trace.Name($"starts step {happened.Step + 1}");
         return asked;
     }
@@ -120,7 +120,7 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
             { After: var after } when after.Threads[happened.Thread].End != ThreadEnd.None =>
                 "learns that it has to give up",
             _ when !locals.IsEmpty => "knows "
-                + string.Join(", ", locals.Select(one => $"{one.Variable} = {one.Value}")),
+                + string.Join(", ", locals.Select(local => $"{local.Variable} = {local.Value}")),
             _ => "has its answer",
         };
         _trace.Receive(happened.Thread, sending, $"{Name(happened)} {text}.", locals);
@@ -165,9 +165,9 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
         return
         [
             .. names.Index()
-                .Where(one => read.Contains(one.Item) || before.Locals[one.Index] != after.Locals[one.Index])
-                .Select(one => new StateChange(
-                    one.Item, after.Locals[one.Index].ToString(CultureInfo.InvariantCulture))),
+                .Where(item => read.Contains(item.Item) || before.Locals[item.Index] != after.Locals[item.Index])
+                .Select(item => new StateChange(
+                    item.Item, after.Locals[item.Index].ToString(CultureInfo.InvariantCulture))),
         ];
     }
 

@@ -23,7 +23,7 @@ internal sealed class ProgramParser(string text)
         {
             number++;
             var reader = new LineReader(line.TrimEnd('\r'), number);
-            if (!reader.IsAtEnd && !reader.Takes("#"))
+            if (!reader.IsAtEnd && !reader.TryTake("#"))
             {
                 _whole = (reader, reader.At);
                 Line(reader);
@@ -72,7 +72,7 @@ internal sealed class ProgramParser(string text)
     private void Line(LineReader line)
     {
         var at = line.At;
-        if (line.Takes("thread"))
+        if (line.TryTake("thread"))
         {
             _places.Add(new ProgramPlace(_threads.Count), (line, at));
             _threads.Add((line.Name("the name of the thread"), ImmutableArray.CreateBuilder<ProgramStep>()));
@@ -91,31 +91,31 @@ internal sealed class ProgramParser(string text)
 
     private void Declaration(LineReader line)
     {
-        if (line.Takes("shared"))
+        if (line.TryTake("shared"))
         {
             _variablePlaces.Add((line, line.At));
             var name = line.Name("the name of a shared variable");
             line.Expect("=", "and its initial value");
             _variables.Add(new SharedVariable(name, line.Number()));
         }
-        else if (line.Takes("mutex"))
+        else if (line.TryTake("mutex"))
         {
             _mutexPlaces.Add((line, line.At));
             _mutexes.Add(line.Name("the name of a mutex"));
         }
-        else if (line.Takes("counter"))
+        else if (line.TryTake("counter"))
         {
             _counterPlaces.Add((line, line.At));
             _counters.Add(line.Name("the name of a counter"));
         }
-        else if (_promise.Count == 0 && line.Takes("promise"))
+        else if (_promise.Count == 0 && line.TryTake("promise"))
         {
             _places.Add(new ProgramPlace(-1), (line, line.At));
             do
             {
                 _promise.Add(line.Condition());
             }
-            while (line.Takes("and"));
+            while (line.TryTake("and"));
         }
         else
         {
@@ -134,7 +134,7 @@ internal sealed class ProgramParser(string text)
             _places.Add(new ProgramPlace(thread, steps.Count, statements.Count), (line, line.At));
             statements.Add(StatementParser.Parse(line));
         }
-        while (line.Takes(";"));
+        while (line.TryTake(";"));
 
         if (!line.IsAtEnd)
         {

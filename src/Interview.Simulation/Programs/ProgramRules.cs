@@ -5,14 +5,14 @@ namespace Interview.Simulation.Programs;
 /// <summary>Validates the program rules that types can't express: size limits and declared names.</summary>
 internal static class ProgramRules
 {
-    public const int FewestThreads = 2;
-    public const int MostThreads = 4;
-    public const int MostSteps = 8;
-    public const int MostStatements = 8;
-    public const int MostDeclarations = 12;
-    public const int MostTerms = 8;
-    public const int MostNameLetters = 24;
-    public const long LargestLiteral = 1_000_000;
+    public const int MinThreads = 2;
+    public const int MaxThreads = 4;
+    public const int MaxSteps = 8;
+    public const int MaxStatements = 8;
+    public const int MaxDeclarations = 12;
+    public const int MaxTerms = 8;
+    public const int MaxNameLength = 24;
+    public const long MaxLiteral = 1_000_000;
 
     private static readonly ImmutableArray<string> Reserved =
         ["and", "compare", "crash", "for", "from", "once", "or", "promise", "thread", "to", "when"];
@@ -35,7 +35,7 @@ internal static class ProgramRules
 
     /// <summary>Whether a text can be a name: a letter, then letters, digits and underscores.</summary>
     public static bool IsName(string text) =>
-        text.Length is > 0 and <= MostNameLetters
+        text.Length is > 0 and <= MaxNameLength
         && char.IsAsciiLetter(text[0])
         && text.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '_')
         && !Reserved.Contains(text, StringComparer.Ordinal);
@@ -48,10 +48,10 @@ internal static class ProgramRules
         }
 
         var count = program.Threads.Length;
-        if (count is < FewestThreads or > MostThreads)
+        if (count is < MinThreads or > MaxThreads)
         {
             yield return new(
-                new ProgramPlace(-1), $"A program must have {FewestThreads} to {MostThreads} threads, not {count}.");
+                new ProgramPlace(-1), $"A program must have {MinThreads} to {MaxThreads} threads, not {count}.");
         }
 
         for (var thread = 0; thread < count; thread++)
@@ -70,11 +70,12 @@ internal static class ProgramRules
 
     private static IEnumerable<ProgramFault> DeclarationFaults(ConcurrentProgram program)
     {
-        string[] names = [.. program.Variables.Select(one => one.Name), .. program.Mutexes, .. program.Counters];
-        if (names.Length > MostDeclarations)
+        string[] names =
+            [.. program.Variables.Select(variable => variable.Name), .. program.Mutexes, .. program.Counters];
+        if (names.Length > MaxDeclarations)
         {
             yield return new(
-                new ProgramPlace(-1), $"There can be at most {MostDeclarations} declarations, not {names.Length}.");
+                new ProgramPlace(-1), $"There can be at most {MaxDeclarations} declarations, not {names.Length}.");
         }
 
         for (var i = 0; i < names.Length; i++)
@@ -82,7 +83,7 @@ internal static class ProgramRules
             var place = new ProgramPlace(-1, i);
             if (!IsName(names[i]))
             {
-                yield return new(place, NoName(names[i]));
+                yield return new(place, InvalidNameMessage(names[i]));
             }
             else if (names.AsSpan(0, i).Contains(names[i]))
             {
@@ -125,7 +126,7 @@ internal static class ProgramRules
         var place = new ProgramPlace(thread);
         if (!IsName(name))
         {
-            yield return new(place, NoName(name));
+            yield return new(place, InvalidNameMessage(name));
         }
 
         // Schedules concatenate thread names with no separator, so no name can be a prefix of another.
@@ -141,38 +142,38 @@ internal static class ProgramRules
     private static IEnumerable<ProgramFault> SizeFaults(ConcurrentProgram program, int thread)
     {
         var steps = program.Threads[thread].Steps;
-        if (steps.Length is < 1 or > MostSteps)
+        if (steps.Length is < 1 or > MaxSteps)
         {
             yield return new(
-                new ProgramPlace(thread), $"A thread must have 1 to {MostSteps} steps, not {steps.Length}.");
+                new ProgramPlace(thread), $"A thread must have 1 to {MaxSteps} steps, not {steps.Length}.");
         }
 
         for (var step = 0; step < steps.Length; step++)
         {
             var length = steps[step].Statements.Length;
-            if (length is < 1 or > MostStatements)
+            if (length is < 1 or > MaxStatements)
             {
                 yield return new(
                     new ProgramPlace(thread, step),
-                    $"A step must have 1 to {MostStatements} statements, not {length}.");
+                    $"A step must have 1 to {MaxStatements} statements, not {length}.");
             }
         }
     }
 
     public static string? ExpressionFault(Expression expression) => expression switch
     {
-        { Terms: > MostTerms } => $"An expression can have at most {MostTerms} terms, not {expression.Terms}.",
+        { Terms: > MaxTerms } => $"An expression can have at most {MaxTerms} terms, not {expression.Terms}.",
         Sum sum => ExpressionFault(sum.Left) ?? ExpressionFault(sum.Right),
         Difference difference => ExpressionFault(difference.Left) ?? ExpressionFault(difference.Right),
         Literal literal when IsTooLarge(literal.Number) => TooLarge,
         _ => null,
     };
 
-    public static bool IsTooLarge(long number) => number is < -LargestLiteral or > LargestLiteral;
+    public static bool IsTooLarge(long number) => number is < -MaxLiteral or > MaxLiteral;
 
-    public static string NoName(string text) =>
-        $"\"{text}\" isn't a valid name. Start with a letter, use up to {MostNameLetters} letters, digits, and "
+    public static string InvalidNameMessage(string text) =>
+        $"\"{text}\" isn't a valid name. Start with a letter, use up to {MaxNameLength} letters, digits, and "
         + "underscores, and avoid keywords.";
 
-    private static string TooLarge => $"A number must be from -{LargestLiteral} to {LargestLiteral}.";
+    private static string TooLarge => $"A number must be from -{MaxLiteral} to {MaxLiteral}.";
 }

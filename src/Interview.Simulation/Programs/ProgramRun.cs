@@ -57,7 +57,7 @@ public sealed record ProgramRun(
         {
             enabled.Clear();
             system.Enabled(state, enabled);
-            var turn = enabled.FirstOrDefault(one => one.Thread > last, enabled[0]);
+            var turn = enabled.FirstOrDefault(turn => turn.Thread > last, enabled[0]);
             system.TryApply(state, turn, out state);
             turns.Add(turn);
             last = turn.Thread;

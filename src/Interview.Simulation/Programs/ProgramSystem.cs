@@ -135,7 +135,7 @@ public sealed class ProgramSystem
         var step = Math.Max(own.Next, own.Given);
         return own.End != ThreadEnd.None
             ? $"{thread.Name} does nothing"
-            : $"{thread.Name}: {ProgramText.Of(thread.Steps[step])}";
+            : $"{thread.Name}: {ProgramText.Format(thread.Steps[step])}";
     }
 
     /// <inheritdoc/>
@@ -147,7 +147,7 @@ public sealed class ProgramSystem
                 && new TurnRun(this, state, log: null).HolderFor(thread) is { } holder)
             {
                 var (name, other) = (Program.Threads[thread].Name, Program.Threads[holder].Name);
-                var step = ProgramText.Of(Program.Threads[thread].Steps[state.Threads[thread].Next]);
+                var step = ProgramText.Format(Program.Threads[thread].Steps[state.Threads[thread].Next]);
                 into.Add(new DisabledAction($"{name}: {step}", $"{name} waits for {other}."));
             }
         }
@@ -161,7 +161,7 @@ public sealed class ProgramSystem
 
     /// <summary>Returns a model for playback and search that checks the program's postcondition.</summary>
     public IModel ToModel() => ToModel(
-        Program.Promise.IsEmpty ? "every thread ends" : $"in the end {ProgramText.Of(Program.Promise)}");
+        Program.Promise.IsEmpty ? "every thread ends" : $"in the end {ProgramText.Format(Program.Promise)}");
 
     /// <summary>Returns a model that checks the program's postcondition under a custom name.</summary>
     /// <param name="promise">The name of the property.</param>
@@ -184,7 +184,7 @@ public sealed class ProgramSystem
     /// <summary>Describes how a final state violates the postcondition.</summary>
     internal string Broken(ProgramState state) => _broken?.Invoke(state) ?? (Program.Promise.IsEmpty
         ? $"Not every thread ends: {string.Join(" and ", Stuck(state))} can never go on."
-        : $"The promise that {ProgramText.Of(Program.Promise)} is broken: {string.Join(", ", PromisedValues(state))}.");
+        : $"The promise that {ProgramText.Format(Program.Promise)} is broken: {string.Join(", ", PromisedValues(state))}.");
 
     internal static Sequence<long> Zeros(int count) => Sequence.Repeat(count, 0L);
 

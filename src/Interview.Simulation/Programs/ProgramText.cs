@@ -40,10 +40,10 @@ public static class ProgramText
     {
         IEnumerable<string> lines =
         [
-            .. program.Variables.Select(one => Invariant($"shared {one.Name} = {one.Initial}")),
+            .. program.Variables.Select(variable => Invariant($"shared {variable.Name} = {variable.Initial}")),
             .. program.Mutexes.Select(name => $"mutex {name}"),
             .. program.Counters.Select(name => $"counter {name}"),
-            .. program.Promise.IsEmpty ? [] : (string[])[$"promise {Of(program.Promise)}"],
+            .. program.Promise.IsEmpty ? [] : (string[])[$"promise {Format(program.Promise)}"],
             .. program.Threads.SelectMany(Lines),
         ];
         return string.Concat(lines.Select(line => $"{line}\n"));
@@ -54,18 +54,18 @@ public static class ProgramText
     {
         Read read => $"read {read.Variable} -> {read.Local}",
         LockingRead read => $"read {read.Variable} -> {read.Local} for update",
-        Write write => $"write {write.Variable} = {Of(write.Value)}",
+        Write write => $"write {write.Variable} = {Format(write.Value)}",
         Update { When: { } guard } update =>
-            $"update {update.Variable} = {Of(update.Value)} when {Of(guard)}",
-        Update update => $"update {update.Variable} = {Of(update.Value)}",
+            $"update {update.Variable} = {Format(update.Value)} when {Format(guard)}",
+        Update update => $"update {update.Variable} = {Format(update.Value)}",
         CompareAndSet swap =>
-            $"compare-and-set {swap.Variable} from {swap.Expected} to {Of(swap.Value)} or "
+            $"compare-and-set {swap.Variable} from {swap.Expected} to {Format(swap.Value)} or "
             + (swap.OnLoss == Loss.Retry ? "retry" : "stop"),
-        Compute compute => $"compute {compute.Local} = {Of(compute.Value)}",
-        Require require => $"require {Of(require.Condition)}",
+        Compute compute => $"compute {compute.Local} = {Format(compute.Value)}",
+        Require require => $"require {Format(require.Condition)}",
         Acquire take => $"lock {take.Mutex}",
         Release release => $"unlock {release.Mutex}",
-        Begin begin => $"begin {Of(begin.Level)}",
+        Begin begin => $"begin {Format(begin.Level)}",
         Count count => $"count {count.Counter}",
         CountOnce count => $"count {count.Counter} once",
         Commit => "commit",
@@ -78,23 +78,23 @@ public static class ProgramText
         declarations + string.Concat(Enumerable.Range(0, threads).Select(thread =>
             $"\nthread {(char)('A' + thread)}\n{steps(thread)}")));
 
-    internal static string Of(ProgramStep step) => string.Join("; ", step.Statements.Select(Print));
+    internal static string Format(ProgramStep step) => string.Join("; ", step.Statements.Select(Print));
 
-    internal static string Of(ImmutableArray<Condition> promise) => string.Join(" and ", promise.Select(Of));
+    internal static string Format(ImmutableArray<Condition> promise) => string.Join(" and ", promise.Select(Format));
 
-    internal static string Of(Condition condition) =>
-        $"{Of(condition.Left)} {Of(condition.Sign)} {Of(condition.Right)}";
+    internal static string Format(Condition condition) =>
+        $"{Format(condition.Left)} {Format(condition.Sign)} {Format(condition.Right)}";
 
-    internal static string Of(Expression expression) => expression switch
+    internal static string Format(Expression expression) => expression switch
     {
         Literal literal => literal.Number.ToString(CultureInfo.InvariantCulture),
         Named named => named.Name,
-        Sum sum => $"{Of(sum.Left)} + {Of(sum.Right)}",
-        Difference difference => $"{Of(difference.Left)} - {Of(difference.Right)}",
+        Sum sum => $"{Format(sum.Left)} + {Format(sum.Right)}",
+        Difference difference => $"{Format(difference.Left)} - {Format(difference.Right)}",
         _ => string.Empty,
     };
 
-    internal static string Of(IsolationLevel level) => level switch
+    internal static string Format(IsolationLevel level) => level switch
     {
         IsolationLevel.ReadCommitted => "read-committed",
         IsolationLevel.Snapshot => "snapshot",
@@ -102,7 +102,7 @@ public static class ProgramText
         _ => "serializable",
     };
 
-    internal static string Of(Comparison sign) => sign switch
+    internal static string Format(Comparison sign) => sign switch
     {
         Comparison.Equal => "=",
         Comparison.NotEqual => "!=",
@@ -113,7 +113,7 @@ public static class ProgramText
     };
 
     private static IEnumerable<string> Lines(ThreadProgram thread) =>
-        thread.Steps.Select(step => $"  {Of(step)}").Prepend($"thread {thread.Name}");
+        thread.Steps.Select(step => $"  {Format(step)}").Prepend($"thread {thread.Name}");
 
     private static string Invariant(FormattableString text) => FormattableString.Invariant(text);
 }

@@ -18,7 +18,7 @@ internal static class Rows
     }
 
     /// <summary>Takes an open transaction's snapshot if it needs one and has none yet.</summary>
-    public static ProgramState Look(ProgramState state, int thread)
+    public static ProgramState EnsureSnapshot(ProgramState state, int thread)
     {
         var own = state.Threads[thread];
         return own.Open is { HasSnapshot: false, Level: not IsolationLevel.ReadCommitted } open
@@ -44,7 +44,7 @@ internal static class Rows
         state.Threads[thread].Open is { } open && Has(open.Written, row) ? open.Pending[row] : state.Values[row];
 
     /// <summary>Whether writing a row must fail because it changed after the transaction's snapshot.</summary>
-    public static bool Refuses(ProgramState state, int thread, int row) => state.Threads[thread].Open is
+    public static bool HasWriteConflict(ProgramState state, int thread, int row) => state.Threads[thread].Open is
     {
         Level: IsolationLevel.Snapshot or IsolationLevel.Serializable,
     } open && Has(open.Changed, row);

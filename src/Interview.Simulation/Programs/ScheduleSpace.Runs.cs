@@ -90,7 +90,7 @@ public sealed partial class ScheduleSpace
         var node = Root;
         for (var i = 0; i < turns.Length; i++)
         {
-            var edge = node.Next.FirstOrDefault(one => one.Turn == turns[i], (Turn: new Turn(-1), Node: -1));
+            var edge = node.Next.FirstOrDefault(item => item.Turn == turns[i], (Turn: new Turn(-1), Node: -1));
             if (edge.Node < 0)
             {
                 throw new ArgumentException(

@@ -83,7 +83,7 @@ public sealed partial class ScheduleSpace
             without[i] = _nodes[i].IsLast ? BigInteger.One : BigInteger.Zero;
             foreach (var (turn, next) in _nodes[i].Next)
             {
-                var happens = System.Happenings(_nodes[i].State, turn).Any(one => one.Kind == kind);
+                var happens = System.Happenings(_nodes[i].State, turn).Any(happening => happening.Kind == kind);
                 without[i] += happens ? BigInteger.Zero : without[next];
             }
         }

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Programs;
 /// The graph is acyclic: each turn advances a thread, and a compare-and-set retries only if another thread advanced.
 /// The step count therefore bounds the recursion depth.
 /// </remarks>
-internal sealed class ScheduleVisit(ProgramSystem system, int mostStates, CancellationToken cancel)
+internal sealed class ScheduleVisit(ProgramSystem system, int maxStates, CancellationToken cancel)
 {
     private readonly Dictionary<ProgramState, int> _known = [];
     private readonly ImmutableArray<ScheduleNode>.Builder _nodes = ImmutableArray.CreateBuilder<ScheduleNode>();
@@ -43,7 +43,7 @@ internal sealed class ScheduleVisit(ProgramSystem system, int mostStates, Cancel
             next.Add((turn, node));
         }
 
-        return _nodes.Count == mostStates || cancel.IsCancellationRequested ? -1 : Add(state, next.MoveToImmutable());
+        return _nodes.Count == maxStates || cancel.IsCancellationRequested ? -1 : Add(state, next.MoveToImmutable());
     }
 
     private int Add(ProgramState state, ImmutableArray<(Turn Turn, int Node)> next)

@@ -72,7 +72,7 @@ internal static class SerializableRules
     /// <summary>
     /// Whether a transaction must abort as T1 or T2 of a dangerous structure (see the class remarks).
     /// </summary>
-    public static bool Refuses(ProgramState state, int thread) =>
+    public static bool MustAbort(ProgramState state, int thread) =>
         Find(state, thread) is { IsOpen: true } own
         && (Overtakers(state, own).Any(last => ClosesAsSecond(state, thread, last))
             || Overtakers(state, own).Any(second => ClosesAsFirst(state, second)));

@@ -8,19 +8,19 @@ internal static class StatementParser
 
     public static Statement Parse(LineReader line) => true switch
     {
-        _ when line.Takes("read") => Read(line),
-        _ when line.Takes("write") => Write(line),
-        _ when line.Takes("update") => Update(line),
-        _ when line.Takes("compare-and-set") => Swap(line),
-        _ when line.Takes("compute") => Compute(line),
-        _ when line.Takes("require") => new Require(line.Condition()),
-        _ when line.Takes("lock") => new Acquire(line.Name("the name of a mutex")),
-        _ when line.Takes("unlock") => new Release(line.Name("the name of a mutex")),
-        _ when line.Takes("begin") => new Begin(Level(line)),
-        _ when line.Takes("commit") => new Commit(),
-        _ when line.Takes("count") => Count(line),
-        _ when line.Takes("crash") => new Crash(),
-        _ when line.Takes("skip") => new Skip(),
+        _ when line.TryTake("read") => Read(line),
+        _ when line.TryTake("write") => Write(line),
+        _ when line.TryTake("update") => Update(line),
+        _ when line.TryTake("compare-and-set") => Swap(line),
+        _ when line.TryTake("compute") => Compute(line),
+        _ when line.TryTake("require") => new Require(line.Condition()),
+        _ when line.TryTake("lock") => new Acquire(line.Name("the name of a mutex")),
+        _ when line.TryTake("unlock") => new Release(line.Name("the name of a mutex")),
+        _ when line.TryTake("begin") => new Begin(Level(line)),
+        _ when line.TryTake("commit") => new Commit(),
+        _ when line.TryTake("count") => Count(line),
+        _ when line.TryTake("crash") => new Crash(),
+        _ when line.TryTake("skip") => new Skip(),
         _ => throw line.Expected(
             "a statement (read, write, update, compare-and-set, compute, require, lock, unlock, begin, commit, count, "
             + "crash or skip)"),
@@ -31,7 +31,7 @@ internal static class StatementParser
         var variable = line.Name(Variable);
         line.Expect("->", "and a local variable");
         var local = line.Name(Local);
-        if (!line.Takes("for"))
+        if (!line.TryTake("for"))
         {
             return new Read(variable, local);
         }
@@ -52,7 +52,7 @@ internal static class StatementParser
         var variable = line.Name(Variable);
         line.Expect("=", "and the new value");
         var value = line.Expression();
-        return new Update(variable, value, line.Takes("when") ? line.Condition() : null);
+        return new Update(variable, value, line.TryTake("when") ? line.Condition() : null);
     }
 
     private static CompareAndSet Swap(LineReader line)
@@ -63,7 +63,7 @@ internal static class StatementParser
         line.Expect("to", "and the new value");
         var value = line.Expression();
         line.Expect("or", "and \"stop\" or \"retry\"");
-        if (line.Takes("retry"))
+        if (line.TryTake("retry"))
         {
             return new CompareAndSet(variable, expected, value, Loss.Retry);
         }
@@ -81,16 +81,16 @@ internal static class StatementParser
 
     private static IsolationLevel Level(LineReader line) => true switch
     {
-        _ when line.Takes("read-committed") => IsolationLevel.ReadCommitted,
-        _ when line.Takes("snapshot") => IsolationLevel.Snapshot,
-        _ when line.Takes("mysql-repeatable-read") => IsolationLevel.MySqlRepeatableRead,
-        _ when line.Takes("serializable") => IsolationLevel.Serializable,
+        _ when line.TryTake("read-committed") => IsolationLevel.ReadCommitted,
+        _ when line.TryTake("snapshot") => IsolationLevel.Snapshot,
+        _ when line.TryTake("mysql-repeatable-read") => IsolationLevel.MySqlRepeatableRead,
+        _ when line.TryTake("serializable") => IsolationLevel.Serializable,
         _ => throw line.Expected("read-committed, snapshot, mysql-repeatable-read or serializable"),
     };
 
     private static Statement Count(LineReader line)
     {
         var counter = line.Name("the name of a counter");
-        return line.Takes("once") ? new CountOnce(counter) : new Count(counter);
+        return line.TryTake("once") ? new CountOnce(counter) : new Count(counter);
     }
 }

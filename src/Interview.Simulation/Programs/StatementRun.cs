@@ -4,8 +4,8 @@ namespace Interview.Simulation.Programs;
 
 /// <summary>Runs single statements: pure functions from a state to the next.</summary>
 /// <param name="counting">How distinct runs are counted.</param>
-/// <param name="speaks">Whether to describe each statement. Off when counting millions of steps.</param>
-internal sealed class StatementRun(ConcurrentProgram program, Counting counting, bool speaks)
+/// <param name="describes">Whether to describe each statement. Off when counting millions of steps.</param>
+internal sealed class StatementRun(ConcurrentProgram program, Counting counting, bool describes)
 {
     public StatementResult Execute(ProgramState state, int thread, Statement statement) => statement switch
     {
@@ -16,16 +16,21 @@ internal sealed class StatementRun(ConcurrentProgram program, Counting counting,
         CompareAndSet swap => Swap(state, thread, swap),
         Compute compute => Compute(state, thread, compute),
         Require require => require.Condition.Holds(Locals(state, thread))
-            ? new(state, Say($"finds that {Shown(require.Condition)}"))
-            : Stop(state, thread, ThreadEnd.CheckFailed, Say($"finds that {Shown(require.Condition)} is false")),
+            ? new(state, Describe($"finds that {FormatCondition(require.Condition)}"))
+            : Stop(
+                state,
+                thread,
+                ThreadEnd.CheckFailed,
+                Describe($"finds that {FormatCondition(require.Condition)} is false")),
         Acquire take => Take(state, thread, program.Mutexes.IndexOf(take.Mutex)),
         Release release => Release(state, thread, program.Mutexes.IndexOf(release.Mutex)),
         Begin begin => Begin(state, thread, begin.Level),
-        Commit => SerializableRules.Refuses(state, thread)
+        Commit => SerializableRules.MustAbort(state, thread)
             ? Refuse(state, thread)
             : new(Rows.Commit(state, thread), "commits"),
-        Count count => Counted(state, program.Counters.IndexOf(count.Counter), 1, Say($"counts {count.Counter}")),
-        CountOnce count => CountedOnce(state, program.Counters.IndexOf(count.Counter), count.Counter),
+        Count count =>
+            Increment(state, program.Counters.IndexOf(count.Counter), 1, Describe($"counts {count.Counter}")),
+        CountOnce count => IncrementOnce(state, program.Counters.IndexOf(count.Counter), count.Counter),
         Crash => Stop(state, thread, ThreadEnd.Crashed, "crashes"),
         _ => new(state, "does nothing"),
     };
@@ -39,32 +44,32 @@ internal sealed class StatementRun(ConcurrentProgram program, Counting counting,
     private StatementResult Read(ProgramState state, int thread, string variable, string local)
     {
         var row = program.Variable(variable);
-        var seen = Rows.Look(state, thread);
+        var seen = Rows.EnsureSnapshot(state, thread);
         var value = Rows.Visible(seen, thread, row);
         var noted = SerializableRules.Read(seen, thread, row);
-        return Checked(Set(noted, thread, local, value), thread, Say($"reads {variable} = {value}"));
+        return CheckSerializable(Set(noted, thread, local, value), thread, Describe($"reads {variable} = {value}"));
     }
 
     private StatementResult LockingRead(ProgramState state, int thread, LockingRead read)
     {
         var row = program.Variable(read.Variable);
-        var seen = Rows.Look(state, thread);
+        var seen = Rows.EnsureSnapshot(state, thread);
         if (Rows.Holder(seen, thread, row) is { } holder)
         {
             return new(seen, string.Empty, holder);
         }
 
-        if (Rows.Refuses(seen, thread, row))
+        if (Rows.HasWriteConflict(seen, thread, row))
         {
             return Refuse(seen, thread);
         }
 
         var value = Rows.Newest(seen, thread, row);
         var locked = SerializableRules.Read(Rows.Lock(seen, thread, row), thread, row);
-        return Checked(
+        return CheckSerializable(
             Set(locked, thread, read.Local, value),
             thread,
-            Say($"locks {read.Variable} and reads {read.Variable} = {value}"));
+            Describe($"locks {read.Variable} and reads {read.Variable} = {value}"));
     }
 
     private StatementResult Write(ProgramState state, int thread, Write write) =>
@@ -83,23 +88,23 @@ internal sealed class StatementRun(ConcurrentProgram program, Counting counting,
 
         var row = program.Variable(swap.Variable);
         if (Rows.Holder(state, thread, row) is not null
-            || guard.Holds(Own(state, thread, swap.Variable, state.Values[row])))
+            || guard.Holds(LocalsWithRow(state, thread, swap.Variable, state.Values[row])))
         {
             return Store(state, thread, swap.Variable, swap.Value, guard);
         }
 
-        var lost = Say($"finds {swap.Variable} = {state.Values[row]}, not what it read");
+        var lost = Describe($"finds {swap.Variable} = {state.Values[row]}, not what it read");
         if (counting != Counting.Schedules)
         {
             var (step, at) = RetryPath.PlaceOf(program.Threads[thread], swap);
             var back = state.Threads[thread] with { Next = step, Statement = at };
-            return new(state.With(thread, back), Say($"{lost}, and goes back to read again"), GoesBack: true);
+            return new(state.With(thread, back), Describe($"{lost}, and goes back to read again"), GoesBack: true);
         }
 
         var again = RetryPath.Of(program.Threads[thread], swap)
             .Aggregate(state, (before, statement) => Execute(before, thread, statement).State);
         var won = Store(again, thread, swap.Variable, swap.Value, guard);
-        return won with { Text = Say($"{lost}, reads again and {won.Text}") };
+        return won with { Text = Describe($"{lost}, reads again and {won.Text}") };
     }
 
     /// <summary>
@@ -110,9 +115,10 @@ internal sealed class StatementRun(ConcurrentProgram program, Counting counting,
         ProgramState state, int thread, string variable, Expression value, Condition? guard)
     {
         var row = program.Variable(variable);
-        var seen = Rows.Look(state, thread);
+        var seen = Rows.EnsureSnapshot(state, thread);
         var locksFirst = seen.Threads[thread].Open is { Level: IsolationLevel.MySqlRepeatableRead };
-        if (!locksFirst && guard?.Holds(Own(seen, thread, variable, Rows.Visible(seen, thread, row))) == false)
+        if (!locksFirst
+            && guard?.Holds(LocalsWithRow(seen, thread, variable, Rows.Visible(seen, thread, row))) == false)
         {
             return NoRow(seen, thread, guard);
         }
@@ -122,12 +128,12 @@ internal sealed class StatementRun(ConcurrentProgram program, Counting counting,
             return new(seen, string.Empty, holder);
         }
 
-        if (Rows.Refuses(seen, thread, row))
+        if (Rows.HasWriteConflict(seen, thread, row))
         {
             return Refuse(seen, thread);
         }
 
-        var names = Own(seen, thread, variable, Rows.Newest(seen, thread, row));
+        var names = LocalsWithRow(seen, thread, variable, Rows.Newest(seen, thread, row));
         if (guard?.Holds(names) == false)
         {
             return NoRow(seen, thread, guard);
@@ -135,16 +141,16 @@ internal sealed class StatementRun(ConcurrentProgram program, Counting counting,
 
         var written = value.Evaluate(names);
         var noted = SerializableRules.Write(Rows.Put(seen, thread, row, written), thread, row);
-        return Checked(noted, thread, Say($"sets {variable} = {written}"));
+        return CheckSerializable(noted, thread, Describe($"sets {variable} = {written}"));
     }
 
     private StatementResult NoRow(ProgramState state, int thread, Condition guard) => Stop(
-        state, thread, ThreadEnd.NoRow, Say($"changes no row, since {Shown(guard)} is false"));
+        state, thread, ThreadEnd.NoRow, Describe($"changes no row, since {FormatCondition(guard)} is false"));
 
     private StatementResult Compute(ProgramState state, int thread, Compute compute)
     {
         var value = compute.Value.Evaluate(Locals(state, thread));
-        return new(Set(state, thread, compute.Local, value), Say($"computes {compute.Local} = {value}"));
+        return new(Set(state, thread, compute.Local, value), Describe($"computes {compute.Local} = {value}"));
     }
 
     private StatementResult Take(ProgramState state, int thread, int mutex)
@@ -159,7 +165,7 @@ internal sealed class StatementRun(ConcurrentProgram program, Counting counting,
 
         var own = state.Threads[thread];
         return new(
-            state.With(thread, own with { Held = own.Held | 1 << mutex }), Say($"locks {program.Mutexes[mutex]}"));
+            state.With(thread, own with { Held = own.Held | 1 << mutex }), Describe($"locks {program.Mutexes[mutex]}"));
     }
 
     private StatementResult Release(ProgramState state, int thread, int mutex)
@@ -167,23 +173,23 @@ internal sealed class StatementRun(ConcurrentProgram program, Counting counting,
         var own = state.Threads[thread];
         return new(
             state.With(thread, own with { Held = own.Held & ~(1 << mutex) }),
-            Say($"releases {program.Mutexes[mutex]}"));
+            Describe($"releases {program.Mutexes[mutex]}"));
     }
 
     private StatementResult Begin(ProgramState state, int thread, IsolationLevel level) => new(
         state.With(thread, state.Threads[thread] with { Transaction = new TransactionState(level) }),
-        Say($"begins a transaction ({ProgramText.Of(level)})"));
+        Describe($"begins a transaction ({ProgramText.Format(level)})"));
 
-    private static StatementResult Counted(ProgramState state, int counter, int by, string text) =>
+    private static StatementResult Increment(ProgramState state, int counter, int by, string text) =>
         new(state with { Counters = state.Counters.With(counter, state.Counters[counter] + by) }, text);
 
-    private StatementResult CountedOnce(ProgramState state, int counter, string name) =>
+    private StatementResult IncrementOnce(ProgramState state, int counter, string name) =>
         state.Counters[counter] == 0
-            ? Counted(state, counter, 1, Say($"counts {name}"))
-            : new(state, Say($"does not count {name} a second time"));
+            ? Increment(state, counter, 1, Describe($"counts {name}"))
+            : new(state, Describe($"does not count {name} a second time"));
 
-    private static StatementResult Checked(ProgramState state, int thread, string text) =>
-        SerializableRules.Refuses(state, thread) ? Refuse(state, thread) : new(state, text);
+    private static StatementResult CheckSerializable(ProgramState state, int thread, string text) =>
+        SerializableRules.MustAbort(state, thread) ? Refuse(state, thread) : new(state, text);
 
     private static StatementResult Refuse(ProgramState state, int thread) => Stop(
         state, thread, ThreadEnd.Refused, "is refused with error 40001 and rolled back");
@@ -204,14 +210,14 @@ internal sealed class StatementRun(ConcurrentProgram program, Counting counting,
         return name => values[names.IndexOf(name)];
     }
 
-    private Func<string, long> Own(ProgramState state, int thread, string variable, long value)
+    private Func<string, long> LocalsWithRow(ProgramState state, int thread, string variable, long value)
     {
         var locals = Locals(state, thread);
         return name => string.Equals(name, variable, StringComparison.Ordinal) ? value : locals(name);
     }
 
-    private string Shown(Condition condition) => speaks ? ProgramText.Of(condition) : string.Empty;
+    private string FormatCondition(Condition condition) => describes ? ProgramText.Format(condition) : string.Empty;
 
-    private string Say(FormattableString text) =>
-        speaks ? text.ToString(CultureInfo.InvariantCulture) : string.Empty;
+    private string Describe(FormattableString text) =>
+        describes ? text.ToString(CultureInfo.InvariantCulture) : string.Empty;
 }

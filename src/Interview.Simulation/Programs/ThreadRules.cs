@@ -44,20 +44,20 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
         {
             Read read => Variable(read.Variable) ?? Set(read.Local, read.Variable),
             LockingRead read => Variable(read.Variable) ?? Set(read.Local, read.Variable),
-            Write write => Variable(write.Variable) ?? Over(write.Value, own: null),
+            Write write => Variable(write.Variable) ?? CheckNames(write.Value, own: null),
             Update update => Variable(update.Variable)
-                ?? Over(update.Value, update.Variable)
-                ?? (update.When is { } guard ? Over(guard, update.Variable) : null),
+                ?? CheckNames(update.Value, update.Variable)
+                ?? (update.When is { } guard ? CheckNames(guard, update.Variable) : null),
             CompareAndSet swap => Swap(swap),
-            Compute compute => Over(compute.Value, own: null) ?? Set(compute.Local, variable: null),
-            Require require => Over(require.Condition, own: null),
+            Compute compute => CheckNames(compute.Value, own: null) ?? Set(compute.Local, variable: null),
+            Require require => CheckNames(require.Condition, own: null),
             Acquire take => Take(take.Mutex),
             Release release => _held.Remove(release.Mutex) ? null : $"The mutex \"{release.Mutex}\" is not held here.",
             Begin => Open(),
             Commit => Close(),
             Count count => Counter(count.Counter),
             CountOnce count => Counter(count.Counter),
-            Crash => Fall(),
+            Crash => MarkCrashed(),
             _ => null,
         };
 
@@ -71,7 +71,7 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
     {
         if (!ProgramRules.IsName(local))
         {
-            return ProgramRules.NoName(local);
+            return ProgramRules.InvalidNameMessage(local);
         }
 
         if (program.Variable(local) >= 0)
@@ -84,9 +84,10 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
         return null;
     }
 
-    private string? Over(Condition condition, string? own) => Over(condition.Left, own) ?? Over(condition.Right, own);
+    private string? CheckNames(Condition condition, string? own) =>
+        CheckNames(condition.Left, own) ?? CheckNames(condition.Right, own);
 
-    private string? Over(Expression expression, string? own)
+    private string? CheckNames(Expression expression, string? own)
     {
         var unknown = expression.Names.FirstOrDefault(name =>
             !_locals.Contains(name) && !string.Equals(name, own, StringComparison.Ordinal));
@@ -96,8 +97,8 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
     }
 
     private string? Swap(CompareAndSet swap) => Variable(swap.Variable)
-        ?? Over(new Named(swap.Expected), own: null)
-        ?? Over(swap.Value, own: null)
+        ?? CheckNames(new Named(swap.Expected), own: null)
+        ?? CheckNames(swap.Value, own: null)
         ?? (swap.OnLoss == Loss.Retry ? Retry(swap) : null);
 
     private string? Retry(CompareAndSet swap)
@@ -112,7 +113,7 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
             return $"\"{swap.Expected}\" must come from a read of \"{swap.Variable}\" to be read again.";
         }
 
-        return RetryPath.Of(program.Threads[thread], swap).All(one => one is Read or Compute or Skip)
+        return RetryPath.Of(program.Threads[thread], swap).All(statement => statement is Read or Compute or Skip)
             ? null
             : "Only read, compute, and skip are allowed between a read and the compare-and-set that retries it.";
     }
@@ -149,7 +150,7 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
         return null;
     }
 
-    private string? Fall()
+    private string? MarkCrashed()
     {
         _crashed = true;
         return null;

@@ -13,7 +13,7 @@ internal sealed class TurnRun
     public TurnRun(ProgramSystem system, ProgramState state, List<Happening>? log)
     {
         _program = system.Program;
-        _statements = new StatementRun(system.Program, system.Counting, speaks: log is not null);
+        _statements = new StatementRun(system.Program, system.Counting, describes: log is not null);
         _counting = system.Counting;
         _detectsDeadlocks = system.DetectsDeadlocks;
         _state = state;
@@ -33,7 +33,7 @@ internal sealed class TurnRun
             Advance(thread);
         }
 
-        Serve();
+        ResumeWaiters();
         if (_detectsDeadlocks)
         {
             BreakDeadlock();
@@ -43,7 +43,7 @@ internal sealed class TurnRun
     }
 
     /// <summary>Resumes waiting threads in FIFO order until none can proceed.</summary>
-    private void Serve()
+    private void ResumeWaiters()
     {
         for (var i = 0; i < _state.Queue.Count; i++)
         {
@@ -72,14 +72,14 @@ internal sealed class TurnRun
             var (next, text, holder) = Step(thread);
             if (holder is { } other)
             {
-                Note(thread, HappeningKind.Waits, $"has to wait for {_program.Threads[other].Name}", next with
+                Record(thread, HappeningKind.Waits, $"has to wait for {_program.Threads[other].Name}", next with
                 {
                     Queue = next.Queue.Add(thread),
                 });
                 return;
             }
 
-            Note(thread, HappeningKind.Runs, text, next);
+            Record(thread, HappeningKind.Runs, text, next);
         }
         while (_state.Threads[thread].Given > _state.Threads[thread].Next);
     }
@@ -87,7 +87,7 @@ internal sealed class TurnRun
     private void Idle(int thread)
     {
         var own = _state.Threads[thread];
-        Note(
+        Record(
             thread,
             HappeningKind.Idles,
             "has ended and does nothing",
@@ -133,7 +133,7 @@ internal sealed class TurnRun
             : state.With(thread, own with { Next = own.Next + 1, Statement = 0 });
     }
 
-    private void Note(int thread, HappeningKind kind, string text, ProgramState after)
+    private void Record(int thread, HappeningKind kind, string text, ProgramState after)
     {
         if (_log is not null)
         {
@@ -164,7 +164,7 @@ internal sealed class TurnRun
     /// <summary>Aborts the highest-numbered thread in each wait-for cycle.</summary>
     private void BreakDeadlock()
     {
-        while (WaitCircle.Find(_state.Threads.Count, WaitsFor) is { } circle)
+        while (WaitCycle.Find(_state.Threads.Count, WaitsFor) is { } circle)
         {
             var victim = circle.Max();
             var others = circle.Where(thread => thread != victim).Aggregate(0, (bits, thread) => bits | 1 << thread);
@@ -175,9 +175,9 @@ internal sealed class TurnRun
                 Restarts = own.Restarts + 1,
                 After = others,
             };
-            Note(victim, HappeningKind.Restarts, "is rolled back by the deadlock detector and starts again later",
+            Record(victim, HappeningKind.Restarts, "is rolled back by the deadlock detector and starts again later",
                 rolledBack.With(victim, again));
-            Serve();
+            ResumeWaiters();
         }
     }
 

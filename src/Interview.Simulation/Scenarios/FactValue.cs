@@ -30,7 +30,7 @@ public sealed record WholeValue(int Number) : FactValue
     public override string Text => Number.ToString(CultureInfo.InvariantCulture);
 
     /// <inheritdoc/>
-    public override bool IsSaidBy(string text) => NumberText.Read(text)?.Says(Fraction.Of(Number, 1)) == true;
+    public override bool IsSaidBy(string text) => NumberText.Read(text)?.Matches(Fraction.Of(Number, 1)) == true;
 }
 
 /// <summary>A fact value that is an exact share or ratio.</summary>
@@ -40,7 +40,7 @@ public sealed record FractionValue(Fraction Number) : FactValue
     public override string Text => Number.ToString();
 
     /// <inheritdoc/>
-    public override bool IsSaidBy(string text) => NumberText.Read(text)?.Says(Number) == true;
+    public override bool IsSaidBy(string text) => NumberText.Read(text)?.Matches(Number) == true;
 }
 
 /// <summary>A floating-point fact value, for numbers that aren't exact fractions, such as 1 - 1/e.</summary>
@@ -72,7 +72,7 @@ public sealed record DecimalValue(double Number, int Digits) : FactValue
     private Fraction Exact => Fraction.Near(Number, SignificantDigits);
 
     /// <inheritdoc/>
-    public override bool IsSaidBy(string text) => NumberText.Read(text)?.Says(Exact) == true;
+    public override bool IsSaidBy(string text) => NumberText.Read(text)?.Matches(Exact) == true;
 
     private static Fraction Rounded(Fraction number, int digits) =>
         Fraction.Of(number.Rounded(digits), BigInteger.Pow(10, digits));
@@ -98,8 +98,8 @@ public sealed record WordValue(string Word) : FactValue
     /// <inheritdoc/>
     /// <remarks>"For ever" matches "forever", because earlier versions spelled it that way.</remarks>
     public override bool IsSaidBy(string text) =>
-        Joined(text.Trim()).Equals(Joined(Word), StringComparison.OrdinalIgnoreCase);
+        Normalize(text.Trim()).Equals(Normalize(Word), StringComparison.OrdinalIgnoreCase);
 
-    private static string Joined(string words) =>
+    private static string Normalize(string words) =>
         words.Replace("for ever", "forever", StringComparison.OrdinalIgnoreCase);
 }

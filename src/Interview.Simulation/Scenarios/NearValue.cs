@@ -9,10 +9,10 @@ namespace Interview.Simulation.Scenarios;
 internal sealed record NearValue(string Text, decimal Distance)
 {
     /// <summary>The maximum number of steps in a range. Larger ranges are sampled.</summary>
-    private const int MostSteps = 60;
+    private const int MaxSteps = 60;
 
     /// <summary>The number of values on each side of the current value that are always tried.</summary>
-    private const int CloseBy = 5;
+    private const int NeighborsPerSide = 5;
 
     /// <summary>Returns the values to try, nearest first. Ties go to the smaller number.</summary>
     /// <param name="present">The current value, in query string form.</param>
@@ -37,26 +37,26 @@ internal sealed record NearValue(string Text, decimal Distance)
         var fine = isWhole ? 1 : coarse / 10;
         var first = Math.Ceiling(min / coarse) * coarse;
         var round = Enumerable.Range(0, (int)((max - first) / coarse) + 1).Select(step => first + (step * coarse));
-        var close = Enumerable.Range(-CloseBy, (2 * CloseBy) + 1).Select(step => now + (step * fine));
+        var close = Enumerable.Range(-NeighborsPerSide, (2 * NeighborsPerSide) + 1).Select(step => now + (step * fine));
         return
         [
             .. round.Concat(close).Append(min).Append(max)
                 .Where(number => number >= min && number <= max && number != now)
                 .Distinct()
                 .Order()
-                .Select(number => new NearValue(Written(number), Math.Abs(number - now) / (max - min)))
+                .Select(number => new NearValue(Format(number), Math.Abs(number - now) / (max - min)))
                 .OrderBy(value => value.Distance),
         ];
     }
 
     /// <summary>
     /// Returns the smallest step (1, 2, or 5 times a power of ten) that covers a range in at most
-    /// <see cref="MostSteps"/> steps.
+    /// <see cref="MaxSteps"/> steps.
     /// </summary>
     private static decimal RoundStep(decimal range)
     {
         var step = 0.000_001m;
-        for (var digit = 0; range / step > MostSteps; digit++)
+        for (var digit = 0; range / step > MaxSteps; digit++)
         {
             step *= digit % 3 == 1 ? 2.5m : 2;
         }
@@ -64,6 +64,6 @@ internal sealed record NearValue(string Text, decimal Distance)
         return step;
     }
 
-    private static string Written(decimal number) =>
+    private static string Format(decimal number) =>
         number.ToString("0.############", CultureInfo.InvariantCulture);
 }

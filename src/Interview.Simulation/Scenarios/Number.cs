@@ -6,7 +6,7 @@ namespace Interview.Simulation.Scenarios;
 internal static class Number
 {
     /// <summary>Converts a decimal to an exact fraction.</summary>
-    public static Fraction Exactly(decimal number)
+    public static Fraction ToFraction(decimal number)
     {
         Span<int> parts = stackalloc int[4];
         decimal.GetBits(number, parts);
@@ -15,19 +15,19 @@ internal static class Number
     }
 
     /// <summary>Converts a percentage to an exact fraction of 1.</summary>
-    public static Fraction Share(decimal percent) => Exactly(percent / 100);
+    public static Fraction FromPercent(decimal percent) => ToFraction(percent / 100);
 
     /// <summary>Converts a fraction to a fact value: an integer if possible, otherwise a decimal.</summary>
     /// <param name="digits">The number of decimals to show for a non-integer.</param>
-    public static FactValue Shown(Fraction number, int digits) =>
+    public static FactValue ToFactValue(Fraction number, int digits) =>
         !number.IsWhole ? new DecimalValue(number.ToDouble(), digits)
         : BigInteger.Abs(number.Numerator) <= int.MaxValue ? new WholeValue((int)number.Numerator)
         : new FractionValue(number);
 
     /// <summary>Converts a double to a fact value, rounding away floating-point error.</summary>
     /// <param name="digits">The number of decimals to show for a non-integer.</param>
-    public static FactValue Shown(double number, int digits) => Shown(Fraction.Near(number, 12), digits);
+    public static FactValue ToFactValue(double number, int digits) => ToFactValue(Fraction.Near(number, 12), digits);
 
     /// <summary>Converts a count to a fact value.</summary>
-    public static FactValue Shown(long number) => Shown(Fraction.Of(number, 1), 0);
+    public static FactValue ToFactValue(long number) => ToFactValue(Fraction.Of(number, 1), 0);
 }

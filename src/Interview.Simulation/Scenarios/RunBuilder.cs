@@ -27,7 +27,8 @@ internal sealed class RunBuilder(IScenario scenario, Settings settings, ulong se
     /// <summary>Records whether an invariant that the scenario declares holds.</summary>
     public RunBuilder Verdict(string name, bool holds, string reason)
     {
-        var invariant = scenario.Invariants.Single(one => string.Equals(one.Name, name, StringComparison.Ordinal));
+        var invariant =
+            scenario.Invariants.Single(invariant => string.Equals(invariant.Name, name, StringComparison.Ordinal));
         _verdicts.Add(name, new InvariantVerdict(invariant, holds, reason));
         return this;
     }

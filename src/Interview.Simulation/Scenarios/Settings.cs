@@ -34,7 +34,7 @@ public sealed class Settings : IEquatable<Settings>
         scenario,
         query.Split('&', StringSplitOptions.RemoveEmptyEntries)
             .Select(pair => pair.Split('=', 2))
-            .Select(pair => KeyValuePair.Create(Unescaped(pair[0]), pair.Length > 1 ? Unescaped(pair[1]) : "")));
+            .Select(pair => KeyValuePair.Create(Unescape(pair[0]), pair.Length > 1 ? Unescape(pair[1]) : "")));
 
     /// <summary>Returns a copy with one value changed. An invalid value is replaced and reported.</summary>
     /// <param name="name">The parameter's name.</param>
@@ -85,7 +85,7 @@ public sealed class Settings : IEquatable<Settings>
             .Where(kept => !changes.Any(change => string.Equals(change.Key, kept.Name, StringComparison.Ordinal)))
             .Select(kept => KeyValuePair.Create(kept.Name, Text(kept.Name)))));
 
-    private static string Unescaped(string text) => Uri.UnescapeDataString(text.Replace('+', ' '));
+    private static string Unescape(string text) => Uri.UnescapeDataString(text.Replace('+', ' '));
 
     private string ValueOf<TParameter>(string name)
         where TParameter : Parameter

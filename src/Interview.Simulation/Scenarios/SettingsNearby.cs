@@ -6,7 +6,7 @@ namespace Interview.Simulation.Scenarios;
 internal sealed class SettingsNearby(IScenario scenario, Settings settings)
 {
     /// <summary>The maximum values per parameter in two-parameter changes, to keep sorting fast.</summary>
-    private const int MostValuesInPairs = 12;
+    private const int MaxValuesInPairs = 12;
 
     private readonly ImmutableArray<ImmutableArray<NearValue>> _values =
         [.. scenario.Parameters.Select(parameter => NearValue.Of(parameter, settings.Text(parameter.Name)))];
@@ -17,7 +17,7 @@ internal sealed class SettingsNearby(IScenario scenario, Settings settings)
             .Concat(Pairs()
                 .OrderBy(pair => pair.First.Value.Distance + pair.Second.Value.Distance)
                 .Select(pair => (IEnumerable<Change>)[pair.First, pair.Second]))
-            .Select(Changed)
+            .Select(TryApply)
             .OfType<(Settings, ImmutableArray<SettingChange>)>();
 
     private IEnumerable<Change> Singles() => Enumerable.Range(0, _values.Length)
@@ -26,12 +26,12 @@ internal sealed class SettingsNearby(IScenario scenario, Settings settings)
     private IEnumerable<(Change First, Change Second)> Pairs() =>
         from first in Enumerable.Range(0, _values.Length)
         from second in Enumerable.Range(first + 1, _values.Length - first - 1)
-        from one in _values[first].Take(MostValuesInPairs)
-        from other in _values[second].Take(MostValuesInPairs)
+        from one in _values[first].Take(MaxValuesInPairs)
+        from other in _values[second].Take(MaxValuesInPairs)
         select (new Change(first, one), new Change(second, other));
 
     /// <summary>Applies changes to the settings, or returns null if the values are incompatible.</summary>
-    private (Settings Settings, ImmutableArray<SettingChange> Changes)? Changed(IEnumerable<Change> changes)
+    private (Settings Settings, ImmutableArray<SettingChange> Changes)? TryApply(IEnumerable<Change> changes)
     {
         ImmutableArray<SettingChange> made =
         [

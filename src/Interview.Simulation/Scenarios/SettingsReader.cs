@@ -7,7 +7,7 @@ namespace Interview.Simulation.Scenarios;
 /// <param name="words">The display names for notices, or null for the raw names that question authors use.</param>
 internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
 {
-    private const int MostShown = 40;
+    private const int MaxQuotedLength = 40;
 
     private readonly Dictionary<string, string> _given = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> _wholes = new(StringComparer.Ordinal);
@@ -28,9 +28,9 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
             {
                 WholeNumber whole => Whole(whole, text),
                 DecimalNumber number => Decimal(number, text),
-                Switch one => Named(one, [Switch.Of(one.Default), Switch.Of(!one.Default)], text),
+                Switch one => ReadOption(one, [Switch.Of(one.Default), Switch.Of(!one.Default)], text),
                 OneOf { IsValidCustomValue: { } isValid } when text is not null && isValid(text) => text,
-                OneOf one => Named(one, one.Values, text),
+                OneOf one => ReadOption(one, one.Values, text),
                 _ =>
                     throw new InvalidOperationException($"{parameter.GetType().Name} isn't a known kind of parameter."),
             });
@@ -43,11 +43,11 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
     {
         if (!scenario.Parameters.Any(parameter => string.Equals(parameter.Name, name, StringComparison.Ordinal)))
         {
-            _notices.Add($"There is no setting named {Shown(name)}, so it was skipped.");
+            _notices.Add($"There is no setting named {Quote(name)}, so it was skipped.");
         }
         else if (!_given.TryAdd(name, value))
         {
-            _notices.Add($"{Called(name)} was given more than once; only {Given(name)} counts.");
+            _notices.Add($"{GetDisplayName(name)} was given more than once; only {DescribeFirstValue(name)} counts.");
         }
     }
 
@@ -55,34 +55,34 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
     {
         var bound = parameter.AtMost is { } other && _wholes[other] < parameter.Max ? other : null;
         var largest = bound is null ? parameter.Max : _wholes[bound];
-        var usual = Math.Min(parameter.Default, largest);
-        var value = text is null ? usual : Within(parameter, largest, bound, usual, text);
+        var fallback = Math.Min(parameter.Default, largest);
+        var value = text is null ? fallback : ParseAndClamp(parameter, largest, bound, fallback, text);
         _wholes.Add(parameter.Name, value);
         return value.ToString(CultureInfo.InvariantCulture);
     }
 
-    private int Within(WholeNumber parameter, int largest, string? bound, int usual, string text)
+    private int ParseAndClamp(WholeNumber parameter, int largest, string? bound, int fallback, string text)
     {
-        var name = Called(parameter.Name);
+        var name = GetDisplayName(parameter.Name);
         if (ReadWhole(text) is not { } number)
         {
-            _notices.Add($"{name} was {Shown(text)}, which is not a whole number, so {usual} is used.");
-            return usual;
+            _notices.Add($"{name} was {Quote(text)}, which is not a whole number, so {fallback} is used.");
+            return fallback;
         }
 
         var value = (int)Math.Clamp(number, parameter.Min, largest);
-        var beside = bound is null ? string.Empty : $"with {Called(bound)} = {largest} ";
+        var beside = bound is null ? string.Empty : $"with {GetDisplayName(bound)} = {largest} ";
         if (value != number && words is not null)
         {
-            _notices.Add($"{name} was {Cut(text)}; {beside}{DescribeRange(parameter.Min, largest, value)}");
+            _notices.Add($"{name} was {Truncate(text)}; {beside}{DescribeRange(parameter.Min, largest, value)}");
         }
         else if (value < number)
         {
-            _notices.Add($"{name} was {Cut(text)}; {beside}it can be at most {largest}, so {value} is used.");
+            _notices.Add($"{name} was {Truncate(text)}; {beside}it can be at most {largest}, so {value} is used.");
         }
         else if (value > number)
         {
-            _notices.Add($"{name} was {Cut(text)}; it must be at least {parameter.Min}, so {value} is used.");
+            _notices.Add($"{name} was {Truncate(text)}; it must be at least {parameter.Min}, so {value} is used.");
         }
 
         return value;
@@ -90,26 +90,26 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
 
     private string Decimal(DecimalNumber parameter, string? text)
     {
-        var (name, value) = (Called(parameter.Name), parameter.Default);
+        var (name, value) = (GetDisplayName(parameter.Name), parameter.Default);
         const NumberStyles Styles = NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint;
         if (text is not null && !decimal.TryParse(text, Styles, CultureInfo.InvariantCulture, out value))
         {
             value = parameter.Default;
-            _notices.Add($"{name} was {Shown(text)}, which is not a number, so {Plain(value)} is used.");
+            _notices.Add($"{name} was {Quote(text)}, which is not a number, so {FormatNumber(value)} is used.");
         }
 
         var within = Math.Clamp(value, parameter.Min, parameter.Max);
         if (within != value && words is not null)
         {
-            _notices.Add($"{name} was {Cut(text!)}; {DescribeRange(parameter.Min, parameter.Max, within)}");
+            _notices.Add($"{name} was {Truncate(text!)}; {DescribeRange(parameter.Min, parameter.Max, within)}");
         }
         else if (within != value)
         {
             var bound = within < value ? "at most" : "at least";
-            _notices.Add($"{name} was {Cut(text!)}; it must be {bound} {Plain(within)}, so that is used.");
+            _notices.Add($"{name} was {Truncate(text!)}; it must be {bound} {FormatNumber(within)}, so that is used.");
         }
 
-        return Plain(within);
+        return FormatNumber(within);
     }
 
     private static string DescribeRange(decimal min, decimal max, decimal used) => string.Create(
@@ -117,24 +117,26 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
         $"it must be from {min:#,0.######} to {max:#,0.######}, so {used:#,0.######} is used.");
 
     /// <summary>Formats a number without trailing zeros, so that equal values have the same text.</summary>
-    private static string Plain(decimal number) => number.ToString("0.############", CultureInfo.InvariantCulture);
+    private static string FormatNumber(decimal number) =>
+        number.ToString("0.############", CultureInfo.InvariantCulture);
 
-    private string Named(Parameter parameter, ImmutableArray<string> values, string? text)
+    private string ReadOption(Parameter parameter, ImmutableArray<string> values, string? text)
     {
         if (text is null || values.Contains(text, StringComparer.Ordinal))
         {
             return text ?? values[0];
         }
 
-        var said = values.Select(value => words is null ? value : $"“{words.ValueOf(parameter, value)}”").ToArray();
-        var allowed = $"{string.Join(", ", said[..^1])} or {said[^1]}";
-        _notices.Add($"{Called(parameter.Name)} was {Shown(text)}; it can be {allowed}, so {said[0]} is used.");
+        var labels = values.Select(value => words is null ? value : $"“{words.ValueOf(parameter, value)}”").ToArray();
+        var allowed = $"{string.Join(", ", labels[..^1])} or {labels[^1]}";
+        _notices.Add(
+            $"{GetDisplayName(parameter.Name)} was {Quote(text)}; it can be {allowed}, so {labels[0]} is used.");
         return values[0];
     }
 
-    private string Called(string name) => words is null ? name : $"“{words.NameOf(Find(name))}”";
+    private string GetDisplayName(string name) => words is null ? name : $"“{words.NameOf(Find(name))}”";
 
-    private string Given(string name) => words is null ? Shown(_given[name]) : "the first value";
+    private string DescribeFirstValue(string name) => words is null ? Quote(_given[name]) : "the first value";
 
     private Parameter Find(string name) =>
         scenario.Parameters.First(parameter => string.Equals(parameter.Name, name, StringComparison.Ordinal));
@@ -153,7 +155,8 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
             : text.StartsWith('-') ? long.MinValue : long.MaxValue;
     }
 
-    private static string Shown(string text) => $"\"{Cut(text)}\"";
+    private static string Quote(string text) => $"\"{Truncate(text)}\"";
 
-    private static string Cut(string text) => text.Length <= MostShown ? text : $"{text.AsSpan(0, MostShown)}…";
+    private static string Truncate(string text) =>
+        text.Length <= MaxQuotedLength ? text : $"{text.AsSpan(0, MaxQuotedLength)}…";
 }

@@ -32,7 +32,7 @@ internal static partial class ClockFinder
             .. Clock().Matches(text).Take(8).Select(match => new Line(number, text)
             {
                 Before = text[..match.Index],
-                Clock = ShiVizReader.ClockOf(match.Value, number),
+                Clock = ShiVizReader.ParseClock(match.Value, number),
                 After = text[(match.Index + match.Length)..],
             }),
         ];
@@ -56,7 +56,7 @@ internal static partial class ClockFinder
             }
             else if (lines.ElementAtOrDefault(index - step)?.Host is null)
             {
-                ShiVizReader.RefuseBrokenClock(line.Text, line.Number);
+                ShiVizReader.ThrowIfMalformedClock(line.Text, line.Number);
                 skipped.Add(line.Number);
             }
         }
@@ -69,7 +69,7 @@ internal static partial class ClockFinder
         var clocked = Array.FindAll(lines, line => line.Clock is not null);
         if (clocked.Length == 0)
         {
-            Array.ForEach(lines, line => ShiVizReader.RefuseBrokenClock(line.Text, line.Number));
+            Array.ForEach(lines, line => ShiVizReader.ThrowIfMalformedClock(line.Text, line.Number));
         }
 
         var owners = new Dictionary<(string Host, int Time), int>();

@@ -10,12 +10,12 @@ namespace Interview.Simulation.Traces;
 /// </remarks>
 internal sealed partial class LogExpression
 {
-    public const int MostCharacters = 500;
+    public const int MaxLength = 500;
 
-    private const int MostRepeats = 1_000;
+    private const int MaxRepeats = 1_000;
 
     /// <summary>Half the window size. Matches start in the first half, so an event can be this long.</summary>
-    private const int Half = 16 * 1024;
+    private const int HalfWindow = 16 * 1024;
 
     private readonly Regex _regex;
     private readonly string _name;
@@ -26,21 +26,21 @@ internal sealed partial class LogExpression
     public LogExpression(string pattern, string name, params string[] groups)
     {
         _name = name;
-        if (pattern.Length > MostCharacters)
+        if (pattern.Length > MaxLength)
         {
-            throw Fault($"is longer than {MostCharacters} characters");
+            throw Fault($"is longer than {MaxLength} characters");
         }
 
         var repeats = CountOfGroup().Matches(pattern).Aggregate(1.0, (product, count) =>
             product * Math.Max(1, double.Parse(count.Groups["least"].ValueSpan, CultureInfo.InvariantCulture)));
-        if (repeats > MostRepeats || Comment().IsMatch(pattern))
+        if (repeats > MaxRepeats || Comment().IsMatch(pattern))
         {
-            throw Fault(repeats > MostRepeats
+            throw Fault(repeats > MaxRepeats
                 ? "repeats its groups more than 1,000 times"
                 : "has a comment or the x flag, which ShiViz doesn't support");
         }
 
-        _regex = Compiled(pattern.Replace("(?P<", "(?<", StringComparison.Ordinal));
+        _regex = Compile(pattern.Replace("(?P<", "(?<", StringComparison.Ordinal));
         if (Array.Find(groups, group => _regex.GroupNumberFromName(group) < 0) is { } missing)
         {
             throw Fault($"needs a group named {missing}, such as (?<{missing}>.*)");
@@ -54,8 +54,8 @@ internal sealed partial class LogExpression
         {
             // Include the previous character so that ^ and \b match correctly.
             var from = Math.Max(0, at - 1);
-            var part = text[from..Math.Min(text.Length, at + (2 * Half))];
-            var end = from + part.Length == text.Length ? text.Length : at + Half;
+            var part = text[from..Math.Min(text.Length, at + (2 * HalfWindow))];
+            var end = from + part.Length == text.Length ? text.Length : at + HalfWindow;
             while (at < end && Next(part, at - from, cancel) is { Success: true } match && from + match.Index < end)
             {
                 at = from + match.Index + Math.Max(1, match.Length);
@@ -82,7 +82,7 @@ internal sealed partial class LogExpression
         }
     }
 
-    private Regex Compiled(string pattern)
+    private Regex Compile(string pattern)
     {
         try
         {

@@ -18,7 +18,7 @@ public static class MermaidText
         foreach (var (i, lane) in trace.Lanes.Index())
         {
             var role = lane.Role == lane.Id ? string.Empty : $" ({lane.Role})";
-            text.Append(CultureInfo.InvariantCulture, $"    participant L{i} as {Escaped(lane.Id + role)}\n");
+            text.Append(CultureInfo.InvariantCulture, $"    participant L{i} as {Escape(lane.Id + role)}\n");
         }
 
         for (var i = 0; i < trace.Events.Length; i++)
@@ -36,7 +36,7 @@ public static class MermaidText
     {
         var happened = trace.Events[index];
         var lane = string.Create(CultureInfo.InvariantCulture, $"L{happened.Lane}");
-        var note = $"Note over {lane}: {Escaped(Mark(happened) + happened.Text)}";
+        var note = $"Note over {lane}: {Escape(Mark(happened) + happened.Text)}";
         switch (happened.Kind)
         {
             case TraceEventKind.Send when index + 1 < trace.Events.Length && trace.Events[index + 1].Cause == index:
@@ -46,7 +46,7 @@ public static class MermaidText
                 var arrow = happened.Kind == TraceEventKind.Drop ? "-x" : "->>";
                 var message = MessageOf(trace, sent, happened);
                 yield return string.Create(
-                    CultureInfo.InvariantCulture, $"L{sent.Lane}{arrow}{lane}: {Escaped(message ?? sent.Text)}");
+                    CultureInfo.InvariantCulture, $"L{sent.Lane}{arrow}{lane}: {Escape(message ?? sent.Text)}");
                 if (message is null)
                 {
                     yield return note;
@@ -78,7 +78,7 @@ public static class MermaidText
     };
 
     /// <summary>Escapes Mermaid's special characters.</summary>
-    private static string Escaped(string text)
+    private static string Escape(string text)
     {
         var escaped = new StringBuilder(text.Length);
         foreach (var character in text.ReplaceLineEndings("\n"))

@@ -11,7 +11,7 @@ namespace Interview.Simulation.Traces;
 /// </remarks>
 public sealed class ShiVizLog
 {
-    private const string UsualDelimiter = @"^=== (?<trace>.*) ===[ \t]*$";
+    private const string DefaultDelimiter = @"^=== (?<trace>.*) ===[ \t]*$";
 
     /// <summary>The states that the TLA+ model checker prints after the first, each with a host and a clock.</summary>
     private const string States =
@@ -32,7 +32,7 @@ public sealed class ShiVizLog
     public int EventCount => _events.Count;
 
     /// <summary>The number of processes that have events.</summary>
-    public int ProcessCount => _events.Select(one => one.Host).Distinct(StringComparer.Ordinal).Count();
+    public int ProcessCount => _events.Select(other => other.Host).Distinct(StringComparer.Ordinal).Count();
 
     /// <summary>The one-based numbers of non-empty lines that aren't part of any event.</summary>
     public ImmutableArray<int> SkippedLines { get; }
@@ -54,18 +54,18 @@ public sealed class ShiVizLog
         var lines = text.TrimStart('\uFEFF').ReplaceLineEndings("\n").Split('\n');
         var above = TakeExpressions(lines);
         text = string.Join('\n', lines);
-        expression = Given(expression) ?? above.Find(line => line.Contains("<clock>", StringComparison.Ordinal))
+        expression = TrimToNull(expression) ?? above.Find(line => line.Contains("<clock>", StringComparison.Ordinal))
             ?? (text.Contains("\n/\\ Clock = \"", StringComparison.Ordinal) ? States : null);
-        delimiter = Given(delimiter) ?? above.Find(line => !line.Contains("<clock>", StringComparison.Ordinal));
+        delimiter = TrimToNull(delimiter) ?? above.Find(line => !line.Contains("<clock>", StringComparison.Ordinal));
         var parser = expression is null ? null : new LogExpression(expression, "expression", "host", "clock", "event");
         ImmutableArray<ShiVizLog> runs =
         [
-            .. Parts(text, new LogExpression(delimiter ?? UsualDelimiter, "delimiter"), cancel)
+            .. Parts(text, new LogExpression(delimiter ?? DefaultDelimiter, "delimiter"), cancel)
                 .Select(part => new ShiVizLog(
                     part.Name,
                     parser is null
                         ? ClockFinder.Find(part.Text, part.Line)
-                        : Matched(parser, part.Text, part.Line, cancel)))
+                        : MatchEvents(parser, part.Text, part.Line, cancel)))
                 .Where(run => run.EventCount > 0),
         ];
         return !runs.IsEmpty ? runs : throw new FormatException(parser is null
@@ -77,7 +77,7 @@ public sealed class ShiVizLog
     /// <exception cref="FormatException">The clocks are inconsistent. The message gives the line.</exception>
     public Trace ToTrace() => ShiVizOrder.TraceOf(_events);
 
-    private static string? Given(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
+    private static string? TrimToNull(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 
     /// <summary>Extracts the expressions at the top of a log and blanks their lines.</summary>
     private static List<string> TakeExpressions(string[] lines)
@@ -107,7 +107,7 @@ public sealed class ShiVizLog
         yield return (name, text[at..], line);
     }
 
-    private static (List<LoggedEvent>, List<int>) Matched(
+    private static (List<LoggedEvent>, List<int>) MatchEvents(
         LogExpression parser, string text, int firstLine, CancellationToken cancel)
     {
         var (events, used) = (new List<LoggedEvent>(), new HashSet<int>());
@@ -119,17 +119,18 @@ public sealed class ShiVizLog
             events.Add(EventOf(match, line));
         }
 
-        var lines = text.Split('\n').Index().Where(one => !string.IsNullOrWhiteSpace(one.Item));
-        return (events, [.. lines.Select(one => firstLine + one.Index).Where(number => !used.Contains(number))]);
+        var lines = text.Split('\n').Index().Where(item => !string.IsNullOrWhiteSpace(item.Item));
+        return (events, [.. lines.Select(line => firstLine + line.Index).Where(number => !used.Contains(number))]);
     }
 
     private static LoggedEvent EventOf(Match match, int line)
     {
         var (host, clock) = (match.Groups["host"].Value.Trim(), match.Groups["clock"]);
         line += match.ValueSpan[..Math.Clamp(clock.Index - match.Index, 0, match.Length)].Count('\n');
-        var entries = ShiVizReader.ClockOf(clock.Value, line);
+        var entries = ShiVizReader.ParseClock(clock.Value, line);
         return entries.Exists(entry => entry.Host == host)
             ? new LoggedEvent(line, host, entries, match.Groups["event"].Value.Trim())
-            : throw ShiVizReader.Fault(line, $"the clock has no entry for its host, \"{ShiVizReader.Cut(host)}\".");
+            : throw ShiVizReader.Fault(
+                line, $"the clock has no entry for its host, \"{ShiVizReader.Truncate(host)}\".");
     }
 }

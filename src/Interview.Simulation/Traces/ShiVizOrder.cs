@@ -7,15 +7,15 @@ internal static class ShiVizOrder
 {
     public static Trace TraceOf(List<LoggedEvent> logged)
     {
-        string[] hosts = [.. logged.Select(one => one.Host).Distinct(StringComparer.Ordinal)];
+        string[] hosts = [.. logged.Select(other => other.Host).Distinct(StringComparer.Ordinal)];
         Check(logged, hosts);
         var lanes = hosts.Index().ToDictionary(host => host.Item, host => host.Index, StringComparer.Ordinal);
         var order = Sorted(
             [.. logged.Select((one, place) => new Stamped(one, place, lanes[one.Host], StampOf(one, lanes)))],
             hosts.Length);
-        var ofLane = order.Index().ToLookup(one => one.Item.Lane, one => one.Index);
+        var ofLane = order.Index().ToLookup(item => item.Item.Lane, item => item.Index);
         int[][] places = [.. hosts.Select((_, lane) => ofLane[lane].ToArray())];
-        var causes = order.Select(one => CauseOf(one, order, places)).ToArray();
+        var causes = order.Select(stamped => CauseOf(stamped, order, places)).ToArray();
         var sendings = causes.OfType<int>().ToHashSet();
         return new Trace(
             [.. hosts.Select(host => new Lane(host, "process"))],
@@ -45,23 +45,24 @@ internal static class ShiVizOrder
     private static void Check(List<LoggedEvent> logged, string[] hosts)
     {
         var times = hosts.ToDictionary(host => host, _ => 0, StringComparer.Ordinal);
-        foreach (var one in logged.OrderBy(one => one.TimeOf(one.Host)))
+        foreach (var other in logged.OrderBy(other => other.TimeOf(other.Host)))
         {
-            if (one.TimeOf(one.Host) != ++times[one.Host])
+            if (other.TimeOf(other.Host) != ++times[other.Host])
             {
                 throw ShiVizReader.Fault(
-                    one.Line, $"the clock of {one.Host} should be {times[one.Host]} here, not {one.TimeOf(one.Host)}.");
+                    other.Line,
+                    $"the clock of {other.Host} should be {times[other.Host]} here, not {other.TimeOf(other.Host)}.");
             }
         }
 
-        foreach (var one in logged)
+        foreach (var other in logged)
         {
-            foreach (var (host, time) in one.Clock)
+            foreach (var (host, time) in other.Clock)
             {
                 if (times.GetValueOrDefault(host) < time)
                 {
                     throw ShiVizReader.Fault(
-                        one.Line, $"the clock refers to event {time} of {host}, which is not in the log.");
+                        other.Line, $"the clock refers to event {time} of {host}, which is not in the log.");
                 }
             }
         }
@@ -72,16 +73,17 @@ internal static class ShiVizOrder
     {
         Stamped[][] ofLane =
         [
-            .. logged.GroupBy(one => one.Lane).Select(same => same.OrderBy(one => one.Stamp[one.Lane]).ToArray()),
+            .. logged.GroupBy(stamped => stamped.Lane)
+                .Select(same => same.OrderBy(stamped => stamped.Stamp[stamped.Lane]).ToArray()),
         ];
         var done = new int[lanes];
         var sorted = new List<Stamped>();
         while (sorted.Count < logged.Length)
         {
             var next = ofLane.Select((events, lane) => events.ElementAtOrDefault(done[lane])).OfType<Stamped>()
-                .Where(one => IsReady(one, done)).MinBy(one => one.Place)
+                .Where(stamped => IsReady(stamped, done)).MinBy(stamped => stamped.Place)
                 ?? throw ShiVizReader.Fault(
-                    logged.First(one => one.Stamp[one.Lane] > done[one.Lane]).Logged.Line,
+                    logged.First(stamped => stamped.Stamp[stamped.Lane] > done[stamped.Lane]).Logged.Line,
                     "the clocks say that this event comes before itself.");
             done[next.Lane]++;
             sorted.Add(next);

@@ -43,7 +43,7 @@ internal sealed class ShiVizReader(string log)
         new(string.Create(CultureInfo.InvariantCulture, $"Line {line}: {fault}"));
 
     /// <summary>Parses a standalone clock and returns its positive entries. Accepts TLA+'s escaped quotes.</summary>
-    public static List<(string Host, int Time)> ClockOf(string text, int line)
+    public static List<(string Host, int Time)> ParseClock(string text, int line)
     {
         var isEscaped = text.AsSpan().TrimStart("{ \t").StartsWith('\\');
         try
@@ -53,24 +53,24 @@ internal sealed class ShiVizReader(string log)
         }
         catch (FormatException)
         {
-            throw Fault(line, $"expected a vector clock such as {{\"A\":1}}, found “{Cut(text)}”.");
+            throw Fault(line, $"expected a vector clock such as {{\"A\":1}}, found “{Truncate(text)}”.");
         }
     }
 
     /// <summary>Throws a parse error if an unrecognized line starts like a process and its clock.</summary>
-    public static void RefuseBrokenClock(string text, int line)
+    public static void ThrowIfMalformedClock(string text, int line)
     {
         if (HasClock(text))
         {
             var cursor = new TextCursor(text, text.IndexOf('{', StringComparison.Ordinal), line);
             var host = text[..cursor.Position].TrimEnd().Split([' ', '\t'])[^1];
             ReadClock(cursor, host);
-            throw cursor.FaultAt(0, $"a clock with an entry for {Cut(host)}");
+            throw cursor.FaultAt(0, $"a clock with an entry for {Truncate(host)}");
         }
     }
 
     /// <summary>Truncates text for quoting in an error message.</summary>
-    public static string Cut(string text) => text.Length <= 60 ? text : $"{text.AsSpan(0, 59)}…";
+    public static string Truncate(string text) => text.Length <= 60 ? text : $"{text.AsSpan(0, 59)}…";
 
     /// <summary>Whether a line is a ShiViz expression, which GoVector writes at the top of a log.</summary>
     private static bool IsExpression(string line) => line.Contains("(?<", StringComparison.Ordinal);
@@ -144,7 +144,7 @@ internal sealed class ShiVizReader(string log)
             cursor.SkipBlanks();
             place = cursor.Position;
             var (least, expected) = host == own ? (1, "a whole number, 1 or more") : (0, "a whole number, 0 or more");
-            var time = cursor.Whole(expected);
+            var time = cursor.ReadInteger(expected);
             clock.Add(time >= least && time <= int.MaxValue
                 ? (host, (int)time)
                 : throw cursor.FaultAt(place, expected));

@@ -6,7 +6,7 @@ internal sealed class SpaceTimePlan
     private const double MicrosecondsInSecond = 1_000_000;
 
     /// <summary>The fraction of the distance to the target lane at which a lost message's arrow stops.</summary>
-    private const double ShareOfLostWay = .75;
+    private const double LostArrowFraction = .75;
 
     private readonly Trace _trace;
     private readonly SpaceTimeOptions _options;
@@ -43,7 +43,7 @@ internal sealed class SpaceTimePlan
             size.Y,
             [.. Enumerable.Range(0, _trace.Lanes.Length).Select(Line)],
             [.. _trace.Events.Select((_, i) => Place(i))],
-            [.. Arrived(), .. UnderWay()],
+            [.. CompletedArrows(), .. InFlightArrows()],
             [.. Spans()],
             [.. _trace.Events.Select((_, i) => Label(i))]);
     }
@@ -72,7 +72,7 @@ internal sealed class SpaceTimePlan
 
     private Point Place(int index) => At(_along[index], Across(_trace.Events[index].Lane));
 
-    private IEnumerable<MessageArrow> Arrived()
+    private IEnumerable<MessageArrow> CompletedArrows()
     {
         foreach (var (i, happened) in _trace.Events.Index())
         {
@@ -83,7 +83,7 @@ internal sealed class SpaceTimePlan
             else if (happened is { Kind: TraceEventKind.Drop, Cause: { } lost })
             {
                 var (from, to) = (Across(_trace.Events[lost].Lane), Across(happened.Lane));
-                var end = At(_along[i], from + ((to - from) * ShareOfLostWay));
+                var end = At(_along[i], from + ((to - from) * LostArrowFraction));
                 yield return new MessageArrow(lost, i, Place(lost), end, MessageFate.Lost);
             }
         }
@@ -92,7 +92,7 @@ internal sealed class SpaceTimePlan
     /// <summary>
     /// Returns arrows for in-flight messages. Their targets are unknown, so they end near the sender.
     /// </summary>
-    private IEnumerable<MessageArrow> UnderWay()
+    private IEnumerable<MessageArrow> InFlightArrows()
     {
         var caused = _trace.Events.Select(happened => happened.Cause).OfType<int>().ToHashSet();
         return
@@ -126,8 +126,8 @@ internal sealed class SpaceTimePlan
         var begun = _trace.Events[first];
         int? lane = begun.Kind == TraceEventKind.Partition ? null : begun.Lane;
         var last = _trace.Events.Index()
-            .Where(one => one.Index > first && one.Item.Kind == ending && (lane is null || one.Item.Lane == lane))
-            .Select(one => (int?)one.Index)
+            .Where(item => item.Index > first && item.Item.Kind == ending && (lane is null || item.Item.Lane == lane))
+            .Select(item => (int?)item.Index)
             .FirstOrDefault();
         var end = last is { } index ? _along[index] : _end;
         return new StateSpan(

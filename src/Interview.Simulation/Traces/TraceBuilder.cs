@@ -39,7 +39,7 @@ public sealed class TraceBuilder
                 nameof(kind));
         }
 
-        return Add(lane, kind, text, cause: null, heard: [], changes);
+        return Add(lane, kind, text, cause: null, receivedClock: [], changes);
     }
 
     /// <summary>Adds a receive event for a previously sent message.</summary>
@@ -50,7 +50,7 @@ public sealed class TraceBuilder
     /// <returns>The index of the event.</returns>
     /// <exception cref="ArgumentOutOfRangeException">The index doesn't refer to an earlier send event.</exception>
     public int Receive(int lane, int sending, string text, params ImmutableArray<StateChange> changes) =>
-        Add(lane, TraceEventKind.Receive, text, sending, SentBy(sending).Stamp.AsSpan(), changes);
+        Add(lane, TraceEventKind.Receive, text, sending, GetSendEvent(sending).Stamp.AsSpan(), changes);
 
     /// <summary>Adds a drop event for a lost message. The recipient's clock doesn't change.</summary>
     /// <param name="lane">The lane index of the intended recipient.</param>
@@ -60,7 +60,7 @@ public sealed class TraceBuilder
     /// <exception cref="ArgumentOutOfRangeException">The index doesn't refer to an earlier send event.</exception>
     public int Drop(int lane, int sending, string text)
     {
-        SentBy(sending);
+        GetSendEvent(sending);
         _events.Add(new TraceEvent(lane, TraceEventKind.Drop, text, sending, _clocks[lane])
         {
             AtMicroseconds = AtMicroseconds,
@@ -83,7 +83,7 @@ public sealed class TraceBuilder
     /// <summary>Gives the latest event its <see cref="TraceEvent.Name"/>.</summary>
     internal void Name(string? name) => _events[^1] = _events[^1] with { Name = name };
 
-    private TraceEvent SentBy(int sending) =>
+    private TraceEvent GetSendEvent(int sending) =>
         sending >= 0 && sending < _events.Count && _events[sending].Kind == TraceEventKind.Send
             ? _events[sending]
             : throw new ArgumentOutOfRangeException(
@@ -94,10 +94,10 @@ public sealed class TraceBuilder
         TraceEventKind kind,
         string text,
         int? cause,
-        ReadOnlySpan<int> heard,
+        ReadOnlySpan<int> receivedClock,
         ImmutableArray<StateChange> changes)
     {
-        Tick(lane, heard);
+        Tick(lane, receivedClock);
         _events.Add(new TraceEvent(lane, kind, text, cause, _clocks[lane])
         {
             Changes = changes,
@@ -107,12 +107,12 @@ public sealed class TraceBuilder
     }
 
     /// <summary>Merges a received clock into the lane's clock, then increments the lane's own entry.</summary>
-    private void Tick(int lane, ReadOnlySpan<int> heard)
+    private void Tick(int lane, ReadOnlySpan<int> receivedClock)
     {
         var clock = _clocks[lane].AsSpan().ToArray();
-        for (var i = 0; i < heard.Length; i++)
+        for (var i = 0; i < receivedClock.Length; i++)
         {
-            clock[i] = Math.Max(clock[i], heard[i]);
+            clock[i] = Math.Max(clock[i], receivedClock[i]);
         }
 
         clock[lane]++;

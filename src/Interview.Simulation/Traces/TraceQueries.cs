@@ -31,7 +31,7 @@ public static class TraceQueries
         {
             foreach (var change in happened.Changes)
             {
-                var known = lanes[happened.Lane].FindIndex(one => one.Variable == change.Variable);
+                var known = lanes[happened.Lane].FindIndex(other => other.Variable == change.Variable);
                 if (known < 0)
                 {
                     lanes[happened.Lane].Add(change);

@@ -23,7 +23,7 @@ public static class TraceText
     }
 
     /// <summary>Formats an event's kind and cause, such as <c>receive 3</c>.</summary>
-    private static string Sort(TraceEvent happened)
+    private static string FormatKind(TraceEvent happened)
     {
         var sort = happened.Kind.ToString().ToLowerInvariant();
         return happened.Cause is { } cause ? string.Create(CultureInfo.InvariantCulture, $"{sort} {cause + 1}") : sort;
@@ -40,7 +40,7 @@ public static class TraceText
             (index + 1).ToString(CultureInfo.InvariantCulture),
             Time(happened.AtMicroseconds),
             trace.Lanes[happened.Lane].Id,
-            Sort(happened),
+            FormatKind(happened),
             happened.Text.ReplaceLineEndings(" ") + state,
         ];
     }

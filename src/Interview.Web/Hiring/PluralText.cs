@@ -6,8 +6,8 @@ namespace Interview.Web.Hiring;
 internal static class PluralText
 {
     /// <summary>Formats a count with its wording, such as <c>1 answer waits</c> or <c>4 answers wait</c>.</summary>
-    public static string Format(int count, string item, string several) =>
-        $"{Numbers.FormatCount(count)} {(count == 1 ? item : several)}";
+    public static string Format(int count, string singular, string plural) =>
+        $"{Numbers.FormatCount(count)} {(count == 1 ? singular : plural)}";
 
     public static string FormatMinutes(int minutes) => Format(minutes, "minute", "minutes");
 

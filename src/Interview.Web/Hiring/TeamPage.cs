@@ -24,7 +24,7 @@ public abstract class TeamPage : DeferredComponent
     protected Guid User => Context.User.GetVisitorId() ?? default;
 
     /// <summary>The team's base URL.</summary>
-    protected string Start => $"/teams/{Id}";
+    protected string TeamUrl => $"/teams/{Id}";
 
     /// <summary>The current user's role in the team.</summary>
     protected TeamRole Role => Team?.Role ?? TeamRole.Viewer;

@@ -30,7 +30,7 @@ public sealed partial class TeamsPage
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
-        _teams = Context.User.GetVisitorId() is { } user ? await Teams.Of(user) : [];
+        _teams = Context.User.GetVisitorId() is { } user ? await Teams.ListForUser(user) : [];
         if (_teams is [var only] && All is null && HttpMethods.IsGet(Context.Request.Method))
         {
             Navigation.NavigateTo($"/teams/{only.Id}");
@@ -44,8 +44,8 @@ public sealed partial class TeamsPage
             Navigation.NavigateTo($"/teams/{team}");
         }
 
-        _problem = _teams.Count(membership => membership.Role == TeamRole.Owner) >= Organizations.OwnedMost
-            ? $"You can own up to {Organizations.OwnedMost} teams. Hand one over to a colleague first."
-            : $"Give your team a name of up to {Organizations.NameMost} characters, without a link.";
+        _problem = _teams.Count(membership => membership.Role == TeamRole.Owner) >= Organizations.MaxOwned
+            ? $"You can own up to {Organizations.MaxOwned} teams. Hand one over to a colleague first."
+            : $"Give your team a name of up to {Organizations.MaxNameLength} characters, without a link.";
     }
 }

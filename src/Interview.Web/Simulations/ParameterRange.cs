@@ -14,6 +14,6 @@ internal static class ParameterRange
         _ => "",
     };
 
-    private static string FormatRange(decimal least, decimal most, string unit) =>
-        string.Create(CultureInfo.InvariantCulture, $"{least:#,0.####} to {most:#,0.####} {unit}").TrimEnd();
+    private static string FormatRange(decimal min, decimal max, string unit) =>
+        string.Create(CultureInfo.InvariantCulture, $"{min:#,0.####} to {max:#,0.####} {unit}").TrimEnd();
 }

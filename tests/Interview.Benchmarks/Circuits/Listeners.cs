@@ -23,12 +23,12 @@ internal sealed class Listeners
         }
 
         var added = batch.NewListeners();
-        foreach (var (name, id, label) in added.DistinctBy(one => (one.Name, one.Label)))
+        foreach (var (name, id, label) in added.DistinctBy(item => (item.Name, item.Label)))
         {
             _first[(name, label)] = id;
         }
 
-        foreach (var (name, id, _) in added.DistinctBy(one => one.Name))
+        foreach (var (name, id, _) in added.DistinctBy(item => item.Name))
         {
             _first[(name, "")] = id;
         }

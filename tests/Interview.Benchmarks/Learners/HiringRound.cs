@@ -40,7 +40,8 @@ internal sealed class HiringRound(IServiceProvider services, CancellationToken c
         var asked = bank.Questions.OfType<OpenQuestion>().Take(Written)
             .Concat<Question>(bank.Questions.OfType<SingleChoiceQuestion>().Take(Questions - Written - 2));
         SetPart[] parts =
-            [.. asked.Select(one => new FixedPart(one.Id)), new DrawnPart(2, "replication", 1, 5, "single-choice")];
+            [.. asked.Select(
+                question => new FixedPart(question.Id)), new DrawnPart(2, "replication", 1, 5, "single-choice")];
         _assessment = (await HiringTeam.Assess(services, _members[0], _team, parts, cancel))!.Value;
         foreach (
             var (member, slot) in _members.SelectMany(_ => Enumerable.Range(0, Questions), (one, slot) => (one, slot)))
@@ -96,7 +97,8 @@ internal sealed class HiringRound(IServiceProvider services, CancellationToken c
             var (member, place) in _members.Skip(1)
                 .SelectMany(_ => Enumerable.Range(0, Written), (one, at) => (one, at)))
         {
-            await Of<BlindMarking>().Mark(member, _team, _assessment, session, new(place, [_chance.Next(2)]), cancel);
+            await Of<BlindGrading>()
+                .SaveGrade(member, _team, _assessment, session, new(place, [_chance.Next(2)]), cancel);
         }
     }
 

@@ -19,7 +19,7 @@ internal static class JudgeLoad
         (string Page, string Code)[] tries =
         [
             .. from exercise in QuestionBank.Load(PublishedApps.Content).Exercises
-               from code in exercise.Mistakes.Select(one => one.Code).Append(exercise.Solutions[0].Code)
+               from code in exercise.Mistakes.Select(mistake => mistake.Code).Append(exercise.Solutions[0].Code)
                select ($"/code/{exercise.Name}", code),
         ];
         await using var app = await apps.Interview(cancel);
@@ -32,7 +32,7 @@ internal static class JudgeLoad
             .Select(coder => Code(app.Address, tries, coder * tries.Length / Coders, clicking, cancel)));
         yield return Clicks($"{Coders} people judge at once", await clicking);
 
-        var (waits, refused) = (coders.SelectMany(one => one.Ms).ToList(), coders.Sum(one => one.Errors));
+        var (waits, refused) = (coders.SelectMany(coder => coder.Ms).ToList(), coders.Sum(coder => coder.Errors));
         yield return new Figure(
             "their wait for a verdict, and the server's memory",
             $"{waits.Count:N0} verdicts, p50 {waits.At(0.5):N0} ms, p99 {waits.At(0.99):N0} ms, "

@@ -34,7 +34,7 @@ internal static partial class PageRate
         }
 
         var (latest, late, beside) =
-            (await Loads(apps, database, byNewVisitors, core: 0, cancel)).MaxBy(one => one.Load.LateMs);
+            (await Loads(apps, database, byNewVisitors, core: 0, cancel)).MaxBy(item => item.Load.LateMs);
         yield return new Figure(
             $"server on one core, the highest p99: {latest}", $"{late}", Goal.AtMost(late.LateMs, 15, "ms", "p99"))
         {
@@ -58,7 +58,7 @@ internal static partial class PageRate
             }
         }
 
-        return all.ConvertAll(one => (one.Reading, Load.Typical(one.Loads), Load.Typical(floor)));
+        return all.ConvertAll(item => (item.Reading, Load.Typical(item.Loads), Load.Typical(floor)));
     }
 
     /// <summary>A page, as a new visitor reads it, or with the cookie of someone with a year of answers.</summary>

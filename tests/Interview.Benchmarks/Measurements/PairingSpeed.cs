@@ -40,8 +40,8 @@ internal static class PairingSpeed
             var user =
                 (await services.GetRequiredService<UserActs>().Add($"{number}@example.org", by: null, cancel))!.Value;
             await profiles.Save(user, new("Name", (InterviewLevel)LevelOf(number)) { IsAdult = true }, cancel);
-            await profiles.Mark(user, HoursOf(number, now), Zones[number % Zones.Length], cancel);
-            await matchmaker.Look(user, cancel: cancel);
+            await profiles.SetAvailability(user, HoursOf(number, now), Zones[number % Zones.Length], cancel);
+            await matchmaker.StartSearch(user, cancel: cancel);
         }
 
         var start = Stopwatch.GetTimestamp();

@@ -38,10 +38,10 @@ internal static class ScenarioSpeed
         var scenarios = visits.GroupBy(visit => visit.Scenario, StringComparer.Ordinal)
             .Select(ofOne => (Id: ofOne.Key, Ms: ofOne.Select(time).At(0.5)))
             .ToArray();
-        var slowest = scenarios.MaxBy(one => one.Ms);
+        var slowest = scenarios.MaxBy(scenario => scenario.Ms);
         return new Figure(
             $"{scenarios.Length} scenarios, {what}",
-            $"median {scenarios.Select(one => one.Ms).At(0.5):0.0} ms, slowest {slowest.Ms:0.0} ms ({slowest.Id})",
+            $"median {scenarios.Select(scenario => scenario.Ms).At(0.5):0.0} ms, slowest {slowest.Ms:0.0} ms ({slowest.Id})",
             Goal.AtMost(slowest.Ms, MostMs, "ms"));
     }
 

@@ -76,10 +76,10 @@ internal static class SimulationSpeed
     private static Figure SlowestScenario()
     {
         var times = ScenarioCatalog.All.Select(scenario => (scenario.Id, Ms: Median(scenario))).ToArray();
-        var slowest = times.MaxBy(one => one.Ms);
+        var slowest = times.MaxBy(time => time.Ms);
         return new Figure(
             $"{times.Length} scenarios with their default settings",
-            $"median {times.Select(one => one.Ms).At(0.5):0.0} ms, slowest {slowest.Ms:0.0} ms ({slowest.Id})",
+            $"median {times.Select(time => time.Ms).At(0.5):0.0} ms, slowest {slowest.Ms:0.0} ms ({slowest.Id})",
             Goal.AtMost(slowest.Ms, 100, "ms"));
     }
 

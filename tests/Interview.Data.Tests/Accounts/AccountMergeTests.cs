@@ -49,7 +49,7 @@ public abstract class AccountMergeTests(Database database)
     public async Task The_kept_account_keeps_its_address_and_password_and_gains_the_rest()
     {
         var (kept, other) = (await Team.Account(database), await Team.Account(database));
-        await Acts.Do(UserAct.MakeOperator, other, by: null, Cancel);
+        await Acts.Perform(UserAct.MakeOperator, other, by: null, Cancel);
         await database.Change(kept, (accounts, account) => accounts.ResetAuthenticatorKeyAsync(account));
         var key = await TurnOnApp(other);
         var before = await Read(kept);
@@ -97,7 +97,7 @@ public abstract class AccountMergeTests(Database database)
 
         Assert.False(await Merges.Merge((kept, here), (kept, here), Cancel));
         Assert.False(await Merges.Merge((kept, here), (other, here), Cancel));
-        await Acts.Do(UserAct.Block, other, by: null, Cancel);
+        await Acts.Perform(UserAct.Block, other, by: null, Cancel);
         Assert.False(await Merges.Merge((kept, here), (other, there), Cancel));
         Assert.True(await database.Visitors.Exists(other, Cancel));
     }
@@ -135,7 +135,7 @@ public abstract class AccountMergeTests(Database database)
             user, "plan", new StudyDates(new DateOnly(2026, 3, 1), Weekdays.All), null, "UTC", Cancel);
         await database.Kept.Bookmark(user, "guide/lag", isBookmarked: true, Cancel);
         await database.Drafts.Write(user, "note", new("Ask", 0), Cancel);
-        await Acts.Do(UserAct.Export, user, user, Cancel);
+        await Acts.Perform(UserAct.Export, user, user, Cancel);
         await Team.SignsIn(database, user, email: null);
         await TurnOnApp(user);
         await Club.HasMet(database, user);

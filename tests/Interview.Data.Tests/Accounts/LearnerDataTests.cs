@@ -45,7 +45,7 @@ public abstract class LearnerDataTests(Database database)
         var account = await db.Accounts.SingleAsync(row => row.Id == owner.User, Learner.Cancel);
         var tokens = await db.Set<IdentityUserToken<Guid>>()
             .Where(row => row.UserId == owner.User).Select(row => row.Value!).ToListAsync(Learner.Cancel);
-        var calendar = await database.Calendars.KeyOf(owner.User, Learner.Cancel);
+        var calendar = await database.Calendars.FindKey(owner.User, Learner.Cancel);
         Assert.Contains(account.Email!, told, StringComparison.Ordinal);
         Assert.All(
             [account.PasswordHash!, account.SecurityStamp!, calendar!, .. tokens],
@@ -144,7 +144,7 @@ public abstract class LearnerDataTests(Database database)
         var own = database.Own.NewIds().First();
         await database.Own.Add(
             owner.User,
-            [database.Own.Read(own, $"{own}: ![A ring](/pictures/own/ring.png)").Question!],
+            [database.Own.Parse(own, $"{own}: ![A ring](/pictures/own/ring.png)").Question!],
             new Dictionary<string, ReadOnlyMemory<byte>>(StringComparer.Ordinal) { ["ring.png"] = new byte[1] },
             Learner.Cancel);
         await database.Plans.Follow(
@@ -219,7 +219,7 @@ public abstract class LearnerDataTests(Database database)
     private async Task<Dictionary<string, List<object>>> Rows(Guid learner)
     {
         var tables = new Dictionary<string, List<object>>(StringComparer.Ordinal);
-        foreach (var (title, rows) in database.Data.Of(learner))
+        foreach (var (title, rows) in database.Data.Export(learner))
         {
             tables[title] = await rows.ToListAsync(Learner.Cancel);
         }

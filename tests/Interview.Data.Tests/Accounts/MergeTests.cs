@@ -112,7 +112,7 @@ public abstract class MergeTests(Database database)
         var owner = await Learner.Practising(database);
         await database.Register(owner.User);
         await database.Plans.Follow(owner.User, "old", dates, null, "UTC", Learner.Cancel);
-        var calendar = await database.Calendars.KeyOf(owner.User, Learner.Cancel);
+        var calendar = await database.Calendars.FindKey(owner.User, Learner.Cancel);
         if (isStopped)
         {
             await database.Plans.Stop(owner.User, Learner.Cancel);
@@ -123,8 +123,8 @@ public abstract class MergeTests(Database database)
 
         await database.SignIn(owner.User, visitor);
 
-        Assert.Equal(then, (await database.Plans.Last(owner.User, Learner.Cancel))?.Plan);
-        Assert.Equal(calendar, await database.Calendars.KeyOf(owner.User, Learner.Cancel));
+        Assert.Equal(then, (await database.Plans.FindLatest(owner.User, Learner.Cancel))?.Plan);
+        Assert.Equal(calendar, await database.Calendars.FindKey(owner.User, Learner.Cancel));
     }
 
     [Fact]

@@ -16,7 +16,8 @@ public abstract class SignInTests(Database database)
 
         Assert.True(await Holds(owner, here));
         Assert.False(await Holds(owner, there));
-        Assert.Equal("Firefox on Linux", Assert.Single(await database.SignIns.Of(owner, Learner.Cancel)).Browser);
+        Assert.Equal(
+            "Firefox on Linux", Assert.Single(await database.SignIns.ListForAccount(owner, Learner.Cancel)).Browser);
     }
 
     [Fact]
@@ -32,7 +33,7 @@ public abstract class SignInTests(Database database)
         });
 
         Assert.False(await Holds(owner, before));
-        Assert.Empty(await database.SignIns.Of(owner, Learner.Cancel));
+        Assert.Empty(await database.SignIns.ListForAccount(owner, Learner.Cancel));
         Assert.True(await Holds(owner, await database.SignIn(owner)));
     }
 
@@ -68,10 +69,10 @@ public abstract class SignInTests(Database database)
 
         database.Clock.Advance(TimeSpan.FromMinutes(59));
         await Holds(owner, signIn);
-        var soon = Assert.Single(await database.SignIns.Of(owner, Learner.Cancel));
+        var soon = Assert.Single(await database.SignIns.ListForAccount(owner, Learner.Cancel));
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         await Holds(owner, signIn);
-        var later = Assert.Single(await database.SignIns.Of(owner, Learner.Cancel));
+        var later = Assert.Single(await database.SignIns.ListForAccount(owner, Learner.Cancel));
 
         Assert.Equal([began, began.AddHours(1)], [soon.SeenAt, later.SeenAt]);
     }
@@ -87,11 +88,11 @@ public abstract class SignInTests(Database database)
         database.Clock.Advance(TimeSpan.FromDays(1));
 
         Assert.False(await Holds(owner, signIn));
-        Assert.Empty(await database.SignIns.Of(owner, Learner.Cancel));
+        Assert.Empty(await database.SignIns.ListForAccount(owner, Learner.Cancel));
         Assert.True(await Holds(owner, await database.SignIn(owner)));
     }
 
-    private Task<bool> Holds(Guid user, Guid? signIn) => database.SignIns.Holds(user, signIn, Learner.Cancel);
+    private Task<bool> Holds(Guid user, Guid? signIn) => database.SignIns.IsValid(user, signIn, Learner.Cancel);
 
     private async Task<Guid> Owner()
     {

@@ -27,11 +27,11 @@ public abstract class UserTests(Database database)
         var signIn = await database.SignIn(late);
         await Team.SignsIn(database, early, email: null);
         database.Clock.Advance(TimeSpan.FromHours(2));
-        await database.SignIns.Holds(late, signIn, Cancel);
+        await database.SignIns.IsValid(late, signIn, Cancel);
         await database.SignIns.End(late, signIn, Cancel);
         var search = new UserSearch { Words = domain.ToUpperInvariant() };
 
-        var found = await Users.Users(search, 0, 10, Cancel);
+        var found = await Users.Search(search, 0, 10, Cancel);
 
         Assert.Equal([late, early, never], found.Select(user => user.Account.Id));
         Assert.Equal(database.Clock.Now, found[0].SeenAt);
@@ -46,8 +46,8 @@ public abstract class UserTests(Database database)
     {
         var domain = $"@{Guid.NewGuid():n}.example";
         var (named, made, blocked) = (await Add($"n{domain}"), await Add($"m{domain}"), await Add($"b{domain}"));
-        await Acts.Do(UserAct.MakeOperator, made, named, Cancel);
-        await Acts.Do(UserAct.Block, blocked, named, Cancel);
+        await Acts.Perform(UserAct.MakeOperator, made, named, Cancel);
+        await Acts.Perform(UserAct.Block, blocked, named, Cancel);
 
         var operators = await Find(new() { Words = domain, Operators = [$"n{domain}"] });
 
@@ -66,17 +66,17 @@ public abstract class UserTests(Database database)
 
         var stale = await database.Change(user, async (accounts, account) =>
         {
-            await Acts.Do(UserAct.Block, user, by: null, Cancel);
+            await Acts.Perform(UserAct.Block, user, by: null, Cancel);
             return await accounts.UpdateAsync(account);
         });
 
         Assert.False(stale.Succeeded);
-        Assert.False(await database.SignIns.Holds(user, await database.SignIn(user), Cancel));
-        Assert.DoesNotContain(await database.Reminders.Wanted(Cancel), one => one.User == user);
-        Assert.Null(await database.Calendars.OwnerOf((await database.Calendars.KeyOf(user, Cancel))!, Cancel));
-        await Acts.Do(UserAct.Unblock, user, by: null, Cancel);
-        Assert.False(await database.SignIns.Holds(user, before, Cancel));
-        Assert.True(await database.SignIns.Holds(user, await database.SignIn(user), Cancel));
+        Assert.False(await database.SignIns.IsValid(user, await database.SignIn(user), Cancel));
+        Assert.DoesNotContain(await database.Reminders.ListRecipients(Cancel), reminder => reminder.User == user);
+        Assert.Null(await database.Calendars.FindOwner((await database.Calendars.FindKey(user, Cancel))!, Cancel));
+        await Acts.Perform(UserAct.Unblock, user, by: null, Cancel);
+        Assert.False(await database.SignIns.IsValid(user, before, Cancel));
+        Assert.True(await database.SignIns.IsValid(user, await database.SignIn(user), Cancel));
     }
 
     [Fact]
@@ -85,9 +85,9 @@ public abstract class UserTests(Database database)
         var (team, key) = await TeamWithKey();
         var invitation = await database.Organizations.Invite(team.Owner, team.Id, TeamRole.Owner, Cancel);
 
-        await Acts.Do(UserAct.Block, team.Owner, by: null, Cancel);
+        await Acts.Perform(UserAct.Block, team.Owner, by: null, Cancel);
 
-        Assert.Null(await database.Organizations.Offer(invitation!, Cancel));
+        Assert.Null(await database.Organizations.FindOffer(invitation!, Cancel));
         Assert.Null(await database.Keys.Find(key, Cancel));
         Assert.True(await database.Services.GetRequiredService<Leftovers>()
             .Keep(team.Curator, team.Id, team.Owner, Cancel));
@@ -98,16 +98,16 @@ public abstract class UserTests(Database database)
     public async Task Deleting_an_account_leaves_its_log_and_revives_no_key(bool isBlocked)
     {
         var (team, key) = await TeamWithKey();
-        await Acts.Do(isBlocked ? UserAct.Block : UserAct.SignOut, team.Owner, by: null, Cancel);
+        await Acts.Perform(isBlocked ? UserAct.Block : UserAct.SignOut, team.Owner, by: null, Cancel);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        await Acts.Do(UserAct.Delete, team.Owner, team.Viewer, Cancel);
+        await Acts.Perform(UserAct.Delete, team.Owner, team.Viewer, Cancel);
 
-        Assert.Null(await Users.User(team.Owner, Cancel));
+        Assert.Null(await Users.Find(team.Owner, Cancel));
         Assert.Equal(isBlocked, await database.Keys.Find(key, Cancel) is null);
         Assert.Equal(
             new UserActEntry(UserAct.Delete, database.Clock.Now, team.Viewer, $"{team.Viewer:n}@example.org"),
-            (await Users.Acts(team.Owner, Cancel))[0]);
+            (await Users.ListAuditEntries(team.Owner, Cancel))[0]);
     }
 
     [Theory, InlineData(UserAct.Block), InlineData(UserAct.Delete), InlineData(UserAct.RemoveOperator)]
@@ -115,8 +115,8 @@ public abstract class UserTests(Database database)
     {
         var user = await Team.Account(database);
 
-        Assert.False(await Acts.Do(act, user, user, Cancel));
-        Assert.Empty(await Users.Acts(user, Cancel));
+        Assert.False(await Acts.Perform(act, user, user, Cancel));
+        Assert.Empty(await Users.ListAuditEntries(user, Cancel));
     }
 
     private async Task<(Team Team, string Key)> TeamWithKey()
@@ -129,7 +129,7 @@ public abstract class UserTests(Database database)
     private async Task<Guid> Add(string email) => (await Acts.Add(email, by: null, Cancel))!.Value;
 
     private async Task<List<Guid>> Find(UserSearch search) =>
-        [.. (await Users.Users(search, 0, 10, Cancel)).Select(user => user.Account.Id)];
+        [.. (await Users.Search(search, 0, 10, Cancel)).Select(user => user.Account.Id)];
 }
 
 public sealed class UsersOnSqlite(SqliteDatabase database) : UserTests(database), IClassFixture<SqliteDatabase>;

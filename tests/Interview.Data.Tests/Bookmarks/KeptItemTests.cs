@@ -21,11 +21,11 @@ public abstract class KeptItemTests(Database database)
         await Kept.MarkRead(user, [Lag], true, Learner.Cancel);
         await Kept.SaveNote(user, Lag, "Ask about log positions.", Learner.Cancel);
 
-        Assert.Equal([new KeptItem(Lag, true, true, true)], await Kept.Of(user, Learner.Cancel));
-        Assert.Equal("Ask about log positions.", (await Kept.Notes(user, [Lag, Quorum], Learner.Cancel))[Lag]);
-        Assert.Empty(await Kept.Of(other, Learner.Cancel));
-        Assert.Empty(await Kept.Notes(other, [Lag], Learner.Cancel));
-        Assert.Empty(await Kept.Of(null, Learner.Cancel));
+        Assert.Equal([new KeptItem(Lag, true, true, true)], await Kept.ListForUser(user, Learner.Cancel));
+        Assert.Equal("Ask about log positions.", (await Kept.GetNotes(user, [Lag, Quorum], Learner.Cancel))[Lag]);
+        Assert.Empty(await Kept.ListForUser(other, Learner.Cancel));
+        Assert.Empty(await Kept.GetNotes(other, [Lag], Learner.Cancel));
+        Assert.Empty(await Kept.ListForUser(null, Learner.Cancel));
     }
 
     [Fact]
@@ -38,7 +38,7 @@ public abstract class KeptItemTests(Database database)
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         await Kept.SaveNote(user, Quorum, "W + R > N", Learner.Cancel);
 
-        Assert.Equal([Quorum, Lag], (await Kept.Of(user, Learner.Cancel)).Select(kept => kept.Item));
+        Assert.Equal([Quorum, Lag], (await Kept.ListForUser(user, Learner.Cancel)).Select(kept => kept.Item));
     }
 
     [Fact]
@@ -50,23 +50,24 @@ public abstract class KeptItemTests(Database database)
         await Kept.MarkRead(user, [Lag], true, Learner.Cancel);
 
         await Kept.Bookmark(user, Quorum, false, Learner.Cancel);
-        Assert.Equal([false, true], (await Kept.Of(user, Learner.Cancel)).Select(kept => kept.HasNote).Order());
+        Assert.Equal(
+            [false, true], (await Kept.ListForUser(user, Learner.Cancel)).Select(kept => kept.HasNote).Order());
         await Kept.SaveNote(user, Quorum, "  \n", Learner.Cancel);
         await Kept.MarkRead(user, [Lag, Quorum], false, Learner.Cancel);
 
-        Assert.Empty(await Kept.Of(user, Learner.Cancel));
+        Assert.Empty(await Kept.ListForUser(user, Learner.Cancel));
     }
 
     [Fact]
     public async Task A_note_that_is_too_long_is_refused_and_the_earlier_one_stays()
     {
         var user = await Visitor();
-        var longest = new string('x', KeptItems.NoteMost);
+        var longest = new string('x', KeptItems.MaxNoteLength);
         Assert.True(await Kept.SaveNote(user, Quorum, longest, Learner.Cancel));
 
         Assert.False(await Kept.SaveNote(user, Quorum, longest + "x", Learner.Cancel));
 
-        Assert.Equal(longest, (await Kept.Notes(user, [Quorum], Learner.Cancel))[Quorum]);
+        Assert.Equal(longest, (await Kept.GetNotes(user, [Quorum], Learner.Cancel))[Quorum]);
     }
 
     [Fact]
@@ -79,7 +80,7 @@ public abstract class KeptItemTests(Database database)
             Kept.MarkRead(user, [Quorum], true, Learner.Cancel),
             Kept.SaveNote(user, Quorum, "A note", Learner.Cancel));
 
-        Assert.Equal([new KeptItem(Quorum, true, true, true)], await Kept.Of(user, Learner.Cancel));
+        Assert.Equal([new KeptItem(Quorum, true, true, true)], await Kept.ListForUser(user, Learner.Cancel));
     }
 
     [Fact]
@@ -96,10 +97,10 @@ public abstract class KeptItemTests(Database database)
 
         Assert.Equal(
             [new KeptItem(Lag, false, true, false), new KeptItem(Quorum, true, false, true)],
-            (await Kept.Of(owner, Learner.Cancel)).OrderBy(kept => kept.Item, StringComparer.Ordinal));
+            (await Kept.ListForUser(owner, Learner.Cancel)).OrderBy(kept => kept.Item, StringComparer.Ordinal));
         Assert.Equal(
-            "From my laptop\n\nFrom my phone", (await Kept.Notes(owner, [Quorum], Learner.Cancel))[Quorum]);
-        Assert.Empty(await Kept.Of(visitor, Learner.Cancel));
+            "From my laptop\n\nFrom my phone", (await Kept.GetNotes(owner, [Quorum], Learner.Cancel))[Quorum]);
+        Assert.Empty(await Kept.ListForUser(visitor, Learner.Cancel));
     }
 
     private Task<Guid> Visitor() => database.Visitors.Create(Learner.Cancel);

@@ -91,7 +91,7 @@ public abstract class AssessedCodeTests(Database database)
         await Submit(attempt, judgment: null);
 
         Assert.True(await Answer(team, attempt) is { IsBeingJudged: true, Score: null });
-        Assert.False(await database.Reviews.Mark(team.Reviewer, team.Id, attempt.Candidate, [], "", Learner.Cancel));
+        Assert.False(await database.Reviews.Submit(team.Reviewer, team.Id, attempt.Candidate, [], "", Learner.Cancel));
         Assert.Equal(0, await Told(team));
     }
 
@@ -101,14 +101,15 @@ public abstract class AssessedCodeTests(Database database)
         var (team, assessment, attempt) = await Unknown();
 
         var waiting =
-            (await database.TeamReports.RankedCandidates(team.Viewer, team.Id, assessment, Learner.Cancel))!.Single();
+            (await database.TeamReports.GetRanking(team.Viewer, team.Id, assessment, Learner.Cancel))!.Single();
         Assert.Equal((0, 0, true), (waiting.Points, waiting.Highest, waiting.NeedsReview));
         Assert.Equal((0, 0), await Counted(team, assessment));
-        Assert.Empty(await database.Log.Of(attempt.Seat.Learner, Learner.Cancel));
+        Assert.Empty(await database.Log.ListForUser(attempt.Seat.Learner, Learner.Cancel));
         Assert.Equal(1, waiting.ReviewsMissing);
 
         ReviewMark[] right = [new(0, [0])];
-        Assert.True(await database.Reviews.Mark(team.Reviewer, team.Id, attempt.Candidate, right, "", Learner.Cancel));
+        Assert.True(
+            await database.Reviews.Submit(team.Reviewer, team.Id, attempt.Candidate, right, "", Learner.Cancel));
 
         Assert.Equal(1, (await Answer(team, attempt)).Score);
         Assert.Equal((1, 1), await Counted(team, assessment));
@@ -150,7 +151,7 @@ public abstract class AssessedCodeTests(Database database)
     {
         database.Clock.Advance(TimeSpan.FromMilliseconds(1)); // ids follow the clock
         var id = database.Own.NewIds().First();
-        return database.Own.Read(id, text.Replace(CodeSamples.Id, id, StringComparison.Ordinal)).Question!;
+        return database.Own.Parse(id, text.Replace(CodeSamples.Id, id, StringComparison.Ordinal)).Question!;
     }
 
     private async Task<(Team Team, Guid Assessment, Attempt Attempt)> Start()
@@ -159,7 +160,8 @@ public abstract class AssessedCodeTests(Database database)
         Assert.True(await database.TeamItems.Save(team.Curator, team.Id, exercise, Learner.Cancel));
         foreach (var (by, step) in new[] { (team.Curator, ItemStep.SentToReview), (team.Reviewer, ItemStep.Published) })
         {
-            await database.TeamItems.Take(by, team.Id, exercise.Id, exercise.ContentHash, step, "", Learner.Cancel);
+            await database.TeamItems.ApplyStep(
+                by, team.Id, exercise.Id, exercise.ContentHash, step, "", Learner.Cancel);
         }
 
         await database.Webhooks.Add(team.Owner, team.Id, "https://hooks.example.org/interview", Learner.Cancel);
@@ -199,16 +201,16 @@ public abstract class AssessedCodeTests(Database database)
             .Finish(attempt.Seat.Learner, attempt.Seat.Session, Learner.Cancel);
     }
 
-    private async Task<PaperItem> Answer(Team team, Attempt attempt) =>
-        (await database.TeamReports.Report(team.Viewer, team.Id, attempt.Candidate, Learner.Cancel))!.Items[0];
+    private async Task<AttemptItem> Answer(Team team, Attempt attempt) =>
+        (await database.TeamReports.GetReport(team.Viewer, team.Id, attempt.Candidate, Learner.Cancel))!.Items[0];
 
     private async Task<int> Told(Team team) =>
-        (await database.Webhooks.Deliveries(team.Owner, team.Id, Learner.Cancel))!
+        (await database.Webhooks.ListDeliveries(team.Owner, team.Id, Learner.Cancel))!
             .Count(delivery => delivery.Event == "candidate.finished");
 
     private async Task<(int Attempts, int Answers)> Counted(Team team, Guid assessment)
     {
-        var statistics = (await database.TeamReports.Statistics(team.Viewer, team.Id, assessment, Learner.Cancel))!;
+        var statistics = (await database.TeamReports.GetStatistics(team.Viewer, team.Id, assessment, Learner.Cancel))!;
         return (statistics.Test.Count, statistics.Items[0].Statistics.Count);
     }
 

@@ -23,12 +23,14 @@ public abstract class CodeAttemptTests(Database database)
         await Record(user, "a", Verdict.Stuck);
         await Record(user, "b", Verdict.Holds);
 
-        var attempts = await Attempts.Attempts(user, CodeSamples.Id, Learner.Cancel);
+        var attempts = await Attempts.ListRecent(user, CodeSamples.Id, Learner.Cancel);
 
-        Assert.Equal([("b\n", Verdict.Holds), ("a\n", Verdict.Stuck)], attempts.Select(one => (one.Code, one.Verdict)));
+        Assert.Equal(
+            [("b\n", Verdict.Holds), ("a\n", Verdict.Stuck)],
+            attempts.Select(attempt => (attempt.Code, attempt.Verdict)));
         Assert.Equal(
             new ExerciseStanding(2, IsSolved: true, database.Clock.Now),
-            (await Attempts.Standings(user, Learner.Cancel))[CodeSamples.Id]);
+            (await Attempts.GetStandings(user, Learner.Cancel))[CodeSamples.Id]);
     }
 
     [Theory]
@@ -41,7 +43,7 @@ public abstract class CodeAttemptTests(Database database)
         await Record(user, "a", Verdict.Broken);
 
         Assert.False(await Record(user, code, verdict));
-        Assert.Single(await Attempts.Attempts(user, CodeSamples.Id, Learner.Cancel));
+        Assert.Single(await Attempts.ListRecent(user, CodeSamples.Id, Learner.Cancel));
     }
 
     [Fact]
@@ -54,7 +56,7 @@ public abstract class CodeAttemptTests(Database database)
         database.Clock.Advance(TimeSpan.FromDays(1));
         await Record(user, "d", Verdict.Stuck);
 
-        var answers = await database.Log.Of(user, Learner.Cancel);
+        var answers = await database.Log.ListForUser(user, Learner.Cancel);
 
         Assert.Equal(
             [(1, 1, false), (0, 0, false)],
@@ -67,7 +69,7 @@ public abstract class CodeAttemptTests(Database database)
         var user = await database.Visitors.Create(Learner.Cancel);
         await Record(user, "a", Verdict.TooStrict);
 
-        var rows = await database.Data.Of(user)["answers"].ToListAsync(Learner.Cancel);
+        var rows = await database.Data.Export(user)["answers"].ToListAsync(Learner.Cancel);
 
         var answer = Assert.IsType<ExportedAnswer>(Assert.Single(rows));
         Assert.Equal(("a\n", "too-strict"), (answer.Response, answer.Verdict));

@@ -50,7 +50,7 @@ public abstract class Database : IAsyncLifetime
 
     public BestScores Best => Services.GetRequiredService<BestScores>();
 
-    public MetQuestions Met => Services.GetRequiredService<MetQuestions>();
+    public SeenQuestions Met => Services.GetRequiredService<SeenQuestions>();
 
     public VisitorAccounts Visitors => Services.GetRequiredService<VisitorAccounts>();
 

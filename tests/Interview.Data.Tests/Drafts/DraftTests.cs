@@ -106,7 +106,7 @@ public abstract class DraftTests(Database database)
     public async Task The_draft_of_a_form_has_a_limit_and_is_kept_for_thirty_days()
     {
         var user = await database.Visitors.Create(Cancel);
-        Assert.Null(await Forms.Write(user, "note", new Draft(new('x', FormDrafts.TextMost + 1), 0), Cancel));
+        Assert.Null(await Forms.Write(user, "note", new Draft(new('x', FormDrafts.MaxTextLength + 1), 0), Cancel));
         await Forms.Write(user, "old", new Draft("Old", 0), Cancel);
         database.Clock.Advance(TimeSpan.FromDays(29));
         await Forms.Write(user, "new", new Draft("New", 0), Cancel);

@@ -28,10 +28,11 @@ public abstract class EmailQueueTests(Database database)
         var other = node.GetRequiredService<EmailQueue>();
         await Queue.Add(Reset, account: null, TimeSpan.FromHours(3), Cancel);
 
-        var taken = await Task.WhenAll(Enumerable.Range(0, 8).Select(one => (one < 4 ? Queue : other).Take(Cancel)));
+        var taken =
+            await Task.WhenAll(Enumerable.Range(0, 8).Select(value => (value < 4 ? Queue : other).Take(Cancel)));
         database.Clock.Advance(EmailQueue.Lease);
         var again = await other.Take(Cancel);
-        await other.Note(again!.Id, EmailState.Sent, Cancel);
+        await other.RecordOutcome(again!.Id, EmailState.Sent, Cancel);
 
         Assert.Equal(Assert.Single(taken.OfType<DueEmail>()), again);
         Assert.Equal(Reset, again.Email);
@@ -47,7 +48,7 @@ public abstract class EmailQueueTests(Database database)
         DueEmail? due;
         while ((due = await Queue.Take(Cancel)) is { Email: not null })
         {
-            await Queue.Note(due.Id, EmailState.Delayed, Cancel);
+            await Queue.RecordOutcome(due.Id, EmailState.Delayed, Cancel);
             await using var db = database.Context();
             var wait = (await db.Emails.SingleAsync(Cancel)).DueAt - database.Clock.Now;
             minutes.Add(wait.TotalMinutes);
@@ -56,8 +57,8 @@ public abstract class EmailQueueTests(Database database)
 
         Assert.Equal([1, 5, 15, 30, 30, 30, 30, 30], minutes);
         Assert.Equal(4, (database.Clock.Now - start).Days);
-        await Queue.Note(due!.Id, EmailState.GivenUp, Cancel);
-        var candidates = await database.Candidates.Of(team.Curator, team.Id, assessment, Cancel);
+        await Queue.RecordOutcome(due!.Id, EmailState.GivenUp, Cancel);
+        var candidates = await database.Candidates.ListForAssessment(team.Curator, team.Id, assessment, Cancel);
         Assert.Equal(EmailState.GivenUp, Assert.Single(candidates!).EmailState);
         Assert.Empty(await Stored());
     }
@@ -69,7 +70,7 @@ public abstract class EmailQueueTests(Database database)
         var account = await Team.Account(database);
         database.Clock.Advance(TimeSpan.FromSeconds(1));
         await Queue.Add(Reset, account, TimeSpan.FromHours(3), Cancel);
-        await Queue.Pretend(Cancel);
+        await Queue.SimulateAdd(Cancel);
 
         Assert.Equal(Reset, (await Queue.Take(Cancel))!.Email);
         var stored = string.Concat(await Stored());
@@ -109,7 +110,7 @@ public abstract class EmailQueueTests(Database database)
 
         var answer = await Invite(team, assessment);
 
-        var candidates = await database.Candidates.Of(team.Curator, team.Id, assessment, Cancel);
+        var candidates = await database.Candidates.ListForAssessment(team.Curator, team.Id, assessment, Cancel);
         Assert.Equal((EmailState.OverLimit, EmailState.OverLimit), (answer!.Emails, candidates!.Single().EmailState));
         Assert.Empty(await Stored());
     }

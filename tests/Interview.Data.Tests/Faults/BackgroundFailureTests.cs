@@ -49,7 +49,7 @@ public abstract class BackgroundFailureTests(Database database)
         await FinishTwoAttempts();
         await using var db = database.Context();
 
-        await AssertOnlyOneItemIsDelayed<NewsDigests>(
+        await AssertOnlyOneItemIsDelayed<NotificationDigests>(
             digests => digests.SendDue(_ => Task.FromResult<Email?>(AnyEmail), Cancel),
             () => db.Notices.Select(row => row.UserId).Distinct().CountAsync(Cancel));
     }
@@ -117,14 +117,14 @@ public abstract class BackgroundFailureTests(Database database)
         await club.Of<Matchmaker>().Match(Cancel);
 
         node.FailNextTransaction();
-        await node.Get<MatchUpkeep>().SendNews(Write, Cancel);
+        await node.Get<MatchUpkeep>().SendNotifications(Write, Cancel);
         var first = Assert.Single(await database.Delivers());
-        node.BeforeTransaction.Enqueue(() => club.Of<MatchUpkeep>().SendNews(Write, Cancel));
-        await node.Get<MatchUpkeep>().SendNews(Write, Cancel);
+        node.BeforeTransaction.Enqueue(() => club.Of<MatchUpkeep>().SendNotifications(Write, Cancel));
+        await node.Get<MatchUpkeep>().SendNotifications(Write, Cancel);
 
         Assert.NotEqual(first.Address, Assert.Single(await database.Delivers()).Address, StringComparer.Ordinal);
 
-        static Email Write(MatchLetter letter) => AnyEmail with { Address = letter.Email };
+        static Email Write(MatchNotification letter) => AnyEmail with { Address = letter.Email };
     }
 
     private async Task AssertOnlyOneItemIsDelayed<TJob>(Func<TJob, Task> run, Func<Task<int>> countPending)

@@ -76,12 +76,12 @@ public abstract class DataFormatTests
         await using var database = await Open(new(format));
         var (shown, owner) = await Owner(database, format);
 
-        var plan = await database.Plans.Last(owner, Cancel);
+        var plan = await database.Plans.FindLatest(owner, Cancel);
 
         Assert.Equal(shown.Settings, await database.Settings.Get(owner, Cancel));
         Assert.Equal((shown.Plan.Slug, shown.Plan.Dates), (plan!.Plan, plan.Dates));
         Assert.Equal(shown.Plan.Ticks, plan.Ticks.Keys);
-        Assert.Equal(owner, await database.Calendars.OwnerOf(shown.Plan.CalendarKey, Cancel));
+        Assert.Equal(owner, await database.Calendars.FindOwner(shown.Plan.CalendarKey, Cancel));
     }
 
     [Theory, MemberData(nameof(DataFormat.Names), MemberType = typeof(DataFormat))]
@@ -146,7 +146,8 @@ public abstract class DataFormatTests
 
         var running = await database.Sessions.Find(owner, shown.Run.Session, Cancel);
         await database.Sessions.Finish(owner, shown.Run.Session, Cancel);
-        var history = await database.Sessions.History(owner, new HistoryFilter(Mode: QuizMode.Practice), 1, 9, Cancel);
+        var history =
+            await database.Sessions.GetHistory(owner, new HistoryFilter(Mode: QuizMode.Practice), 1, 9, Cancel);
 
         Assert.Equal([true, true, true], running!.Items.Where(item => item.WasMissed).Select(item => item.IsSettled));
         Assert.Equal([1.75, 0.67], history.Entries.Select(entry => Math.Round(entry.Score!.Value, 2)));

@@ -26,7 +26,7 @@ public abstract class AnswerLogTests(Database database)
                 new PastAnswer(
                     questions[1].Question.Id, start.AddMinutes(1), 1, 1, Certainty.Low, TimeSpan.FromSeconds(20)),
             ],
-            await database.Log.Of(learner.User, Learner.Cancel));
+            await database.Log.ListForUser(learner.User, Learner.Cancel));
     }
 
     [Fact]
@@ -36,9 +36,9 @@ public abstract class AnswerLogTests(Database database)
         await learner.Answers(0, "0");
         await learner.Answers(0, "1", attempt: 2);
 
-        Assert.Empty(await database.Log.Of(learner.User, Learner.Cancel));
+        Assert.Empty(await database.Log.ListForUser(learner.User, Learner.Cancel));
         await learner.Finishes();
-        var answer = Assert.Single(await database.Log.Of(learner.User, Learner.Cancel));
+        var answer = Assert.Single(await database.Log.ListForUser(learner.User, Learner.Cancel));
         Assert.Equal((1, 1), (answer.Score, answer.FirstScore));
     }
 
@@ -54,10 +54,10 @@ public abstract class AnswerLogTests(Database database)
         await exam.Answers(0, "1", attempt: 2);
         await exam.Finishes();
 
-        var practised = Assert.Single(await database.Log.Of(practice.User, Learner.Cancel));
+        var practised = Assert.Single(await database.Log.ListForUser(practice.User, Learner.Cancel));
         Assert.Equal(0, practised.FirstScore);
         Assert.Equal(2.0 / 3, practised.Score, 1e-12);
-        Assert.Equal(1, Assert.Single(await database.Log.Of(exam.User, Learner.Cancel)).Score);
+        Assert.Equal(1, Assert.Single(await database.Log.ListForUser(exam.User, Learner.Cancel)).Score);
     }
 
     [Fact]
@@ -66,7 +66,7 @@ public abstract class AnswerLogTests(Database database)
         var learner = await Learner.Practising(database);
         await learner.Answers(0, "1");
 
-        Assert.Empty(await database.Log.Of((await Learner.Practising(database)).User, Learner.Cancel));
+        Assert.Empty(await database.Log.ListForUser((await Learner.Practising(database)).User, Learner.Cancel));
     }
 }
 

@@ -36,7 +36,7 @@ public abstract class AnswerProjectionTests(Database database)
             var before = await Read(projection, learner.User);
             learner = await Change(learner, random);
 
-            var replay = await database.Log.Of(learner.User, Cancel);
+            var replay = await database.Log.ListForUser(learner.User, Cancel);
             Assert.Equal(replay, await Read(projection, learner.User));
             Assert.True(replay.SequenceEqual(before) || version != await database.Log.GetVersion(learner.User, Cancel));
             await AssertRecordMatches(learner.User, replay);
@@ -97,7 +97,7 @@ public abstract class AnswerProjectionTests(Database database)
         {
             case 0:
                 var late = new OfflineTry(Guid.NewGuid(), null, TimeSpan.FromMinutes(random.Next(15_000)));
-                await database.Cards.AnswerLate(learner.User, question, new CardAnswer(response), late, Cancel);
+                await database.Cards.AnswerOffline(learner.User, question, new CardAnswer(response), late, Cancel);
                 break;
             case 1 or 2:
                 return await MergeVisitor(learner, random.Next(2) == 0 ? QuizMode.Exam : QuizMode.Practice);
@@ -113,7 +113,7 @@ public abstract class AnswerProjectionTests(Database database)
                 break;
             case 6:
                 var zone = random.Next(2) == 0 ? "Pacific/Apia" : "America/New_York";
-                await database.Settings.NoteZone(learner.User, zone, database.Clock.Now, Cancel);
+                await database.Settings.RecordTimeZone(learner.User, zone, database.Clock.Now, Cancel);
                 break;
             case 7:
                 await database.Cards.Answer(learner.User, question, response, null, Cancel);
@@ -132,7 +132,7 @@ public abstract class AnswerProjectionTests(Database database)
         var visitor = await Learner.Start(database, mode, asksCertainty: false);
         await visitor.Answers(0, "0");
         var late = new OfflineTry(Guid.NewGuid(), null, TimeSpan.FromDays(9));
-        await database.Cards.AnswerLate(visitor.User, SelfGraded.Ask("projected/q0"), new("1"), late, Cancel);
+        await database.Cards.AnswerOffline(visitor.User, SelfGraded.Ask("projected/q0"), new("1"), late, Cancel);
         await using var db = database.Context();
         await LearnerTables.MoveRows(db, visitor.User, learner.User);
         return learner.With(visitor.Session);
@@ -159,7 +159,7 @@ public abstract class AnswerProjectionTests(Database database)
         Assert.Equal(expected.Skills, actual.Record.Skills);
         Assert.Equal(expected.Rating, actual.Record.Rating);
         Assert.Equal(
-            replay.CountBy(answer => days.Of(answer.At, TimeZoneInfo.Utc)).ToDictionary(),
+            replay.CountBy(answer => days.GetDay(answer.At, TimeZoneInfo.Utc)).ToDictionary(),
             actual.Answers.ByDay.ToDictionary(day => day.Key, day => day.Value.Count));
     }
 

@@ -23,9 +23,9 @@ public abstract class FirstRunTests(Database database)
         var ben = await Start(quiz);
         await ben.Answers(1, "1"); // still at it
 
-        Assert.Equal([[1, 0, 0.5, 0]], await database.FirstRuns.Scores(quiz.Slug, questions, Learner.Cancel));
+        Assert.Equal([[1, 0, 0.5, 0]], await database.FirstRuns.ListScores(quiz.Slug, questions, Learner.Cancel));
         await ben.Finishes();
-        Assert.Equal(2, (await database.FirstRuns.Scores(quiz.Slug, questions, Learner.Cancel)).Count);
+        Assert.Equal(2, (await database.FirstRuns.ListScores(quiz.Slug, questions, Learner.Cancel)).Count);
     }
 
     [Fact]
@@ -38,7 +38,7 @@ public abstract class FirstRunTests(Database database)
         await phone.Finishes();
         await laptop.Finishes();
 
-        Assert.Single(await database.FirstRuns.Scores(
+        Assert.Single(await database.FirstRuns.ListScores(
             quiz.Slug, [.. quiz.Questions.Select(question => question.Id)], Learner.Cancel));
     }
 

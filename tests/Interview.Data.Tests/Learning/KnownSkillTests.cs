@@ -10,15 +10,15 @@ public abstract class KnownSkillTests(Database database)
     public async Task Every_answer_counts_at_once()
     {
         var user = await database.Visitors.Create(Learner.Cancel);
-        Assert.Empty(await database.Skills.Of(user, Learner.Cancel));
-        Assert.Empty(await database.Skills.Of(null, Learner.Cancel));
+        Assert.Empty(await database.Skills.GetForUser(user, Learner.Cancel));
+        Assert.Empty(await database.Skills.GetForUser(null, Learner.Cancel));
 
         await database.Cards.Answer(user, SelfGraded.Ask("skill/one"), "0", null, Learner.Cancel);
-        Assert.False((await database.Skills.Of(user, Learner.Cancel))["skill/one"].WasRemembered);
+        Assert.False((await database.Skills.GetForUser(user, Learner.Cancel))["skill/one"].WasRemembered);
 
         database.Clock.Advance(TimeSpan.FromSeconds(1));
         await database.Cards.Answer(user, SelfGraded.Ask("skill/one"), "1", null, Learner.Cancel);
-        Assert.True((await database.Skills.Of(user, Learner.Cancel))["skill/one"].WasRemembered);
+        Assert.True((await database.Skills.GetForUser(user, Learner.Cancel))["skill/one"].WasRemembered);
     }
 }
 

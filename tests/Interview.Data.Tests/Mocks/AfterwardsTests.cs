@@ -19,13 +19,13 @@ public abstract class AfterwardsTests(Database database)
         Assert.Null(await Sessions.Share(round.Interviewer, round.Id, isShared: true, Learner.Cancel));
         var key = await Sessions.Share(round.Candidate, round.Id, isShared: true, Learner.Cancel);
 
-        Assert.Null(await Sessions.Shared(key!, Learner.Cancel));
+        Assert.Null(await Sessions.FindShared(key!, Learner.Cancel));
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
-        var shared = await Sessions.Shared(key!, Learner.Cancel);
+        var shared = await Sessions.FindShared(key!, Learner.Cancel);
         Assert.Equal((round.Id, MockRole.Candidate), (shared!.Id, shared.Role));
 
         Assert.Null(await Sessions.Share(round.Candidate, round.Id, isShared: false, Learner.Cancel));
-        Assert.Null(await Sessions.Shared(key!, Learner.Cancel));
+        Assert.Null(await Sessions.FindShared(key!, Learner.Cancel));
         Assert.NotEqual(key, await Sessions.Share(round.Candidate, round.Id, isShared: true, Learner.Cancel));
     }
 
@@ -67,7 +67,7 @@ public abstract class AfterwardsTests(Database database)
 
         Assert.Null(await Sessions.Find(round.Interviewer, round.Id, Learner.Cancel));
         await using var db = database.Context();
-        Assert.False(await db.MockEvents.AnyAsync(one => one.SessionId == round.Id, Learner.Cancel));
+        Assert.False(await db.MockEvents.AnyAsync(other => other.SessionId == round.Id, Learner.Cancel));
         Assert.False(await db.MockPapers.AnyAsync(paper => paper.SessionId == round.Id, Learner.Cancel));
     }
 
@@ -111,8 +111,8 @@ public abstract class AfterwardsTests(Database database)
 
         Assert.Equal(MockRole.Candidate, (await Sessions.Find(owner, asked.Id, Learner.Cancel))!.Role);
         Assert.Equal(MockRole.Interviewer, (await Sessions.Find(owner, asking.Id, Learner.Cancel))!.Role);
-        Assert.Empty(await Sessions.Of(visitor, Learner.Cancel));
-        Assert.Equal(2, (await Sessions.Of(friend, Learner.Cancel)).Length);
+        Assert.Empty(await Sessions.ListForUser(visitor, Learner.Cancel));
+        Assert.Equal(2, (await Sessions.ListForUser(friend, Learner.Cancel)).Length);
     }
 
     private Task<Guid> Visitor() => database.Visitors.Create(Learner.Cancel);

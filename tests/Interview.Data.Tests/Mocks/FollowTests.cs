@@ -36,7 +36,7 @@ public abstract class FollowTests(Database database)
     {
         var round = await Round.WithPartner(database);
 
-        var numbers = database.Mocks.Follow(await Visitor(), round.Id, Learner.Cancel);
+        var numbers = database.Mocks.WatchChanges(await Visitor(), round.Id, Learner.Cancel);
 
         Assert.Empty(await numbers.ToListAsync(Learner.Cancel).AsTask().WaitAsync(Follower.Patience, Learner.Cancel));
     }
@@ -47,7 +47,7 @@ public abstract class FollowTests(Database database)
         var round = await Round.WithPartner(database);
         var changes = database.Services.GetRequiredService<ChangeNotifier>();
         using var gone = new CancellationTokenSource();
-        await using var leaving = database.Mocks.Follow(round.Candidate, round.Id, gone.Token)
+        await using var leaving = database.Mocks.WatchChanges(round.Candidate, round.Id, gone.Token)
             .GetAsyncEnumerator(Learner.Cancel);
         Assert.True(await leaving.MoveNextAsync());
 

@@ -16,7 +16,7 @@ internal static class Follower
     /// <summary>A person follows while something changes, and hears of it.</summary>
     public static async Task Hears(MockSessions sessions, Guid person, Guid id, Func<Task> change)
     {
-        await using var numbers = sessions.Follow(person, id, Learner.Cancel).GetAsyncEnumerator(Learner.Cancel);
+        await using var numbers = sessions.WatchChanges(person, id, Learner.Cancel).GetAsyncEnumerator(Learner.Cancel);
         Assert.True(await numbers.MoveNextAsync());
         var before = numbers.Current;
         var next = numbers.MoveNextAsync().AsTask();

@@ -50,7 +50,7 @@ public abstract class PaperTests(Database database)
     public async Task A_text_that_is_too_long_is_refused_and_the_earlier_one_stays()
     {
         var round = await Round.Alone(database);
-        var longest = new string('x', MockSessions.PaperMost);
+        var longest = new string('x', MockSessions.MaxDocumentLength);
         await Notes(round, longest, basedOn: 0);
 
         Assert.Null(await round.Write(MockRole.Candidate, MockPaper.Notes, longest + "x"));
@@ -65,7 +65,7 @@ public abstract class PaperTests(Database database)
         var notes = await Notes(round, "A cache", basedOn: 0);
         await round.Write(MockRole.Candidate, MockPaper.Sizing, "6M / day");
 
-        var later = await database.Mocks.Papers(
+        var later = await database.Mocks.LoadDocuments(
             await round.SeenBy(MockRole.Candidate), notes.Number, Learner.Cancel);
 
         Assert.Equal(MockPaper.Sizing, Assert.Single(later).Key);
@@ -86,10 +86,10 @@ public abstract class PaperTests(Database database)
 
         Assert.DoesNotContain(false, said);
         var words = (await round.SeenBy(MockRole.Candidate)).Events
-            .Where(one => one.Kind == MockEventKind.Said)
+            .Where(other => other.Kind == MockEventKind.Said)
             .ToList();
-        Assert.Equal(Each, words.Select(one => one.Text).Distinct(StringComparer.Ordinal).Count());
-        var numbers = (await written).Select(paper => paper!.Number).Concat(words.Select(one => one.Number));
+        Assert.Equal(Each, words.Select(word => word.Text).Distinct(StringComparer.Ordinal).Count());
+        var numbers = (await written).Select(paper => paper!.Number).Concat(words.Select(word => word.Number));
         Assert.Equal(Enumerable.Range(start + 1, 2 * Each), numbers.Order());
     }
 

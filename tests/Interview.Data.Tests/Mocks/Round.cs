@@ -69,5 +69,5 @@ internal sealed class Round
         _sessions.Write(Person(by), Id, paper, text, basedOn, Learner.Cancel);
 
     public async Task<IReadOnlyDictionary<MockPaper, PaperText>> PapersOf(MockRole role) =>
-        await _sessions.Papers(await SeenBy(role), cancel: Learner.Cancel);
+        await _sessions.LoadDocuments(await SeenBy(role), cancel: Learner.Cancel);
 }

@@ -61,7 +61,7 @@ public abstract class SeatTests(Database database)
 
         var joined = await Task.WhenAll(guests.Select(guest => Sessions.Join(guest, key, Learner.Cancel)));
 
-        Assert.Equal(id, Assert.Single(joined, one => one is not null));
+        Assert.Equal(id, Assert.Single(joined, item => item is not null));
         var seated = new List<Guid>();
         foreach (var guest in guests)
         {
@@ -71,7 +71,7 @@ public abstract class SeatTests(Database database)
             }
         }
 
-        Assert.Equal(guests[Array.FindIndex(joined, one => one is not null)], Assert.Single(seated));
+        Assert.Equal(guests[Array.FindIndex(joined, item => item is not null)], Assert.Single(seated));
         Assert.False(await Sessions.CanJoin(await Visitor(), key, Learner.Cancel));
         Assert.True(await Sessions.CanJoin(seated[0], key, Learner.Cancel));
     }
@@ -81,7 +81,7 @@ public abstract class SeatTests(Database database)
     {
         Assert.Null(await Sessions.Join(await Visitor(), "none", Learner.Cancel));
         Assert.False(await Sessions.CanJoin(null, "none", Learner.Cancel));
-        Assert.Null(await Sessions.Appointment("none", Learner.Cancel));
+        Assert.Null(await Sessions.FindAppointment("none", Learner.Cancel));
     }
 
     [Fact]
@@ -92,13 +92,13 @@ public abstract class SeatTests(Database database)
 
         Assert.Null(await Sessions.Find(stranger, round.Id, Learner.Cancel));
         Assert.Null(await Sessions.Find(null, round.Id, Learner.Cancel));
-        Assert.Empty(await Sessions.Of(stranger, Learner.Cancel));
+        Assert.Empty(await Sessions.ListForUser(stranger, Learner.Cancel));
         Assert.False(await Sessions.Add(
             stranger, round.Id, _ => [new NewMockEvent(MockRole.Interviewer, MockEventKind.Started)], Learner.Cancel));
         Assert.Null(await Sessions.Write(stranger, round.Id, MockPaper.Notes, "Mine", null, Learner.Cancel));
         Assert.Null(await Sessions.Swap(stranger, round.Id, "chat", Learner.Cancel));
-        Assert.Equal(round.Id, Assert.Single(await Sessions.Of(round.Candidate, Learner.Cancel)).Id);
-        Assert.Equal(round.Id, Assert.Single(await Sessions.Of(round.Interviewer, Learner.Cancel)).Id);
+        Assert.Equal(round.Id, Assert.Single(await Sessions.ListForUser(round.Candidate, Learner.Cancel)).Id);
+        Assert.Equal(round.Id, Assert.Single(await Sessions.ListForUser(round.Interviewer, Learner.Cancel)).Id);
     }
 
     private Task<Guid> Visitor() => database.Visitors.Create(Learner.Cancel);

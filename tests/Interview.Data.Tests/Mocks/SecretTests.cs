@@ -17,15 +17,15 @@ public abstract class SecretTests(Database database)
         var round = await Interviewed();
         Assert.DoesNotContain(await Marks(MockRole.Candidate), mark => mark.By == MockRole.Interviewer);
         Assert.Equal(Mark, Assert.Single(await Marks(MockRole.Interviewer)).Text);
-        Assert.Empty(await database.Mocks.Marks(round.Candidate, Learner.Cancel));
+        Assert.Empty(await database.Mocks.ListGrades(round.Candidate, Learner.Cancel));
 
         await round.Clock(MockEventKind.Ended);
 
         Assert.Equal(Mark, Assert.Single(await Marks(MockRole.Candidate)).Text);
-        Assert.Single(await database.Mocks.Marks(round.Candidate, Learner.Cancel));
+        Assert.Single(await database.Mocks.ListGrades(round.Candidate, Learner.Cancel));
 
         async Task<IEnumerable<MockEvent>> Marks(MockRole role) =>
-            (await round.SeenBy(role)).Events.Where(one => one.Kind == MockEventKind.Marked);
+            (await round.SeenBy(role)).Events.Where(other => other.Kind == MockEventKind.Marked);
     }
 
     [Fact]
@@ -39,8 +39,8 @@ public abstract class SecretTests(Database database)
 
         Assert.Empty(await round.PapersOf(MockRole.Candidate));
         var key = await database.Mocks.Share(round.Candidate, round.Id, isShared: true, Learner.Cancel);
-        var shared = await database.Mocks.Shared(key!, Learner.Cancel);
-        Assert.Empty(await database.Mocks.Papers(shared!, cancel: Learner.Cancel));
+        var shared = await database.Mocks.FindShared(key!, Learner.Cancel);
+        Assert.Empty(await database.Mocks.LoadDocuments(shared!, cancel: Learner.Cancel));
     }
 
     [Fact]
@@ -69,7 +69,7 @@ public abstract class SecretTests(Database database)
     private async Task<string> Download(Guid learner)
     {
         var told = new List<object>();
-        foreach (var rows in database.Data.Of(learner).Values)
+        foreach (var rows in database.Data.Export(learner).Values)
         {
             told.AddRange(await rows.ToListAsync(Learner.Cancel));
         }

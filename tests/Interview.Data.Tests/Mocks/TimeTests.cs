@@ -23,7 +23,8 @@ public sealed class TimeTests
             (30, MockEventKind.Resumed, ""),
             (36, MockEventKind.Ended, ""));
 
-        Assert.Equal([(0, 8), (1, 5), (2, 6)], times.Stages.Select(one => (one.Key, (int)one.Value.TotalMinutes)));
+        Assert.Equal(
+            [(0, 8), (1, 5), (2, 6)], times.Stages.Select(stage => (stage.Key, (int)stage.Value.TotalMinutes)));
         Assert.Equal(19, times.Total.TotalMinutes);
         Assert.False(times.IsRunning);
     }
@@ -33,7 +34,7 @@ public sealed class TimeTests
     {
         var times = At(10, (0, MockEventKind.Started, ""), (4, MockEventKind.Stage, "1"));
 
-        Assert.Equal([(0, 4), (1, 6)], times.Stages.Select(one => (one.Key, (int)one.Value.TotalMinutes)));
+        Assert.Equal([(0, 4), (1, 6)], times.Stages.Select(stage => (stage.Key, (int)stage.Value.TotalMinutes)));
         Assert.True(times.IsRunning);
     }
 

@@ -119,9 +119,9 @@ public abstract class VersionTests(Database database)
     private async Task<IEnumerable<string>> Versions(Round round, MockPaper paper = MockPaper.Notes) =>
         (await Versions(round, MockRole.Candidate, paper)).Select(version => version.Text);
 
-    private async Task<IEnumerable<PaperVersion>> Versions(
+    private async Task<IEnumerable<DocumentVersion>> Versions(
         Round round, MockRole role, MockPaper paper = MockPaper.Notes) =>
-        await database.Mocks.Versions(await round.SeenBy(role), paper, Learner.Cancel);
+        await database.Mocks.ListVersions(await round.SeenBy(role), paper, Learner.Cancel);
 }
 
 public sealed class VersionsOnSqlite(SqliteDatabase database) : VersionTests(database), IClassFixture<SqliteDatabase>;

@@ -76,28 +76,28 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
         await database.Sessions.MoveTo(learner.User, learner.Session, 1, Learner.Cancel);
         await database.Sessions.Flag(learner.User, learner.Session, 1, true, Learner.Cancel);
         await database.Sessions.FindRunning(learner.User, "four", Learner.Cancel);
-        await database.Sessions.LatestRunning(learner.User, Learner.Cancel);
+        await database.Sessions.FindLatestRunning(learner.User, Learner.Cancel);
         await learner.Finishes();
         await learner.Finishes();
-        await database.Sessions.StartWrongOnes(learner.User, learner.Session, Learner.Cancel);
+        await database.Sessions.StartRetry(learner.User, learner.Session, Learner.Cancel);
         database.Bank.Remove((await learner.Sees()).Items[1].Question.Id);
         await learner.Sees();
         await learner.LooksBack();
-        await database.FirstRuns.Scores("four", ["a/b"], Learner.Cancel);
-        await database.Log.Of(learner.User, Learner.Cancel);
-        await database.Log.Seeds(learner.User, "a/b", Learner.Cancel);
-        await database.Practice.OpenElsewhere(learner.User, learner.Session, Learner.Cancel);
-        await database.Practice.Hint(learner.User, learner.Session, 0, Learner.Cancel);
-        await database.Best.Of(learner.User, ["a/b"], Learner.Cancel);
-        await database.Met.Missing([(await learner.Sees()).Items[0].Question], Learner.Cancel);
+        await database.FirstRuns.ListScores("four", ["a/b"], Learner.Cancel);
+        await database.Log.ListForUser(learner.User, Learner.Cancel);
+        await database.Log.ListSeeds(learner.User, "a/b", Learner.Cancel);
+        await database.Practice.ListOpenElsewhere(learner.User, learner.Session, Learner.Cancel);
+        await database.Practice.RecordHint(learner.User, learner.Session, 0, Learner.Cancel);
+        await database.Best.GetForUser(learner.User, ["a/b"], Learner.Cancel);
+        await database.Met.ListUnseen([(await learner.Sees()).Items[0].Question], Learner.Cancel);
         await database.Visitors.Exists(learner.User, Learner.Cancel);
         await database.Settings.Save(learner.User, LearnerSettings.Default, Learner.Cancel);
         await database.Settings.Save(learner.User, LearnerSettings.Default, Learner.Cancel);
         await database.Settings.Get(learner.User, Learner.Cancel);
-        await database.Reminders.Wanted(Learner.Cancel);
+        await database.Reminders.ListRecipients(Learner.Cancel);
         await database.Reminders.Enqueue(learner.User, new("name@example.org", "", ""), TimeSpan.Zero, Learner.Cancel);
         await database.Reminders.TurnOff(learner.User, Learner.Cancel);
-        await database.Skills.Of(learner.User, Learner.Cancel);
+        await database.Skills.GetForUser(learner.User, Learner.Cancel);
         await Keep(database, learner.User);
         await FollowAPlan(database, learner.User);
         await HaveAnAccount(database, learner.User);
@@ -120,11 +120,11 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
         await database.Kept.Bookmark(user, "question/a/b", true, Learner.Cancel);
         await database.Kept.MarkRead(user, ["guide/a/b"], true, Learner.Cancel);
         await database.Kept.SaveNote(user, "question/a/b", "A note", Learner.Cancel);
-        await database.Kept.Of(user, Learner.Cancel);
-        await database.Kept.Notes(user, ["question/a/b"], Learner.Cancel);
+        await database.Kept.ListForUser(user, Learner.Cancel);
+        await database.Kept.GetNotes(user, ["question/a/b"], Learner.Cancel);
         await database.Reports.Send("question/a/b", ProblemKind.Typo, "A typo", Learner.Cancel);
         await database.Reports.Count(Learner.Cancel);
-        var report = (await database.Reports.Page(1, 10, Learner.Cancel))[0];
+        var report = (await database.Reports.ListOpen(1, 10, Learner.Cancel))[0];
         await database.Reports.Close(report.Id, true, Learner.Cancel);
     }
 
@@ -137,9 +137,9 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
         var visitor = await database.Visitors.Create(Learner.Cancel);
         await database.Kept.SaveNote(visitor, "question/a/b", "Another note", Learner.Cancel);
         var signIn = await database.SignIn(user, visitor);
-        await database.SignIns.Holds(user, signIn, Learner.Cancel);
-        await database.SignIns.Holds(user, null, Learner.Cancel);
-        await database.SignIns.Of(user, Learner.Cancel);
+        await database.SignIns.IsValid(user, signIn, Learner.Cancel);
+        await database.SignIns.IsValid(user, null, Learner.Cancel);
+        await database.SignIns.ListForAccount(user, Learner.Cancel);
         await database.SignIns.End(user, signIn, Learner.Cancel);
         await database.Data.Delete(user, Learner.Cancel);
     }
@@ -149,11 +149,11 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
         var dates = new StudyDates(new DateOnly(2026, 3, 1), Weekdays.All);
         await database.Plans.Follow(user, "one-week", dates, null, "UTC", Learner.Cancel);
         await database.Plans.Follow(user, "one-week", dates, null, "UTC", Learner.Cancel);
-        await database.Plans.Tick(user, "read", isDone: true, Learner.Cancel);
-        await database.Plans.Last(user, Learner.Cancel);
+        await database.Plans.SetCompleted(user, "read", isDone: true, Learner.Cancel);
+        await database.Plans.FindLatest(user, Learner.Cancel);
         await database.Calendars.Renew(user, Learner.Cancel);
-        var key = await database.Calendars.KeyOf(user, Learner.Cancel);
-        await database.Calendars.OwnerOf(key!, Learner.Cancel);
+        var key = await database.Calendars.FindKey(user, Learner.Cancel);
+        await database.Calendars.FindOwner(key!, Learner.Cancel);
         await database.Plans.Stop(user, Learner.Cancel);
     }
 

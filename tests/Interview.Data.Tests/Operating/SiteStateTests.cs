@@ -62,7 +62,7 @@ public abstract class SiteStateTests(Database database)
         var due = await database.Emails.Take(Learner.Cancel);
         Assert.Equal(0, (await Read()).DelayedEmails);
 
-        await database.Emails.Note(due!.Id, EmailState.Delayed, Learner.Cancel);
+        await database.Emails.RecordOutcome(due!.Id, EmailState.Delayed, Learner.Cancel);
 
         Assert.Equal(1, (await Read()).DelayedEmails);
     }
@@ -76,7 +76,7 @@ public abstract class SiteStateTests(Database database)
         await SignedIn("UNCONFIRMED", isConfirmed: false);
         await SignedIn("BLOCKED", isOperator: true, blockedAt: Clock.Now);
 
-        var found = await States.OperatorSignIns(["NAMED", "UNCONFIRMED", "BLOCKED"], Learner.Cancel);
+        var found = await States.ListOperatorSignIns(["NAMED", "UNCONFIRMED", "BLOCKED"], Learner.Cancel);
 
         Assert.Equal(new[] { made, named }.Order(), found.Order());
     }

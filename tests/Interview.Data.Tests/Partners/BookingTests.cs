@@ -31,7 +31,7 @@ public abstract class BookingTests(Database database)
             (true, false, "shortener", "limiter"), (hers.AsksFirst, his.AsksFirst, hers.AskedMock, his.AskedMock));
         Assert.Null(hers.OwnMock);
         Assert.Equal([MatchNews.Agreed, MatchNews.Agreed], (await club.Tick()).Select(letter => letter.News));
-        Assert.Equal(match, (await club.Matches.Next(ben, Cancel))!.Id);
+        Assert.Equal(match, (await club.Matches.FindNext(ben, Cancel))!.Id);
     }
 
     [Theory]
@@ -53,7 +53,8 @@ public abstract class BookingTests(Database database)
 
         Assert.False(await club.Yes(ben, first));
         Assert.Equal(
-            (await club.Open(cy)).Single(one => one.Kind == MatchOrigin.Paired).Id, (await club.Open(ana)).Single().Id);
+            (await club.Open(cy)).Single(summary => summary.Kind == MatchOrigin.Paired).Id,
+            (await club.Open(ana)).Single().Id);
     }
 
     [Fact]
@@ -86,7 +87,7 @@ public abstract class BookingTests(Database database)
         await using var club = await Open(database);
         await club.Seeker("Ben", Evening);
         var ana = await club.Seeker("Ana", Evening);
-        var match = await club.Of<Matchmaker>().Look(ana, (club.At(Evening), InterviewLevel.Senior), Cancel);
+        var match = await club.Of<Matchmaker>().StartSearch(ana, (club.At(Evening), InterviewLevel.Senior), Cancel);
 
         await club.Rooms.Leave(ana, match!.Value, Cancel);
 
@@ -128,20 +129,20 @@ public abstract class BookingTests(Database database)
         var (ana, ben, match) = await club.Pair();
         var key = (await club.Home(ben)).CalendarKey;
 
-        Assert.False(await club.Matches.Move(ana, match, club.At(Evening + 5), Cancel));
-        Assert.True(await club.Matches.Move(ana, match, club.At(Evening + 24), Cancel));
-        Assert.Empty((await club.Of<PartnerProfiles>().Calendar(key, Cancel))!);
+        Assert.False(await club.Matches.Reschedule(ana, match, club.At(Evening + 5), Cancel));
+        Assert.True(await club.Matches.Reschedule(ana, match, club.At(Evening + 24), Cancel));
+        Assert.Empty((await club.Of<PartnerProfiles>().FindCalendar(key, Cancel))!);
         await club.Yes(ben, match);
-        var moved = (await club.Of<PartnerProfiles>().Calendar(key, Cancel))!.Single();
+        var moved = (await club.Of<PartnerProfiles>().FindCalendar(key, Cancel))!.Single();
         await club.Rooms.Leave(ana, match, Cancel);
 
         Assert.Equal((match, club.At(Evening + 24), 1), (moved.Id, moved.Time.Start, moved.Moves));
-        Assert.Empty((await club.Of<PartnerProfiles>().Calendar(key, Cancel))!);
+        Assert.Empty((await club.Of<PartnerProfiles>().FindCalendar(key, Cancel))!);
         Assert.Equal((false, true), ((await club.Home(ana)).IsLooking, (await club.Home(ben)).IsLooking));
         Assert.Equal((0, 0), (await club.Home(ana)).Record);
-        Assert.True((await club.Matches.Next(ben, Cancel))!.IsUnaware);
-        await club.Rooms.Pulse(ben, match, Cancel);
-        Assert.Null(await club.Matches.Next(ben, Cancel));
+        Assert.True((await club.Matches.FindNext(ben, Cancel))!.IsUnaware);
+        await club.Rooms.RecordHeartbeat(ben, match, Cancel);
+        Assert.Null(await club.Matches.FindNext(ben, Cancel));
     }
 
     [Fact]
@@ -159,7 +160,7 @@ public abstract class BookingTests(Database database)
         Assert.False((await club.View(ana, match)).IsPartnerSilent);
         club.PassTo(Evening - 2);
         Assert.True((await club.View(ana, match)).IsPartnerSilent);
-        await club.Rooms.GiveUp(ana, match, Cancel);
+        await club.Rooms.CancelUnconfirmed(ana, match, Cancel);
 
         Assert.True(await club.Home(ana) is { IsLooking: true, Record: (0, 0) });
         Assert.Equal(MatchState.Canceled, (await club.View(ben, match)).State);
@@ -183,8 +184,8 @@ public abstract class BookingTests(Database database)
 
         var third = await Miss(Evening + 216, lateCancel: true);
         Assert.Equal(club.At(Evening + 216).AddDays(14), (await club.Home(ana)).OnlyNowUntil);
-        Assert.NotNull(await club.Of<PartnerLine>().Stay(ana, Cancel));
-        Assert.True(await club.Matches.Explain(ana, third, Excuse.Connection, Cancel));
+        Assert.NotNull(await club.Of<PartnerQueue>().JoinOrRenew(ana, Cancel));
+        Assert.True(await club.Matches.ExplainNoShow(ana, third, Excuse.Connection, Cancel));
         Assert.True(await club.Home(ana) is { OnlyNowUntil: null, Record: (0, 2) });
 
         async Task<Guid> Miss(int start, bool lateCancel)
@@ -206,22 +207,22 @@ public abstract class BookingTests(Database database)
     public async Task The_line_has_only_those_whose_page_is_open_and_reaches_further_with_time()
     {
         await using var club = await Open(database);
-        var line = club.Of<PartnerLine>();
+        var line = club.Of<PartnerQueue>();
         var (gone, ana) = (await club.Member("Gus"), await club.Member("Ana"));
         var staff = await club.Member("Sol", InterviewLevel.Staff);
-        await line.Stay(gone, Cancel);
+        await line.JoinOrRenew(gone, Cancel);
         club.PassTo(9, minutes: 1);
 
-        Assert.True(await line.Stay(ana, Cancel) is { Others: 0, Match: null });
-        Assert.True(await line.Stay(staff, Cancel) is { Others: 1, Match: null });
+        Assert.True(await line.JoinOrRenew(ana, Cancel) is { Others: 0, Match: null });
+        Assert.True(await line.JoinOrRenew(staff, Cancel) is { Others: 1, Match: null });
         club.PassTo(9, minutes: 2);
-        await line.Stay(staff, Cancel);
-        var match = (await line.Stay(ana, Cancel))!.Match!.Value;
-        await club.Matches.Agree(staff, match, ["feed"], isShort: true, Cancel);
+        await line.JoinOrRenew(staff, Cancel);
+        var match = (await line.JoinOrRenew(ana, Cancel))!.Match!.Value;
+        await club.Matches.Accept(staff, match, ["feed"], isShort: true, Cancel);
         await club.Yes(ana, match);
 
         Assert.True(await club.View(ana, match) is { IsOpen: true, AsksFirst: false, Time.Minutes: 25 });
-        Assert.True(await line.Stay(gone, Cancel) is { Others: 0, Match: null });
+        Assert.True(await line.JoinOrRenew(gone, Cancel) is { Others: 0, Match: null });
     }
 
     [Fact]
@@ -242,11 +243,11 @@ public abstract class BookingTests(Database database)
             await Task.WhenAll([
                 .. makers.Select(maker => Task.Run(() => maker.Match(Cancel), Cancel)),
                 .. people.Select((user, place) =>
-                    makers[place % 2].Look(user, (club.At(Evening), InterviewLevel.Senior), Cancel)),
+                    makers[place % 2].StartSearch(user, (club.At(Evening), InterviewLevel.Senior), Cancel)),
             ]);
             var open = await Task.WhenAll(people.Select(club.Open));
             await Task.WhenAll(people.SelectMany((user, place) => open[place].Select((match, number) =>
-                nodes[(place + number) % 2].Agree(user, match.Id, ["feed"], cancel: Cancel))));
+                nodes[(place + number) % 2].Accept(user, match.Id, ["feed"], cancel: Cancel))));
         }
 
         var booked = (await Task.WhenAll(people.Select(club.Open)))

@@ -38,7 +38,7 @@ internal sealed class Club : IAsyncDisposable
     {
         var club = new Club(database, await Node(database, scope, emails));
         await club.Of<MatchUpkeep>().Advance(Cancel);
-        await club.Of<MatchUpkeep>().SendNews(_ => null, Cancel);
+        await club.Of<MatchUpkeep>().SendNotifications(_ => null, Cancel);
         return club;
     }
 
@@ -76,8 +76,8 @@ internal sealed class Club : IAsyncDisposable
     public async Task<Guid> Looks(Guid user, params int[] starts)
     {
         var hours = starts.SelectMany(start => new[] { At(start).DateTime, At(start + 1).DateTime });
-        Assert.True(await Of<PartnerProfiles>().Mark(user, hours, "UTC", Cancel));
-        await Of<Matchmaker>().Look(user, cancel: Cancel);
+        Assert.True(await Of<PartnerProfiles>().SetAvailability(user, hours, "UTC", Cancel));
+        await Of<Matchmaker>().StartSearch(user, cancel: Cancel);
         _database.Clock.Advance(TimeSpan.FromMilliseconds(1)); // so that they've waited longer than the next one
         return user;
     }
@@ -85,12 +85,12 @@ internal sealed class Club : IAsyncDisposable
     public async Task<Guid> Seeker(string name, params int[] starts) => await Looks(await Member(name), starts);
 
     /// <summary>Does what the app does in the background, and gives the emails.</summary>
-    public async Task<IReadOnlyList<MatchLetter>> Tick()
+    public async Task<IReadOnlyList<MatchNotification>> Tick()
     {
         await Of<MatchUpkeep>().Advance(Cancel);
         await Of<Matchmaker>().Match(Cancel);
-        var letters = new List<MatchLetter>();
-        await Of<MatchUpkeep>().SendNews(letter =>
+        var letters = new List<MatchNotification>();
+        await Of<MatchUpkeep>().SendNotifications(letter =>
         {
             letters.Add(letter);
             return null;
@@ -98,14 +98,14 @@ internal sealed class Club : IAsyncDisposable
         return letters;
     }
 
-    public Task<PartnerHome> Home(Guid user) => Of<PartnerProfiles>().Home(user, Cancel);
+    public Task<PartnerHome> Home(Guid user) => Of<PartnerProfiles>().GetHome(user, Cancel);
 
     public async Task<List<MatchSummary>> Open(Guid user) =>
         [.. (await Home(user)).Matches.Where(match => match.State <= MatchState.Agreed)];
 
     public async Task<MatchView> View(Guid user, Guid match) => (await Matches.Find(user, match, Cancel))!;
 
-    public Task<bool> Yes(Guid user, Guid match) => Matches.Agree(user, match, Designs, cancel: Cancel);
+    public Task<bool> Yes(Guid user, Guid match) => Matches.Accept(user, match, Designs, cancel: Cancel);
 
     /// <summary>Has the first ask the second for a time, who agrees.</summary>
     public async Task<Guid> Book(Guid one, Guid other, int start = Evening)
@@ -113,7 +113,7 @@ internal sealed class Club : IAsyncDisposable
         await Looks(other, start, start + 24);
         await Looks(one, start, start + 24);
         var offer = (await Home(one)).Offers[0];
-        var match = (await Of<Matchmaker>().Look(one, (offer.Time.Start, offer.Partner.Level), Cancel))!.Value;
+        var match = (await Of<Matchmaker>().StartSearch(one, (offer.Time.Start, offer.Partner.Level), Cancel))!.Value;
         Assert.True(await Yes(other, match));
         return match;
     }

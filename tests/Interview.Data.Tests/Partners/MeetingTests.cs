@@ -72,7 +72,8 @@ public abstract class MeetingTests(Database database)
 
         Assert.True(alone is { IsAlone: true, IsPaused: false, IsEnded: false });
         Assert.Equal(TimeSpan.FromMinutes(4), MockTimes.Of(alone, database.Clock.Now).Total);
-        Assert.Equal("boxes", (await club.Of<MockSessions>().Papers(alone, cancel: Cancel))[MockPaper.Board].Text);
+        Assert.Equal(
+            "boxes", (await club.Of<MockSessions>().LoadDocuments(alone, cancel: Cancel))[MockPaper.Board].Text);
         Assert.Null(await club.Round(ana, round));
         Assert.Equal((1, 1), (await club.Home(ana)).Record);
 
@@ -81,7 +82,7 @@ public abstract class MeetingTests(Database database)
             club.PassTo(Evening, minute);
             foreach (var person in people.Reverse())
             {
-                await club.Rooms.Pulse(person, match, Cancel);
+                await club.Rooms.RecordHeartbeat(person, match, Cancel);
             }
 
             return (await club.Round(ben, round))!;
@@ -121,14 +122,14 @@ public abstract class MeetingTests(Database database)
         club.PassTo(Evening + 24, minutes: -1);
         await club.Tick();
         Assert.Null((await club.View(ben, match)).Feedback);
-        Assert.Empty(await feedback.Received(ben, Cancel));
+        Assert.Empty(await feedback.ListReceived(ben, Cancel));
 
         club.PassTo(Evening + 24, minutes: bothSend ? -1 : 0);
         await (bothSend ? feedback.Send(ben, match, Feedback, Cancel) : (Task)club.Tick());
 
         Assert.True(
             await club.View(ben, match) is { State: MatchState.Held, Feedback: { From: "Ana", Words: "Say why." } });
-        Assert.Single(await feedback.Received(ben, Cancel));
+        Assert.Single(await feedback.ListReceived(ben, Cancel));
     }
 
     [Fact]

@@ -20,11 +20,11 @@ public sealed class OutageGraceTests(SqliteDatabase database) : IClassFixture<Sq
         club.Of<DatabaseStatus>().MarkUp();
 
         Assert.True((await club.View(ben, match)).IsPartnerHere);
-        await club.Rooms.Pulse(ben, match, Cancel);
+        await club.Rooms.RecordHeartbeat(ben, match, Cancel);
         Assert.Null((await club.View(ben, match)).TakeoverAt);
 
         club.PassTo(Club.Evening, minutes: 7);
-        await club.Rooms.Pulse(ben, match, Cancel);
+        await club.Rooms.RecordHeartbeat(ben, match, Cancel);
         Assert.NotNull((await club.View(ben, match)).TakeoverAt);
     }
 }

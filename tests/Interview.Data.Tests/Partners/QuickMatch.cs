@@ -20,10 +20,10 @@ internal sealed class QuickMatch(IServiceProvider services)
         var profile = new PartnerProfile("Sam", InterviewLevel.Senior) { IsAdult = true };
         Assert.Null(await Of<PartnerProfiles>().Save(interviewer, profile with { Turns = Turns.Interviewer }, Cancel));
         Assert.Null(await Of<PartnerProfiles>().Save(candidate, profile, Cancel));
-        await Of<PartnerLine>().Stay(interviewer, Cancel);
-        var match = (await Of<PartnerLine>().Stay(candidate, Cancel))!.Match!.Value;
-        Assert.True(await Of<Matches>().Agree(interviewer, match, ["url-shortener"], cancel: Cancel));
-        Assert.True(await Of<Matches>().Agree(candidate, match, ["url-shortener"], cancel: Cancel));
+        await Of<PartnerQueue>().JoinOrRenew(interviewer, Cancel);
+        var match = (await Of<PartnerQueue>().JoinOrRenew(candidate, Cancel))!.Match!.Value;
+        Assert.True(await Of<Matches>().Accept(interviewer, match, ["url-shortener"], cancel: Cancel));
+        Assert.True(await Of<Matches>().Accept(candidate, match, ["url-shortener"], cancel: Cancel));
         await Of<MatchRooms>().Enter(candidate, match, Cancel);
         var round = (await Of<MatchRooms>().Enter(interviewer, match, Cancel))!.Value;
         Assert.True(await Of<MockSessions>().Add(

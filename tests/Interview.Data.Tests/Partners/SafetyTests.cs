@@ -92,7 +92,7 @@ public abstract class SafetyTests(Database database)
 
         Assert.Equal((ofVisitor, ofAccount), ((await club.Home(visitor)).Access, (await club.Home(account)).Access));
         Assert.NotNull(await club.Of<PartnerProfiles>().Save(account, new("Ana", InterviewLevel.Mid), Cancel));
-        Assert.Null(await club.Of<PartnerLine>().Stay(account, Cancel));
+        Assert.Null(await club.Of<PartnerQueue>().JoinOrRenew(account, Cancel));
     }
 
     [Theory]
@@ -159,7 +159,7 @@ public abstract class SafetyTests(Database database)
         club.PassTo(Evening);
         await club.Start(ana, ben, match);
         await club.Rooms.Leave(ana, match, Cancel);
-        await club.Matches.NeverAgain(ana, match, isNever, Cancel);
+        await club.Matches.SetBlocked(ana, match, isNever, Cancel);
 
         Assert.Empty(await OffersOn(day: 29));
         Assert.Equal(isNever ? 0 : 1, (await OffersOn(day: 31)).Count);
@@ -183,19 +183,20 @@ public abstract class SafetyTests(Database database)
         await Report(await club.Member("Ben"), Evening + 48);
 
         var (view, unread) =
-            (await club.View(hal, first), (await reports.Unread(Cancel)).Where(one => one.About == hal).ToList());
+            (await club.View(hal, first), (await reports.ListUnread(Cancel)).Where(report => report.About == hal)
+                .ToList());
 
         Assert.True(view is { State: MatchState.Left, HasReported: false, IsNeverAgain: false });
         Assert.DoesNotContain(
             "Sold",
-            JsonSerializer.Serialize(await database.Data.Of(hal)["matches with partners"].ToListAsync(Cancel)),
+            JsonSerializer.Serialize(await database.Data.Export(hal)["matches with partners"].ToListAsync(Cancel)),
             StringComparison.Ordinal);
         Assert.Equal(["Sold a course", "Sold a course"], unread.Select(report => report.Text));
         Assert.Equal(PartnerAccess.Paused, (await club.Home(hal)).Access);
-        Assert.Null(await club.Of<PartnerLine>().Stay(hal, Cancel));
+        Assert.Null(await club.Of<PartnerQueue>().JoinOrRenew(hal, Cancel));
         await reports.MarkRead(unread[0].Match, unread[0].By, Cancel);
         Assert.Equal(PartnerAccess.Open, (await club.Home(hal)).Access);
-        Assert.False(await club.Matches.NeverAgain(unread[0].By, first, isNever: false, Cancel));
+        Assert.False(await club.Matches.SetBlocked(unread[0].By, first, isBlocked: false, Cancel));
 
         async Task<Guid> Report(Guid reporter, int start)
         {
@@ -218,10 +219,10 @@ public abstract class SafetyTests(Database database)
 
         await database.Data.Delete(ben, Cancel);
 
-        var report = Assert.Single(await reports.Unread(Cancel), report => report.Match == match);
+        var report = Assert.Single(await reports.ListUnread(Cancel), report => report.Match == match);
         Assert.True(report is { Name: null, Text: "Sold a course" });
         await reports.MarkRead(match, ana, Cancel);
-        Assert.DoesNotContain(report, await reports.Unread(Cancel));
+        Assert.DoesNotContain(report, await reports.ListUnread(Cancel));
     }
 
     [Fact]
@@ -236,7 +237,8 @@ public abstract class SafetyTests(Database database)
         club.PassTo(Evening + 25);
         await club.Tick();
 
-        Assert.Equal("Anonymous", Assert.Single(await club.Of<MatchFeedback>().Received(ben, Cancel)).Feedback.From);
+        Assert.Equal(
+            "Anonymous", Assert.Single(await club.Of<MatchFeedback>().ListReceived(ben, Cancel)).Feedback.From);
     }
 
     [Theory]
@@ -252,8 +254,8 @@ public abstract class SafetyTests(Database database)
         club.PassTo(Evening + 25);
         await club.Tick();
 
-        Assert.Single(await database.Data.Of(ana)["feedback to partners"].ToListAsync(Cancel));
-        Assert.Empty(await club.Of<MatchFeedback>().Received(ben, Cancel));
+        Assert.Single(await database.Data.Export(ana)["feedback to partners"].ToListAsync(Cancel));
+        Assert.Empty(await club.Of<MatchFeedback>().ListReceived(ben, Cancel));
 
         Task<bool> Send() => club.Of<MatchFeedback>().Send(ana, match, Feedback, Cancel);
         Task<bool> Report() => club.Of<PartnerReports>().Send(ben, match, ReportReason.Soliciting, "", Cancel);

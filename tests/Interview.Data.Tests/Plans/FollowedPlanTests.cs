@@ -14,8 +14,8 @@ public abstract class FollowedPlanTests(Database database)
     {
         var user = await database.Visitors.Create(Learner.Cancel);
 
-        Assert.Null(await database.Plans.Last(user, Learner.Cancel));
-        Assert.Null(await database.Calendars.KeyOf(user, Learner.Cancel));
+        Assert.Null(await database.Plans.FindLatest(user, Learner.Cancel));
+        Assert.Null(await database.Calendars.FindKey(user, Learner.Cancel));
     }
 
     [Fact]
@@ -23,11 +23,11 @@ public abstract class FollowedPlanTests(Database database)
     {
         var (user, other) = (await Start("one-week"), await database.Visitors.Create(Learner.Cancel));
 
-        var plan = (await database.Plans.Last(user, Learner.Cancel))!;
+        var plan = (await database.Plans.FindLatest(user, Learner.Cancel))!;
 
         Assert.Equal(("one-week", Dates, "Asia/Tokyo"), (plan.Plan, plan.Dates, plan.TimeZone));
         Assert.Empty(plan.Ticks);
-        Assert.Null(await database.Plans.Last(other, Learner.Cancel));
+        Assert.Null(await database.Plans.FindLatest(other, Learner.Cancel));
     }
 
     [Fact]
@@ -36,9 +36,9 @@ public abstract class FollowedPlanTests(Database database)
         var user = await Start("one-week");
         var items = Enumerable.Range(1, 20).Select(number => $"read {number}").ToList();
 
-        await Task.WhenAll(items.Select(item => database.Plans.Tick(user, item, isDone: true, Learner.Cancel)));
+        await Task.WhenAll(items.Select(item => database.Plans.SetCompleted(user, item, isDone: true, Learner.Cancel)));
 
-        var ticked = (await database.Plans.Last(user, Learner.Cancel))!.Ticks.Keys;
+        var ticked = (await database.Plans.FindLatest(user, Learner.Cancel))!.Ticks.Keys;
         Assert.Equal(items.Order(StringComparer.Ordinal), ticked.Order(StringComparer.Ordinal));
     }
 
@@ -46,31 +46,31 @@ public abstract class FollowedPlanTests(Database database)
     public async Task A_second_tick_keeps_the_time_of_the_first_and_a_tick_can_be_taken_back()
     {
         var user = await Start("one-week");
-        await database.Plans.Tick(user, "read", isDone: true, Learner.Cancel);
+        await database.Plans.SetCompleted(user, "read", isDone: true, Learner.Cancel);
         var first = database.Clock.Now;
         database.Clock.Advance(TimeSpan.FromHours(1));
-        await database.Plans.Tick(user, "read", isDone: true, Learner.Cancel);
+        await database.Plans.SetCompleted(user, "read", isDone: true, Learner.Cancel);
 
-        Assert.Equal(first, (await database.Plans.Last(user, Learner.Cancel))!.Ticks["read"]);
+        Assert.Equal(first, (await database.Plans.FindLatest(user, Learner.Cancel))!.Ticks["read"]);
 
-        await database.Plans.Tick(user, "read", isDone: false, Learner.Cancel);
-        Assert.Empty((await database.Plans.Last(user, Learner.Cancel))!.Ticks);
+        await database.Plans.SetCompleted(user, "read", isDone: false, Learner.Cancel);
+        Assert.Empty((await database.Plans.FindLatest(user, Learner.Cancel))!.Ticks);
     }
 
     [Fact]
     public async Task A_calendars_key_names_its_owner_until_it_is_renewed()
     {
         var (user, other) = (await Start("one-week"), await Start("one-week"));
-        var key = (await database.Calendars.KeyOf(user, Learner.Cancel))!;
-        Assert.Equal(user, await database.Calendars.OwnerOf(key, Learner.Cancel));
-        var kept = await database.Calendars.KeyOf(other, Learner.Cancel);
+        var key = (await database.Calendars.FindKey(user, Learner.Cancel))!;
+        Assert.Equal(user, await database.Calendars.FindOwner(key, Learner.Cancel));
+        var kept = await database.Calendars.FindKey(other, Learner.Cancel);
 
         await database.Calendars.Renew(user, Learner.Cancel);
 
-        Assert.Null(await database.Calendars.OwnerOf(key, Learner.Cancel));
-        Assert.Equal(user, await database.Calendars.OwnerOf(
-            (await database.Calendars.KeyOf(user, Learner.Cancel))!, Learner.Cancel));
-        Assert.Equal(kept, await database.Calendars.KeyOf(other, Learner.Cancel));
+        Assert.Null(await database.Calendars.FindOwner(key, Learner.Cancel));
+        Assert.Equal(user, await database.Calendars.FindOwner(
+            (await database.Calendars.FindKey(user, Learner.Cancel))!, Learner.Cancel));
+        Assert.Equal(kept, await database.Calendars.FindKey(other, Learner.Cancel));
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public abstract class FollowedPlanTests(Database database)
 
         await Task.WhenAll(plans.Select(plan => database.Plans.Follow(user, plan, Dates, null, "UTC", Learner.Cancel)));
 
-        Assert.Contains((await database.Plans.Last(user, Learner.Cancel))!.Plan, plans);
+        Assert.Contains((await database.Plans.FindLatest(user, Learner.Cancel))!.Plan, plans);
     }
 
     [Fact]
@@ -92,17 +92,17 @@ public abstract class FollowedPlanTests(Database database)
     public async Task A_stopped_plan_resumes_under_another_preset_with_its_ticks_and_its_calendar()
     {
         var user = await Start("one-week");
-        var key = await database.Calendars.KeyOf(user, Learner.Cancel);
-        await database.Plans.Tick(user, "read", isDone: true, Learner.Cancel);
+        var key = await database.Calendars.FindKey(user, Learner.Cancel);
+        await database.Plans.SetCompleted(user, "read", isDone: true, Learner.Cancel);
         await database.Plans.Stop(user, Learner.Cancel);
-        Assert.True((await database.Plans.Last(user, Learner.Cancel))!.IsStopped);
+        Assert.True((await database.Plans.FindLatest(user, Learner.Cancel))!.IsStopped);
 
         await database.Plans.Follow(user, "four-weeks", Dates, 120, "UTC", Learner.Cancel);
 
-        var plan = (await database.Plans.Last(user, Learner.Cancel))!;
+        var plan = (await database.Plans.FindLatest(user, Learner.Cancel))!;
         Assert.Equal(("four-weeks", 120, false), (plan.Plan, plan.Minutes, plan.IsStopped));
         Assert.Equal(["read"], plan.Ticks.Keys);
-        Assert.Equal(key, await database.Calendars.KeyOf(user, Learner.Cancel));
+        Assert.Equal(key, await database.Calendars.FindKey(user, Learner.Cancel));
     }
 
     [Theory]
@@ -113,12 +113,13 @@ public abstract class FollowedPlanTests(Database database)
     public async Task What_a_released_plan_ticked_is_read_until_it_is_unmarked(string tick, string item)
     {
         var user = await Start("one-week");
-        await database.Plans.Tick(user, tick, isDone: true, Learner.Cancel);
-        Assert.Equal(new(item, false, true, false), Assert.Single(await database.Kept.Of(user, Learner.Cancel)));
+        await database.Plans.SetCompleted(user, tick, isDone: true, Learner.Cancel);
+        Assert.Equal(
+            new(item, false, true, false), Assert.Single(await database.Kept.ListForUser(user, Learner.Cancel)));
 
         await database.Kept.MarkRead(user, [item], isRead: false, Learner.Cancel);
 
-        Assert.Empty(await database.Kept.Of(user, Learner.Cancel));
+        Assert.Empty(await database.Kept.ListForUser(user, Learner.Cancel));
     }
 
     private async Task<Guid> Start(string plan)

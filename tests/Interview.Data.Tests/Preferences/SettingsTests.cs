@@ -72,16 +72,16 @@ public abstract class SettingsTests(Database database)
     {
         var user = await database.Visitors.Create(Learner.Cancel);
         var morning = new DateTimeOffset(2026, 12, 1, 7, 0, 0, TimeSpan.Zero);
-        await database.Settings.NoteZone(user, "Europe/Berlin", morning, Learner.Cancel);
+        await database.Settings.RecordTimeZone(user, "Europe/Berlin", morning, Learner.Cancel);
         await database.Settings.Save(user, Chosen, Learner.Cancel);
-        await database.Settings.NoteZone(user, "Europe/Berlin", morning.AddDays(1), Learner.Cancel);
-        await database.Settings.NoteZone(user, "America/Los_Angeles", morning.AddDays(2), Learner.Cancel);
+        await database.Settings.RecordTimeZone(user, "Europe/Berlin", morning.AddDays(1), Learner.Cancel);
+        await database.Settings.RecordTimeZone(user, "America/Los_Angeles", morning.AddDays(2), Learner.Cancel);
 
         var (_, days) = await database.Settings.Load(user, Learner.Cancel);
 
         Assert.Equal(
             [new DateOnly(2026, 11, 30), new DateOnly(2026, 12, 1), new DateOnly(2026, 12, 2)],
-            new[] { morning.AddDays(-1), morning, morning.AddDays(2) }.Select(at => days.Of(at, TimeZoneInfo.Utc)));
+            new[] { morning.AddDays(-1), morning, morning.AddDays(2) }.Select(at => days.GetDay(at, TimeZoneInfo.Utc)));
         Assert.Equal(Chosen, await database.Settings.Get(user, Learner.Cancel));
     }
 
@@ -90,11 +90,11 @@ public abstract class SettingsTests(Database database)
     {
         var gone = Guid.NewGuid();
 
-        await database.Settings.NoteZone(gone, "Europe/Berlin", database.Clock.Now, Learner.Cancel);
+        await database.Settings.RecordTimeZone(gone, "Europe/Berlin", database.Clock.Now, Learner.Cancel);
 
         Assert.Equal(
             new DateOnly(2026, 12, 1),
-            (await database.Settings.Load(gone, Learner.Cancel)).Days.Of(
+            (await database.Settings.Load(gone, Learner.Cancel)).Days.GetDay(
                 new DateTimeOffset(2026, 12, 2, 3, 59, 0, TimeSpan.Zero), TimeZoneInfo.Utc));
     }
 

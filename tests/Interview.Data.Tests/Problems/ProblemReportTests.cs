@@ -16,14 +16,14 @@ public abstract class ProblemReportTests(Database database)
         await Send("question/a", "second");
         await Send("question/b", "third");
 
-        var all = await Reports.Page(1, 10, Learner.Cancel);
+        var all = await Reports.ListOpen(1, 10, Learner.Cancel);
         Assert.Equal(["second", "first", "third"], all.Select(report => report.Text));
-        Assert.Equal(["third"], (await Reports.Page(2, 2, Learner.Cancel)).Select(report => report.Text));
+        Assert.Equal(["third"], (await Reports.ListOpen(2, 2, Learner.Cancel)).Select(report => report.Text));
 
         await Reports.Close(all[0].Id, true, Learner.Cancel);
         Assert.Equal(2, await Reports.Count(Learner.Cancel));
         await Reports.Close(all[0].Id, false, Learner.Cancel);
-        Assert.Equal(all, await Reports.Page(1, 10, Learner.Cancel));
+        Assert.Equal(all, await Reports.ListOpen(1, 10, Learner.Cancel));
     }
 
     [Fact]
@@ -41,7 +41,7 @@ public abstract class ProblemReportTests(Database database)
 
     [Theory]
     [InlineData(0)]
-    [InlineData(ProblemReports.TextMost + 1)]
+    [InlineData(ProblemReports.MaxTextLength + 1)]
     public async Task A_report_without_text_or_with_too_much_is_refused(int length)
     {
         var outcome = await Reports.Send(
@@ -54,14 +54,14 @@ public abstract class ProblemReportTests(Database database)
     public async Task An_item_takes_only_so_many_reports_until_some_are_closed()
     {
         await Close();
-        for (var number = 0; number < ProblemReports.OpenMost; number++)
+        for (var number = 0; number < ProblemReports.MaxOpenPerItem; number++)
         {
             Assert.Equal(ProblemOutcome.Saved, await Send("question/full", $"Report {number}"));
         }
 
         Assert.Equal(ProblemOutcome.TooMany, await Send("question/full", "One more"));
         Assert.Equal(ProblemOutcome.Saved, await Send("question/other", "One more"));
-        await Reports.Close((await Reports.Page(1, 1, Learner.Cancel))[0].Id, true, Learner.Cancel);
+        await Reports.Close((await Reports.ListOpen(1, 1, Learner.Cancel))[0].Id, true, Learner.Cancel);
         Assert.Equal(ProblemOutcome.Saved, await Send("question/full", "One more"));
     }
 
@@ -74,7 +74,7 @@ public abstract class ProblemReportTests(Database database)
     /// <summary>Leaves nothing open that another test has sent.</summary>
     private async Task Close()
     {
-        foreach (var report in await Reports.Page(1, 1000, Learner.Cancel))
+        foreach (var report in await Reports.ListOpen(1, 1000, Learner.Cancel))
         {
             await Reports.Close(report.Id, true, Learner.Cancel);
         }

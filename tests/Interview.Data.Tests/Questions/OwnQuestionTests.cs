@@ -21,10 +21,10 @@ public abstract class OwnQuestionTests(Database database)
 
         Assert.True(await Own.Add(owner, questions, Learner.Cancel));
 
-        Assert.Equal(questions, await Own.Of(owner, Learner.Cancel));
+        Assert.Equal(questions, await Own.ListForUser(owner, Learner.Cancel));
         Assert.Equal(questions[1], await Own.Find(owner, questions[1].Id, Learner.Cancel));
-        Assert.Empty(await Own.Of(other, Learner.Cancel));
-        Assert.Empty(await Own.Of(null, Learner.Cancel));
+        Assert.Empty(await Own.ListForUser(other, Learner.Cancel));
+        Assert.Empty(await Own.ListForUser(null, Learner.Cancel));
         Assert.Null(await Own.Find(other, questions[1].Id, Learner.Cancel));
         Assert.Null(await Own.Find(owner, "own/1", Learner.Cancel));
     }
@@ -35,27 +35,28 @@ public abstract class OwnQuestionTests(Database database)
         var (owner, other) = (await Visitor(), await Visitor());
         var question = Assert.Single(Texts("What is a lease?"));
         await Own.Add(owner, [question], Learner.Cancel);
-        var changed = Own.Read(question.Id, $"{question.Id}: What is a lock?").Question!;
+        var changed = Own.Parse(question.Id, $"{question.Id}: What is a lock?").Question!;
 
-        Assert.False(await Own.Change(other, changed, Learner.Cancel));
+        Assert.False(await Own.Update(other, changed, Learner.Cancel));
         Assert.Equal(0, await Own.Delete(other, [question.Id], Learner.Cancel));
-        Assert.Equal([question], await Own.Of(owner, Learner.Cancel));
+        Assert.Equal([question], await Own.ListForUser(owner, Learner.Cancel));
 
-        Assert.True(await Own.Change(owner, changed, Learner.Cancel));
-        Assert.Equal([changed], await Own.Of(owner, Learner.Cancel));
+        Assert.True(await Own.Update(owner, changed, Learner.Cancel));
+        Assert.Equal([changed], await Own.ListForUser(owner, Learner.Cancel));
         Assert.Equal(1, await Own.Delete(owner, [question.Id], Learner.Cancel));
-        Assert.Empty(await Own.Of(owner, Learner.Cancel));
+        Assert.Empty(await Own.ListForUser(owner, Learner.Cancel));
     }
 
     [Fact]
     public async Task Where_there_would_be_too_many_none_is_kept()
     {
         var owner = await Visitor();
-        await Own.Add(owner, Texts([.. Enumerable.Range(1, OwnQuestions.Most).Select(n => $"{n}?")]), Learner.Cancel);
+        await Own.Add(
+            owner, Texts([.. Enumerable.Range(1, OwnQuestions.MaxQuestions).Select(n => $"{n}?")]), Learner.Cancel);
 
         Assert.False(await Own.Add(owner, Texts("One more?"), Learner.Cancel));
 
-        Assert.Equal(OwnQuestions.Most, (await Own.Of(owner, Learner.Cancel)).Length);
+        Assert.Equal(OwnQuestions.MaxQuestions, (await Own.ListForUser(owner, Learner.Cancel)).Length);
     }
 
     [Fact]
@@ -70,8 +71,9 @@ public abstract class OwnQuestionTests(Database database)
         await database.SignIn(owner, visitor);
 
         Assert.Equal(early.Concat(late).Select(question => question.Id).Order(StringComparer.Ordinal),
-            (await Own.Of(owner, Learner.Cancel)).Select(question => question.Id).Order(StringComparer.Ordinal));
-        Assert.Empty(await Own.Of(visitor, Learner.Cancel));
+            (await Own.ListForUser(owner, Learner.Cancel)).Select(question => question.Id)
+                .Order(StringComparer.Ordinal));
+        Assert.Empty(await Own.ListForUser(visitor, Learner.Cancel));
     }
 
     [Fact]
@@ -108,10 +110,10 @@ public abstract class OwnQuestionTests(Database database)
 
         await Own.Delete(owner, [question.Id], Learner.Cancel);
         await Own.Add(owner, [question], Learner.Cancel); // brought back
-        Assert.Equal(["ring.png"], (await database.OwnPictures.Of(owner, Learner.Cancel)).Keys);
+        Assert.Equal(["ring.png"], (await database.OwnPictures.ListForUser(owner, Learner.Cancel)).Keys);
         await Own.Delete(owner, [question.Id], Learner.Cancel);
         await Own.Add(owner, Texts("What is a lease?"), Learner.Cancel);
-        Assert.Empty(await database.OwnPictures.Of(owner, Learner.Cancel));
+        Assert.Empty(await database.OwnPictures.ListForUser(owner, Learner.Cancel));
     }
 
     [Fact]
@@ -120,15 +122,15 @@ public abstract class OwnQuestionTests(Database database)
         var (owner, visitor) = (await Visitor(), await Visitor());
         await database.Register(owner);
         var questions = Texts("/pictures/own/a.png", "/pictures/own/b.png");
-        const int Most = OwnPictures.MegabytesMost << 20;
+        const int Most = OwnPictures.MaxMegabytes << 20;
 
         Assert.True(await Own.Add(visitor, questions[..1], Files(("a.png", Most)), Learner.Cancel));
         Assert.False(await Own.Add(visitor, questions[1..], Files(("b.png", 1)), Learner.Cancel));
-        Assert.Equal(questions[..1], await Own.Of(visitor, Learner.Cancel));
+        Assert.Equal(questions[..1], await Own.ListForUser(visitor, Learner.Cancel));
         await database.SignIn(owner, visitor);
 
-        Assert.Equal(["a.png"], (await database.OwnPictures.Of(owner, Learner.Cancel)).Keys);
-        Assert.Empty(await database.OwnPictures.Of(visitor, Learner.Cancel));
+        Assert.Equal(["a.png"], (await database.OwnPictures.ListForUser(owner, Learner.Cancel)).Keys);
+        Assert.Empty(await database.OwnPictures.ListForUser(visitor, Learner.Cancel));
     }
 
     private static Dictionary<string, ReadOnlyMemory<byte>> Files(params (string Name, int Length)[] files) =>
@@ -138,7 +140,7 @@ public abstract class OwnQuestionTests(Database database)
     private Task<Guid> Visitor() => database.Visitors.Create(Learner.Cancel);
 
     private List<Question> Texts(params string[] texts) =>
-        [.. texts.Zip(Own.NewIds(), (text, id) => Own.Read(id, $"{id}: {text}").Question!)];
+        [.. texts.Zip(Own.NewIds(), (text, id) => Own.Parse(id, $"{id}: {text}").Question!)];
 }
 
 public sealed class OwnQuestionsOnSqlite(SqliteDatabase database)

@@ -18,10 +18,10 @@ public abstract class ReviewReminderTests(Database database)
         var visitor = await database.Visitors.Create(Learner.Cancel);
         await database.Settings.Save(visitor, Wanted, Learner.Cancel);
 
-        var wanted = await database.Reminders.Wanted(Learner.Cancel);
+        var wanted = await database.Reminders.ListRecipients(Learner.Cancel);
 
-        Assert.Equal("Europe/Berlin", Assert.Single(wanted, one => one.User == asked).TimeZone);
-        Assert.DoesNotContain(wanted, one => one.User == silent || one.User == visitor);
+        Assert.Equal("Europe/Berlin", Assert.Single(wanted, reminder => reminder.User == asked).TimeZone);
+        Assert.DoesNotContain(wanted, reminder => reminder.User == silent || reminder.User == visitor);
     }
 
     [Fact]
@@ -33,7 +33,8 @@ public abstract class ReviewReminderTests(Database database)
 
         Assert.Single(claims, isClaimed => isClaimed);
         Assert.Single(await database.Delivers(), email => email.Text == $"{user}");
-        Assert.DoesNotContain(await database.Reminders.Wanted(Learner.Cancel), one => one.User == user);
+        Assert.DoesNotContain(
+            await database.Reminders.ListRecipients(Learner.Cancel), reminder => reminder.User == user);
         database.Clock.Advance(TimeSpan.FromDays(1));
         Assert.True(await Enqueue(user));
     }
@@ -64,10 +65,10 @@ public abstract class ReviewReminderTests(Database database)
     public async Task Without_a_chosen_time_zone_emails_follow_the_last_device()
     {
         var user = await Owner(Wanted with { TimeZone = null });
-        await database.Settings.NoteZone(user, "Europe/Berlin", database.Clock.Now, Learner.Cancel);
-        await database.Settings.NoteZone(user, "Asia/Tokyo", database.Clock.Now, Learner.Cancel);
+        await database.Settings.RecordTimeZone(user, "Europe/Berlin", database.Clock.Now, Learner.Cancel);
+        await database.Settings.RecordTimeZone(user, "Asia/Tokyo", database.Clock.Now, Learner.Cancel);
 
-        var reminders = await database.Reminders.Wanted(Learner.Cancel);
+        var reminders = await database.Reminders.ListRecipients(Learner.Cancel);
 
         Assert.Equal("Asia/Tokyo", Assert.Single(reminders, reminder => reminder.User == user).TimeZone);
     }

@@ -18,10 +18,10 @@ public abstract class BestScoreTests(Database database)
 
         await database.Cards.Answer(other, two, "1", null, Learner.Cancel);
 
-        var best = await database.Best.Of(user, [one.Id, two.Id, "best/three"], Learner.Cancel);
+        var best = await database.Best.GetForUser(user, [one.Id, two.Id, "best/three"], Learner.Cancel);
 
         Assert.Equal(new Dictionary<string, double> { [one.Id] = 0.5 }, best);
-        Assert.Empty(await database.Best.Of(user, [two.Id], Learner.Cancel));
+        Assert.Empty(await database.Best.GetForUser(user, [two.Id], Learner.Cancel));
     }
 
     [Fact]
@@ -31,7 +31,7 @@ public abstract class BestScoreTests(Database database)
         var user = await database.Visitors.Create(Learner.Cancel);
         await database.Cards.Answer(user, one, "1", null, Learner.Cancel);
 
-        Assert.Equal([two], await database.Met.Missing([one, two], Learner.Cancel));
+        Assert.Equal([two], await database.Met.ListUnseen([one, two], Learner.Cancel));
     }
 
     [Fact]
@@ -41,11 +41,11 @@ public abstract class BestScoreTests(Database database)
         await learner.Answers(0, "1");
         var id = (await learner.Sees()).Items[0].Question.Id;
 
-        Assert.Empty(await database.Best.Of(learner.User, [id], Learner.Cancel));
+        Assert.Empty(await database.Best.GetForUser(learner.User, [id], Learner.Cancel));
 
         await learner.Finishes();
 
-        Assert.Equal(1, (await database.Best.Of(learner.User, [id], Learner.Cancel))[id]);
+        Assert.Equal(1, (await database.Best.GetForUser(learner.User, [id], Learner.Cancel))[id]);
     }
 
     [Fact]
@@ -55,7 +55,7 @@ public abstract class BestScoreTests(Database database)
         await learner.Answers(0, "0.5");
         var id = (await learner.Sees()).Items[0].Question.Id;
 
-        Assert.Equal(0.5, (await database.Best.Of(learner.User, [id], Learner.Cancel))[id]);
+        Assert.Equal(0.5, (await database.Best.GetForUser(learner.User, [id], Learner.Cancel))[id]);
     }
 }
 

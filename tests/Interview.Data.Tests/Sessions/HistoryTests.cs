@@ -19,7 +19,7 @@ public abstract class HistoryTests(Database database)
         await first.Finishes();
         Assert.Equal(second.Session, await Latest());
 
-        async Task<Guid?> Latest() => (await database.Sessions.LatestRunning(first.User, Learner.Cancel))?.Id;
+        async Task<Guid?> Latest() => (await database.Sessions.FindLatestRunning(first.User, Learner.Cancel))?.Id;
     }
 
     [Fact]
@@ -120,11 +120,11 @@ public abstract class HistoryTests(Database database)
         await Again(learner, QuizMode.Exam);
         var newcomer = await database.Visitors.Create(Learner.Cancel);
 
-        var taken = await database.Sessions.QuizzesTaken(learner.User, Learner.Cancel);
+        var taken = await database.Sessions.ListQuizzesTaken(learner.User, Learner.Cancel);
 
         Assert.Equal(["four"], taken.Keys);
         Assert.Equal(Assert.Single((await learner.LooksBack(size: 1)).Entries).Title, taken["four"]);
-        Assert.Empty(await database.Sessions.QuizzesTaken(newcomer, Learner.Cancel));
+        Assert.Empty(await database.Sessions.ListQuizzesTaken(newcomer, Learner.Cancel));
     }
 
     [Theory]
@@ -150,7 +150,7 @@ public abstract class HistoryTests(Database database)
         var user = await database.Visitors.Create(Learner.Cancel);
 
         await Assert.ThrowsAsync<ArgumentOutOfRangeException>(
-            () => database.Sessions.History(user, new HistoryFilter(), page, size, Learner.Cancel));
+            () => database.Sessions.GetHistory(user, new HistoryFilter(), page, size, Learner.Cancel));
     }
 
     /// <summary>Another run of the same learner, a minute later.</summary>

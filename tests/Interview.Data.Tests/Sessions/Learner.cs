@@ -56,5 +56,5 @@ public sealed class Learner
     public Task<bool> Finishes() => Database.Sessions.Finish(User, Session, Cancel);
 
     public Task<HistoryPage> LooksBack(int page = 1, int size = 10, HistoryFilter? filter = null) =>
-        Database.Sessions.History(User, filter ?? new HistoryFilter(), page, size, Cancel);
+        Database.Sessions.GetHistory(User, filter ?? new HistoryFilter(), page, size, Cancel);
 }

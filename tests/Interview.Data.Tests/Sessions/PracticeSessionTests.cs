@@ -46,9 +46,9 @@ public abstract class PracticeSessionTests(Database database)
         var learner = await Practising("tries", length: 1);
 
         Assert.Equal((0, false), Mark(await learner.Answers(0, "0")));
-        Assert.True(await database.Practice.Hint(learner.User, learner.Session, 0, Learner.Cancel));
-        Assert.True(await database.Practice.Hint(learner.User, learner.Session, 0, Learner.Cancel));
-        Assert.False(await database.Practice.Hint(learner.User, learner.Session, 0, Learner.Cancel));
+        Assert.True(await database.Practice.RecordHint(learner.User, learner.Session, 0, Learner.Cancel));
+        Assert.True(await database.Practice.RecordHint(learner.User, learner.Session, 0, Learner.Cancel));
+        Assert.False(await database.Practice.RecordHint(learner.User, learner.Session, 0, Learner.Cancel));
         var (score, isSettled) = Mark(await learner.Answers(0, "1", attempt: 2));
 
         Assert.Equal(1.0 / 3, score, 12);
@@ -93,7 +93,7 @@ public abstract class PracticeSessionTests(Database database)
         await learner.Answers(1, "0.5");
         await database.Practice.Show(learner.User, learner.Session, 1, Learner.Cancel);
 
-        var answers = await database.Log.Of(learner.User, Learner.Cancel);
+        var answers = await database.Log.ListForUser(learner.User, Learner.Cancel);
 
         Assert.Equal(
             [("unknown", 0), ("tried", 0.5)], answers.Select(answer => (answer.Question, answer.FirstScore)));
@@ -109,7 +109,7 @@ public abstract class PracticeSessionTests(Database database)
         await (change switch
         {
             "answer" => learner.Answers(0, "0.1", attempt: 2),
-            "hint" => database.Practice.Hint(learner.User, learner.Session, 0, Learner.Cancel),
+            "hint" => database.Practice.RecordHint(learner.User, learner.Session, 0, Learner.Cancel),
             _ => Task.CompletedTask,
         });
 
@@ -125,7 +125,7 @@ public abstract class PracticeSessionTests(Database database)
         var learner = await Practising("mine", length: 2);
         var stranger = await database.Visitors.Create(Learner.Cancel);
 
-        Assert.False(await database.Practice.Hint(stranger, learner.Session, 0, Learner.Cancel));
+        Assert.False(await database.Practice.RecordHint(stranger, learner.Session, 0, Learner.Cancel));
         Assert.False(await database.Practice.Show(stranger, learner.Session, 0, Learner.Cancel));
         await learner.Answers(0, "1");
         Assert.False(await database.Practice.Ask(
@@ -138,9 +138,9 @@ public abstract class PracticeSessionTests(Database database)
         var learner = await Practising("open", length: 2);
         var other = learner.With(await Start(learner.User, "other", Wish.Best, 2));
 
-        Assert.Equal(["open"], await database.Practice.OpenElsewhere(learner.User, other.Session, Learner.Cancel));
+        Assert.Equal(["open"], await database.Practice.ListOpenElsewhere(learner.User, other.Session, Learner.Cancel));
         await learner.Answers(0, "1");
-        Assert.Empty(await database.Practice.OpenElsewhere(learner.User, other.Session, Learner.Cancel));
+        Assert.Empty(await database.Practice.ListOpenElsewhere(learner.User, other.Session, Learner.Cancel));
     }
 
     [Fact]
@@ -150,7 +150,7 @@ public abstract class PracticeSessionTests(Database database)
         var learner = visitor.With(await Start(visitor.User, "crammed", Wish.Cram, 1));
         await learner.Answers(0, "1");
 
-        Assert.False(Assert.Single(await database.Log.Of(learner.User, Learner.Cancel)).MovesSchedule);
+        Assert.False(Assert.Single(await database.Log.ListForUser(learner.User, Learner.Cancel)).MovesSchedule);
     }
 
     private static (double Score, bool IsSettled) Mark(AnswerResult result) =>

@@ -56,7 +56,7 @@ public abstract class SessionTests(Database database)
         Assert.Null(await sessions.FindRunning(other, "four", Learner.Cancel));
         Assert.Null((await owner.Sees()).FinishedAt);
         await owner.Finishes();
-        Assert.Null(await sessions.StartWrongOnes(other, owner.Session, Learner.Cancel));
+        Assert.Null(await sessions.StartRetry(other, owner.Session, Learner.Cancel));
     }
 
     [Fact]
@@ -166,13 +166,13 @@ public abstract class SessionTests(Database database)
             older.User, Learner.FourQuestions(database), QuizMode.Exam, false, Learner.Cancel);
 
         Assert.Equal(newer, await database.Sessions.FindRunning(older.User, "four", Learner.Cancel));
-        Assert.Equal(newer, (await database.Sessions.LatestRunning(older.User, Learner.Cancel))?.Id);
+        Assert.Equal(newer, (await database.Sessions.FindLatestRunning(older.User, Learner.Cancel))?.Id);
         Assert.Null(await database.Sessions.FindRunning(older.User, "five", Learner.Cancel));
         await older.With(newer).Finishes();
         Assert.Equal(older.Session, await database.Sessions.FindRunning(older.User, "four", Learner.Cancel));
         database.Clock.Advance(TimeSpan.FromMinutes(20));
         Assert.Null(await database.Sessions.FindRunning(older.User, "four", Learner.Cancel));
-        Assert.Null(await database.Sessions.LatestRunning(older.User, Learner.Cancel));
+        Assert.Null(await database.Sessions.FindLatestRunning(older.User, Learner.Cancel));
     }
 }
 

@@ -57,7 +57,7 @@ public abstract class WrongOnesTests(Database database)
     public async Task There_are_none_while_the_session_runs_or_when_all_was_right()
     {
         var learner = await Learner.Practising(database);
-        Assert.Null(await database.Sessions.StartWrongOnes(learner.User, learner.Session, Learner.Cancel));
+        Assert.Null(await database.Sessions.StartRetry(learner.User, learner.Session, Learner.Cancel));
 
         foreach (var index in Enumerable.Range(0, 4))
         {
@@ -65,12 +65,12 @@ public abstract class WrongOnesTests(Database database)
         }
 
         await learner.Finishes();
-        Assert.Null(await database.Sessions.StartWrongOnes(learner.User, learner.Session, Learner.Cancel));
+        Assert.Null(await database.Sessions.StartRetry(learner.User, learner.Session, Learner.Cancel));
     }
 
     private async Task<Session> WrongOnes(Learner learner)
     {
-        var id = await database.Sessions.StartWrongOnes(learner.User, learner.Session, Learner.Cancel);
+        var id = await database.Sessions.StartRetry(learner.User, learner.Session, Learner.Cancel);
         return await learner.With(Assert.NotNull(id)).Sees();
     }
 }

@@ -70,7 +70,7 @@ public sealed class BackupTests(SqliteDatabase database) : IClassFixture<SqliteD
 
         Assert.Equal(new StoredData(Learners: 1, Answers: 1), first.Data);
         Assert.Equal(first.Data, second.Data);
-        Assert.Equal(2, Directory.EnumerateFiles(Path.GetDirectoryName(target.Place())!).Count());
+        Assert.Equal(2, Directory.EnumerateFiles(Path.GetDirectoryName(target.DescribeLocation())!).Count());
         Assert.Single(Directory.EnumerateFiles(Path.GetDirectoryName(copy)!, Path.GetFileName(copy) + "*"));
     }
 
@@ -98,13 +98,13 @@ public sealed class BackupTests(SqliteDatabase database) : IClassFixture<SqliteD
             () => DatabaseBackup.Restore(target, notes, Learner.Cancel));
 
         Assert.StartsWith($"'{notes}' cannot be restored", refusal.Message, StringComparison.Ordinal);
-        Assert.False(Path.Exists(target.Place()));
+        Assert.False(Path.Exists(target.DescribeLocation()));
     }
 
     /// <summary>A database that is not there yet, in a folder of its own.</summary>
     private static async Task<DatabaseOptions> NewFile(SqliteDatabase beside)
     {
-        var folder = Path.GetDirectoryName((await beside.Options()).Place())!;
+        var folder = Path.GetDirectoryName((await beside.Options()).DescribeLocation())!;
         return new(DatabaseProvider.Sqlite, $"Data Source={Path.Combine(folder, $"{Guid.NewGuid():n}", "new.db")}");
     }
 

@@ -13,7 +13,7 @@ public sealed class ConnectionPoolOnPostgreSql(PostgreSqlDatabase database) : IC
     public async Task A_reused_context_returns_its_connection_after_each_query()
     {
         // Startup and this call both open the connection of the pool's only context explicitly.
-        await database.Log.Of(Guid.NewGuid(), Cancel);
+        await database.Log.ListForUser(Guid.NewGuid(), Cancel);
         await using var db = database.Context();
 
         await db.Users.CountAsync(Cancel);

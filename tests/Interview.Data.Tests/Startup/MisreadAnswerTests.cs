@@ -37,7 +37,7 @@ public abstract class MisreadAnswerTests(Database database)
         await Upgrade(database, question);
 
         Assert.Equal(saved with { Response = response, Score = score }, await answers.SingleAsync(Cancel));
-        Assert.Equal(score, (await database.Log.Of(user, Cancel))[0].FirstScore);
+        Assert.Equal(score, (await database.Log.ListForUser(user, Cancel))[0].FirstScore);
     }
 
     [Fact]
@@ -55,7 +55,7 @@ public abstract class MisreadAnswerTests(Database database)
 
         await Upgrade(database, question);
 
-        var past = Assert.Single(await database.Log.Of(user, Cancel));
+        var past = Assert.Single(await database.Log.ListForUser(user, Cancel));
         var shown = (await database.Sessions.Find(user, session, Cancel))!.Items[0].Answer!;
         Assert.Equal((1, 1, "2000", 1), (past.FirstScore, past.Score, shown.Response, shown.Score));
     }
@@ -71,7 +71,7 @@ public abstract class MisreadAnswerTests(Database database)
 
         await database.Services.PrepareInterviewDatabase(Cancel);
 
-        Assert.Equal([1, 0], (await database.Log.Of(user, Cancel)).Select(answer => answer.Score));
+        Assert.Equal([1, 0], (await database.Log.ListForUser(user, Cancel)).Select(answer => answer.Score));
     }
 
     /// <summary>Makes the answers to a question those of an earlier version, and starts today's.</summary>
@@ -100,7 +100,7 @@ public abstract class MisreadAnswerTests(Database database)
     {
         var id = database.Own.NewIds().First();
         var text = $"---\nid: {id}\ntitle: Pages\n{keys}\ntopic: consensus/raft\nlevel: 3\n---\n\n{body}\n";
-        return database.Own.Read(id, text).Question!;
+        return database.Own.Parse(id, text).Question!;
     }
 }
 
@@ -118,12 +118,12 @@ public sealed class MisreadAnswersOnSqlite(SqliteWithoutBank fixture)
 
         await Assert.ThrowsAsync<DatabaseUnavailableException>(
             () => database.Services.PrepareInterviewDatabase(Learner.Cancel));
-        var halfway = await database.Log.Of(user, Learner.Cancel);
+        var halfway = await database.Log.ListForUser(user, Learner.Cancel);
         await db.Database.ExecuteSqlRawAsync("DROP TRIGGER refusal", Learner.Cancel);
         await database.Services.PrepareInterviewDatabase(Learner.Cancel);
 
         Assert.Equal(0, Assert.Single(halfway).Score);
-        Assert.Equal(1, Assert.Single(await database.Log.Of(user, Learner.Cancel)).Score);
+        Assert.Equal(1, Assert.Single(await database.Log.ListForUser(user, Learner.Cancel)).Score);
     }
 }
 
@@ -139,6 +139,6 @@ public sealed class MisreadAnswersOnPostgreSql(PostgreSqlWithoutBank fixture)
         await Task.WhenAll(
             database.Services.PrepareInterviewDatabase(Learner.Cancel), other.PrepareInterviewDatabase(Learner.Cancel));
 
-        Assert.Equal(1, Assert.Single(await database.Log.Of(user, Learner.Cancel)).Score);
+        Assert.Equal(1, Assert.Single(await database.Log.ListForUser(user, Learner.Cancel)).Score);
     }
 }

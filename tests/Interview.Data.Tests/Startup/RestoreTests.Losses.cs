@@ -131,7 +131,7 @@ public abstract partial class RestoreTests
 
     private async Task<List<AuditEntry>> ReadLog(Team team, TeamAct act)
     {
-        var log = await database.Services.GetRequiredService<AuditLog>().Page(team.Owner, team.Id, 1, 100, Cancel);
+        var log = await database.Services.GetRequiredService<AuditLog>().ListPage(team.Owner, team.Id, 1, 100, Cancel);
         return [.. log!.Where(entry => entry.Act == act)];
     }
 }

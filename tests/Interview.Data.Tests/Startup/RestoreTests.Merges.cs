@@ -34,22 +34,22 @@ public abstract partial class RestoreTests
         var team = await Team.Create(database);
         var blocked = await Team.Account(database);
         var demoted = await Team.Account(database);
-        await Acts.Do(UserAct.MakeOperator, team.Curator, by: null, Cancel);
+        await Acts.Perform(UserAct.MakeOperator, team.Curator, by: null, Cancel);
         var backup = await BackUp();
         await Merge(team.Reviewer, into: team.Viewer);
         await Merge(team.Viewer, into: blocked);
         await Merge(team.Curator, into: demoted);
-        await Acts.Do(UserAct.Block, blocked, by: null, Cancel);
-        await Acts.Do(UserAct.RemoveOperator, demoted, by: null, Cancel);
+        await Acts.Perform(UserAct.Block, blocked, by: null, Cancel);
+        await Acts.Perform(UserAct.RemoveOperator, demoted, by: null, Cancel);
         await database.Organizations.Remove(team.Owner, team.Id, blocked, Cancel);
         await database.Organizations.ChangeRole(team.Owner, team.Id, demoted, TeamRole.Viewer, Cancel);
 
         var result = await Restore(backup);
         await Restore(backup);
 
-        Assert.NotNull((await Users.User(team.Reviewer, Cancel))!.Account.BlockedAt);
+        Assert.NotNull((await Users.Find(team.Reviewer, Cancel))!.Account.BlockedAt);
         Assert.Null(await database.Organizations.Find(team.Reviewer, team.Id, Cancel));
-        Assert.True(await Users.User(team.Curator, Cancel) is { Account: { BlockedAt: null, IsOperator: false } });
+        Assert.True(await Users.Find(team.Curator, Cancel) is { Account: { BlockedAt: null, IsOperator: false } });
         Assert.True(await database.Organizations.Find(team.Curator, team.Id, Cancel)
             is { Role: TeamRole.Viewer, SeesAll: false });
         Assert.Contains($"merge of user {team.Curator} into {demoted}", result.ToString(), StringComparison.Ordinal);

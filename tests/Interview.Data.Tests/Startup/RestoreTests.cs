@@ -59,7 +59,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
 
         await Restore(await BackUp());
 
-        Assert.False(await database.SignIns.Holds(user, signIn, Cancel));
+        Assert.False(await database.SignIns.IsValid(user, signIn, Cancel));
         Assert.NotNull((await database.Services.GetRequiredService<SiteStates>().Read(Cancel)).LastRestore);
     }
 
@@ -70,16 +70,16 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
         var deleted = await Team.Account(database);
         var visitor = await database.Visitors.Create(Cancel);
         var backup = await BackUp();
-        await Acts.Do(UserAct.Block, blocked, by: null, Cancel);
-        await Acts.Do(UserAct.Delete, deleted, by: null, Cancel);
+        await Acts.Perform(UserAct.Block, blocked, by: null, Cancel);
+        await Acts.Perform(UserAct.Delete, deleted, by: null, Cancel);
         await database.Data.Delete(visitor, Cancel);
 
         await Restore(backup);
         var result = await Restore(backup);
 
-        Assert.NotNull((await Users.User(blocked, Cancel))!.Account.BlockedAt);
+        Assert.NotNull((await Users.Find(blocked, Cancel))!.Account.BlockedAt);
         Assert.Equal(1, result.Data.Learners);
-        Assert.Equal(UserAct.Delete, Assert.Single(await Users.Acts(deleted, Cancel)).Act);
+        Assert.Equal(UserAct.Delete, Assert.Single(await Users.ListAuditEntries(deleted, Cancel)).Act);
         Assert.Empty(result.Warnings);
     }
 
@@ -119,9 +119,9 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
         var result = await Restore(backup);
 
         Assert.Empty(result.Warnings);
-        Assert.True(await Users.User(user, Cancel)
+        Assert.True(await Users.Find(user, Cancel)
             is { Passkeys: 0, Providers: [], Account: { PasswordHash: null, Email: "new@example.org" } });
-        Assert.Null(await database.Mocks.Shared(Assert.IsType<string>(link), Cancel));
+        Assert.Null(await database.Mocks.FindShared(Assert.IsType<string>(link), Cancel));
     }
 
     [Fact]

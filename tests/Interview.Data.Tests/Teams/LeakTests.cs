@@ -188,10 +188,11 @@ public abstract class LeakTests(Database database)
     {
         var things = await TeamThings.Of(await Team.Create(database));
         var team = things.Team;
-        Assert.True(await database.Services.GetRequiredService<GivenAssessments>()
-            .Give(team.Owner, team.Id, team.Viewer, [], Learner.Cancel));
+        Assert.True(await database.Services.GetRequiredService<ViewerAccess>()
+            .SetAssessments(team.Owner, team.Id, team.Viewer, [], Learner.Cancel));
 
-        foreach (var method in Methods.Where(one => things.AreNamedBy(one) && Name(one) != "Organizations.Remove"))
+        foreach (var method in Methods.Where(
+            method => things.AreNamedBy(method) && Name(method) != "Organizations.Remove"))
         {
             Assert.True(await Call(things, method, TeamRole.Viewer) is null, $"{Name(method)} answers.");
         }
@@ -225,7 +226,7 @@ public abstract class LeakTests(Database database)
 
         // No answer here takes a mark: MarkingTests has a reviewer give one.
         foreach (var (method, (name, lowest)) in Methods.Zip(Roles)
-            .Where(one => one.Second.Name != "BlindMarking.Mark"))
+            .Where(item => item.Second.Name != "BlindMarking.Mark"))
         {
             if (await Call(things, method, lowest) is null)
             {

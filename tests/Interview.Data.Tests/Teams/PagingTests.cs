@@ -32,10 +32,12 @@ public abstract class PagingTests(Database database)
         Assert.Equal(assessments[2..], await Assessments(assessments[1]));
 
         async Task<IEnumerable<Guid>> Sets(Guid after) =>
-            (await database.Sets.Page(team.Viewer, team.Id, after, 2, Learner.Cancel))!.Select(one => one.Id);
+            (await database.Sets.ListPage(team.Viewer, team.Id, after, 2, Learner.Cancel))!.Select(
+                summary => summary.Id);
 
         async Task<IEnumerable<Guid>> Assessments(Guid after) =>
-            (await database.Assessments.Page(team.Viewer, team.Id, after, 2, Learner.Cancel))!.Select(one => one.Id);
+            (await database.Assessments.ListPage(team.Viewer, team.Id, after, 2, Learner.Cancel))!.Select(
+                assessment => assessment.Id);
     }
 
     [Fact]
@@ -56,14 +58,14 @@ public abstract class PagingTests(Database database)
 
         Assert.Equal([(1, 0.25), (3, 0.5)], await Results(after: 0));
         Assert.Equal([(4, 0.75)], await Results(after: 3));
-        var candidates = (await database.Candidates.Page(
+        var candidates = (await database.Candidates.ListPage(
             team.Curator, team.Id, assessment, after: 1, size: 2, Learner.Cancel))!;
-        Assert.Equal([2, 3], candidates.Select(one => one.Number));
+        Assert.Equal([2, 3], candidates.Select(candidate => candidate.Number));
 
         async Task<IEnumerable<(int, double)>> Results(int after) =>
-            (await database.Services.GetRequiredService<CandidateResults>().Page(
+            (await database.Services.GetRequiredService<CandidateResults>().ListPage(
                 team.Viewer, team.Id, assessment, after, size: 2, Learner.Cancel))!
-                .Select(one => (one.Candidate.Number, one.Candidate.Points));
+                .Select(result => (result.Candidate.Number, result.Candidate.Points));
     }
 
     [Fact]
@@ -78,10 +80,10 @@ public abstract class PagingTests(Database database)
 
         var (first, last, found) = (await List("", 1), await List("", int.MaxValue), await List("P6", 1));
 
-        Assert.Equal(Enumerable.Range(1, 50), first.Candidates.Select(one => one.Number));
+        Assert.Equal(Enumerable.Range(1, 50), first.Candidates.Select(candidate => candidate.Number));
         Assert.Equal((62, 12, 10), (first.Invited, first.Missed, first.FirstMissed.Count));
         Assert.Equal((2, 51, 12), (last.Page, last.Candidates[0].Number, last.Candidates.Count));
-        Assert.Equal([6, 60, 61, 62], found.Candidates.Select(one => one.Number));
+        Assert.Equal([6, 60, 61, 62], found.Candidates.Select(candidate => candidate.Number));
         Assert.Equal((62, 4), (first.Found, found.Found));
 
         Task Invite(InvitationRequest request) =>

@@ -97,12 +97,13 @@ internal sealed class Team
     {
         var id = known ?? Database.Own.NewIds().First();
         var text = $"---\nid: {id}\ntitle: Leaders\n{keys}\ntopic: consensus/raft\nlevel: 3\n---\n\n{body}\n";
-        var reading = Database.Own.Read(id, text);
+        var reading = Database.Own.Parse(id, text);
         Assert.Null(reading.Problem);
         var question = reading.Question!;
         await Database.TeamItems.Save(Curator, Id, question, Learner.Cancel);
-        await Database.TeamItems.Take(Curator, Id, id, question.ContentHash, ItemStep.SentToReview, "", Learner.Cancel);
-        Assert.True(await Database.TeamItems.Take(
+        await Database.TeamItems.ApplyStep(
+            Curator, Id, id, question.ContentHash, ItemStep.SentToReview, "", Learner.Cancel);
+        Assert.True(await Database.TeamItems.ApplyStep(
             Reviewer, Id, id, question.ContentHash, ItemStep.Published, "", Learner.Cancel));
 
         // Ids follow the clock.

@@ -46,7 +46,7 @@ internal sealed class TeamThings
         var set = await team.Publishes(new FixedPart(asked.Id));
         var assessment = await team.Assesses(set);
         await database.Keys.Create(team.Owner, team.Id, "Some name", ApiScopes.ReadSets, Learner.Cancel);
-        var keys = (await database.Keys.Of(team.Owner, team.Id, Learner.Cancel))!;
+        var keys = (await database.Keys.ListForTeam(team.Owner, team.Id, Learner.Cancel))!;
         var webhook = await database.Webhooks.Add(
             team.Owner, team.Id, "https://hooks.example.org/", Learner.Cancel);
         var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);
@@ -54,7 +54,7 @@ internal sealed class TeamThings
         await attempt.Submits();
         await team.ConfirmsAddresses();
         _ = database.Emails.ProtectKey(""); // the first use makes the site's key, which is no change of a team
-        var deliveries = (await database.Webhooks.Deliveries(team.Owner, team.Id, Learner.Cancel))!;
+        var deliveries = (await database.Webhooks.ListDeliveries(team.Owner, team.Id, Learner.Cancel))!;
         var invited = await team.Invites(assessment);
         await Correct(team, assessment, asked);
 
@@ -65,7 +65,7 @@ internal sealed class TeamThings
 
         var item = await Item(team);
         await database.Organizations.Invite(team.Owner, team.Id, TeamRole.Viewer, Learner.Cancel);
-        var invitations = (await database.Organizations.Invitations(team.Owner, team.Id, Learner.Cancel))!;
+        var invitations = (await database.Organizations.ListInvitations(team.Owner, team.Id, Learner.Cancel))!;
 
         var link = await Link(team, assessment);
 
@@ -127,9 +127,9 @@ internal sealed class TeamThings
     {
         var database = team.Database;
         var id = database.Own.NewIds().First();
-        var item = database.Own.Read(id, $"{id}: A question").Question!;
+        var item = database.Own.Parse(id, $"{id}: A question").Question!;
         await database.TeamItems.Save(team.Curator, team.Id, item, Learner.Cancel);
-        await database.TeamItems.Take(
+        await database.TeamItems.ApplyStep(
             team.Curator, team.Id, id, item.ContentHash, ItemStep.SentToReview, "", Learner.Cancel);
         return item;
     }
@@ -141,9 +141,9 @@ internal sealed class TeamThings
         await teams.ChangeRole(team.Owner, team.Id, team.Viewer, TeamRole.Curator, Learner.Cancel);
         await reports.Share(team.Viewer, team.Id, assessment, days: 1, Learner.Cancel);
         await teams.ChangeRole(team.Owner, team.Id, team.Viewer, TeamRole.Viewer, Learner.Cancel);
-        await team.Database.Services.GetRequiredService<GivenAssessments>()
-            .Give(team.Owner, team.Id, team.Viewer, assessments: null, Learner.Cancel);
-        return (await reports.Of(team.Curator, team.Id, assessment, Learner.Cancel))![0].Id;
+        await team.Database.Services.GetRequiredService<ViewerAccess>()
+            .SetAssessments(team.Owner, team.Id, team.Viewer, assessments: null, Learner.Cancel);
+        return (await reports.ListForAssessment(team.Curator, team.Id, assessment, Learner.Cancel))![0].Id;
     }
 
     private static async Task<Guid> Rule(Team team)
@@ -151,7 +151,7 @@ internal sealed class TeamThings
         var rules = team.Database.JoinRules;
         await Team.SignsIn(team.Database, team.Owner, $"owner@{CompanyOf(team).Domain}");
         await rules.Set(team.Owner, team.Id, CompanyOf(team), TeamRole.Viewer, Learner.Cancel);
-        return (await rules.Of(team.Owner, team.Id, Learner.Cancel))![0].Id;
+        return (await rules.ListForTeam(team.Owner, team.Id, Learner.Cancel))![0].Id;
     }
 
     private static CompanySignIn CompanyOf(Team team) => new("Company", $"{team.Id:n}.example");

@@ -21,9 +21,9 @@ public abstract class ShortTransactionTests(Database database)
     {
         await using var club = await Club.Open(database);
         await using var node = await InterceptedNode.Start(database);
-        await club.Of<PartnerLine>().Stay(await club.Member("Sol", InterviewLevel.Staff), Cancel);
+        await club.Of<PartnerQueue>().JoinOrRenew(await club.Member("Sol", InterviewLevel.Staff), Cancel);
 
-        var place = await node.Get<PartnerLine>().Stay(await club.Member("Ana"), Cancel);
+        var place = await node.Get<PartnerQueue>().JoinOrRenew(await club.Member("Ana"), Cancel);
 
         Assert.Equal(1, place!.Others);
         Assert.Equal(0, node.MaxPartnersInTransaction);
@@ -35,10 +35,11 @@ public abstract class ShortTransactionTests(Database database)
         await using var club = await Club.Open(database);
         await using var node = await InterceptedNode.Start(database);
         var ana = await club.Member("Ana");
-        await club.Of<PartnerLine>().Stay(ana, Cancel);
-        node.BeforeTransaction.Enqueue(async () => await club.Of<PartnerLine>().Stay(await club.Member("Ben"), Cancel));
+        await club.Of<PartnerQueue>().JoinOrRenew(ana, Cancel);
+        node.BeforeTransaction.Enqueue(
+            async () => await club.Of<PartnerQueue>().JoinOrRenew(await club.Member("Ben"), Cancel));
 
-        var place = await node.Get<PartnerLine>().Stay(await club.Member("Cy"), Cancel);
+        var place = await node.Get<PartnerQueue>().JoinOrRenew(await club.Member("Cy"), Cancel);
 
         Assert.Null(place!.Match);
         Assert.Single(await club.Open(ana));
@@ -84,7 +85,8 @@ public abstract class ShortTransactionTests(Database database)
         var attempt = await round.Hears(["0"]);
         await using var node = await InterceptedNode.Start(database);
 
-        var file = await node.Get<CandidateFiles>().Take(team.Owner, team.Id, attempt.Candidate, FileCopy.Team, Cancel);
+        var file =
+            await node.Get<CandidateFiles>().Export(team.Owner, team.Id, attempt.Candidate, FileCopy.Team, Cancel);
 
         Assert.NotNull(file);
         Assert.Equal(0, node.QuestionsParsedInTransactions);

@@ -68,7 +68,7 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
         await Expect(Heading(other.Page)).ToHaveTextAsync("Submitted");
         var report = await team.Report(invited.Candidate);
         Assert.Equal([true, true, false], report.Items.Select(item => item.Response is not null));
-        Assert.Equal([EvidenceKind.MovedDevice], report.Evidence.Select(one => one.Kind));
+        Assert.Equal([EvidenceKind.MovedDevice], report.Evidence.Select(evidence => evidence.Kind));
     }
 
     [Fact]
@@ -110,7 +110,7 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
         var evidence = (await team.Report(invited.Candidate)).Evidence;
         Assert.Equal(
             [(EvidenceKind.LeftPage, 0), (EvidenceKind.CameBack, 0), (EvidenceKind.Pasted, 5)],
-            evidence.Select(one => (one.Kind, one.Size)));
+            evidence.Select(evidence => (evidence.Kind, evidence.Size)));
     }
 
     [Fact]

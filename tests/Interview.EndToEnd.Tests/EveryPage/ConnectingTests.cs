@@ -44,7 +44,7 @@ public sealed class ConnectingTests(Chromium chromium, FilledApp app) : TourTest
         foreach (var address in pages)
         {
             await Page.GotoAsync(address); // as it is before its scripts have come
-            dead.AddRange((await Page.EvaluateAsync<string[]>(DeadControls)).Select(one => $"{address}: {one}"));
+            dead.AddRange((await Page.EvaluateAsync<string[]>(DeadControls)).Select(value => $"{address}: {value}"));
         }
 
         Assert.InRange(pages.Count, 6, int.MaxValue);

@@ -101,7 +101,7 @@ internal sealed partial class Tour(IServiceProvider services)
 
     /// <summary>What the team learns about a candidate who has finished.</summary>
     public async Task<CandidateReport> Report(Guid candidate) =>
-        (await Of<AssessmentReports>().Report(_owner, _team, candidate, Cancel))!;
+        (await Of<AssessmentReports>().GetReport(_owner, _team, candidate, Cancel))!;
 
     private IEnumerable<string> Fill(string route)
     {
@@ -145,7 +145,7 @@ internal sealed partial class Tour(IServiceProvider services)
         var exercise = Of<QuestionBank>().Exercises[0];
         var coding = await mocks.Create(_owner, exercise.Id, InterviewLevel.Senior, 30, partner: null, Cancel);
         await Note(coding, MockEventKind.Started);
-        Assert.Null(await Of<CodingRounds>().Try(_owner, coding, exercise.Mistakes[0].Code, Cancel));
+        Assert.Null(await Of<CodingRounds>().Submit(_owner, coding, exercise.Mistakes[0].Code, Cancel));
         _samples["/mock/sessions/{}"] = [$"/mock/sessions/{running}", $"/mock/sessions/{coding}"];
         _samples["/mock/sessions/{}/report"] = [$"/mock/sessions/{over}/report", $"/mock/sessions/{coding}/report"];
     }
@@ -175,7 +175,7 @@ internal sealed partial class Tour(IServiceProvider services)
             var member = await Register($"{role}");
             Assert.NotNull(await teams.Join(member, key!, Cancel));
             _samples["/operating/users/{}"] = [$"/operating/users/{member}"];
-            await Of<GivenAssessments>().Give(_owner, _team, member, assessments: null, Cancel);
+            await Of<ViewerAccess>().SetAssessments(_owner, _team, member, assessments: null, Cancel);
         }
 
         var item = Written();
@@ -196,7 +196,7 @@ internal sealed partial class Tour(IServiceProvider services)
         _assessment = (await Of<Assessments>().Create(
             _owner, _team, set, 1, HiringTeam.Terms, Cancel))!.Value;
         var (marked, unmarked) = (await Answer(), await Answer());
-        Assert.True(await Of<CandidateReviews>().Mark(_owner, _team, marked, [new(0, [0])], "Clear", Cancel));
+        Assert.True(await Of<CandidateReviews>().Submit(_owner, _team, marked, [new(0, [0])], "Clear", Cancel));
         var held = await Of<CandidateInterviews>().Create(
             _owner, _team, marked, Mock, InterviewLevel.Senior, 45, scheduledFor: null, Cancel);
         var room = (await Of<MockSessions>().Find(_owner, held!.Value, Cancel))!;
@@ -229,7 +229,7 @@ internal sealed partial class Tour(IServiceProvider services)
     private Question Written()
     {
         var id = Of<OwnQuestions>().NewIds().First();
-        return Of<OwnQuestions>().Read(id, $"""
+        return Of<OwnQuestions>().Parse(id, $"""
             ---
             id: {id}
             title: Two of three

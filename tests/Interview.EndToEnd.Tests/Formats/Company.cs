@@ -47,7 +47,7 @@ internal sealed class Company(IServiceProvider services)
     {
         var (owner, colleague) = (await Register(), await Register());
         await Rehearse(owner);
-        Assert.True(await Of<UserActs>().Do(UserAct.MakeOperator, owner, by: null, Cancel));
+        Assert.True(await Of<UserActs>().Perform(UserAct.MakeOperator, owner, by: null, Cancel));
         Assert.True(await KeepPicture(owner));
         Assert.NotNull(await Of<FormDrafts>().Write(
             owner, "/bookmarks#", new Draft("""{"note":["Ask"]}""", 0), Cancel));
@@ -59,14 +59,14 @@ internal sealed class Company(IServiceProvider services)
         Assert.NotNull(await organizations.Invite(owner, team, TeamRole.Viewer, Cancel));
         await LetColleaguesJoin(owner, team);
         await organizations.RequireApproval(owner, team, isWanted: true, Cancel);
-        await organizations.ReviewSets(owner, team, isWanted: false, Cancel);
+        await organizations.RequireSetApproval(owner, team, isWanted: false, Cancel);
         var asked = await Publish(owner, colleague, team, Of<OwnQuestions>().NewIds().First(), Item);
         var assessment = await Assess(owner, team, asked.Id);
         await Connect(owner, team, assessment);
         var candidate = await Answer(owner, team, assessment);
 
-        Assert.True(await Of<CandidateReviews>().Mark(owner, team, candidate, [], "Clear", Cancel));
-        Assert.True(await Of<MarkingTeams>().Ask(owner, team, assessment, colleague, isWanted: true, Cancel));
+        Assert.True(await Of<CandidateReviews>().Submit(owner, team, candidate, [], "Clear", Cancel));
+        Assert.True(await Of<GradingTeams>().SetGrader(owner, team, assessment, colleague, isWanted: true, Cancel));
         Assert.True(await Of<Estimates>().Save(owner, team, assessment, slot: 0, estimate: 7, Cancel));
         Assert.True(await Of<CandidateDecisions>().Decide(owner, team, candidate, Decision.Advance, "Clear", Cancel));
         Assert.NotNull(await Of<CandidateInterviews>().Create(
@@ -85,7 +85,7 @@ internal sealed class Company(IServiceProvider services)
         var (id, key) = (await Of<Candidates>().Invite(owner, team, assessment, [person], Cancel))![0];
         Assert.True(await Of<CandidateDecisions>().Decide(owner, team, id, Decision.Decline, "No answer", Cancel));
         await Of<DecisionMessages>().Send(owner, team, assessment, new(Decision.Decline, "Sorry", [id]), Cancel);
-        Assert.True(await Of<GroupAnswers>().Give(
+        Assert.True(await Of<DemographicSurveys>().Submit(
             key, ImmutableDictionary<string, string>.Empty.Add("gender", "Woman"), Cancel));
     }
 
@@ -121,13 +121,13 @@ internal sealed class Company(IServiceProvider services)
     private async Task<Question> Publish(Guid author, Guid reader, Guid team, string id, string text)
     {
         var items = Of<TeamItems>();
-        var read = Of<OwnQuestions>().Read(
+        var read = Of<OwnQuestions>().Parse(
             id, text.Replace("title:", $"id: {id}\ntitle:", StringComparison.Ordinal));
         Assert.True(read.Question is not null, read.Problem);
         Assert.True(await items.Save(author, team, read.Question, Cancel));
         var hash = read.Question.ContentHash;
-        Assert.True(await items.Take(author, team, id, hash, ItemStep.SentToReview, "", Cancel));
-        Assert.True(await items.Take(reader, team, id, hash, ItemStep.Published, "", Cancel));
+        Assert.True(await items.ApplyStep(author, team, id, hash, ItemStep.SentToReview, "", Cancel));
+        Assert.True(await items.ApplyStep(reader, team, id, hash, ItemStep.Published, "", Cancel));
         return read.Question;
     }
 

@@ -19,10 +19,10 @@ public sealed class HistoryChecksTests
     {
         var report = Check(text);
 
-        var objects = report.Objects.Select(one => $"{one.Key} {Word(one.Result.Outcome)}");
+        var objects = report.Objects.Select(verdict => $"{verdict.Key} {Word(verdict.Result.Outcome)}");
         Assert.Equal(verdicts, $"{string.Join(", ", objects)}, sequential {Word(report.Sequential.Outcome)}");
         Assert.Equal(
-            report.Objects.All(one => one.Result.Outcome == Outcome.Legal) ? Outcome.Legal : Outcome.Illegal,
+            report.Objects.All(verdict => verdict.Result.Outcome == Outcome.Legal) ? Outcome.Legal : Outcome.Illegal,
             report.Linearizable.Outcome);
     }
 
@@ -32,11 +32,11 @@ public sealed class HistoryChecksTests
         var report = Check(
             "A 0..1 write y 1 ; A 2..9 write x 1 ; B 3..4 read x -> 1 ; B 3..4 read y -> 1 ; C 5..6 read x -> 0");
 
-        var core = report.Objects.Single(one => one.Key == "x").Result.Core!;
+        var core = report.Objects.Single(verdict => verdict.Key == "x").Result.Core!;
         Assert.Equal([2, 4], core.Operations);
         Assert.Equal([1], core.Context);
         var marks = HistoryMarks.Of(report);
-        Assert.Equal(["", "+", "!", "", "!"], Enumerable.Range(0, 5).Select(one => marks.Find(one)?.Sign ?? ""));
+        Assert.Equal(["", "+", "!", "", "!"], Enumerable.Range(0, 5).Select(value => marks.Find(value)?.Sign ?? ""));
     }
 
     [Fact]
@@ -44,7 +44,7 @@ public sealed class HistoryChecksTests
     {
         var marks = HistoryMarks.Of(Check("A 0..9 write x 1 ; B 1..2 read x -> 0 ; B 3..4 read x -> 1"));
 
-        Assert.Equal(["2", "1", "3"], Enumerable.Range(0, 3).Select(one => marks.Find(one)?.Sign));
+        Assert.Equal(["2", "1", "3"], Enumerable.Range(0, 3).Select(value => marks.Find(value)?.Sign));
     }
 
     [Fact]
@@ -68,7 +68,7 @@ public sealed class HistoryChecksTests
     public void More_than_10000_operations_are_too_many()
     {
         static string Reads(int count) =>
-            string.Join('\n', Enumerable.Range(0, count).Select(one => $"A {one}..{one} read x -> 0"));
+            string.Join('\n', Enumerable.Range(0, count).Select(value => $"A {value}..{value} read x -> 0"));
 
         Assert.Equal(10_000, Check(Reads(10_000)).History.Length);
         Assert.Equal(
@@ -79,8 +79,8 @@ public sealed class HistoryChecksTests
     [Fact]
     public void One_stale_read_among_thousands_of_operations_is_found_and_shown()
     {
-        var report = Check(string.Join('\n', Enumerable.Range(1, 2_000).Select(one =>
-            $"A {one}0..{one}1 set x {one} ; B {one}2..{one}3 get x -> {(one == 1_500 ? 7 : one)}")));
+        var report = Check(string.Join('\n', Enumerable.Range(1, 2_000).Select(value =>
+            $"A {value}0..{value}1 set x {value} ; B {value}2..{value}3 get x -> {(value == 1_500 ? 7 : value)}")));
 
         var core = Assert.Single(report.Cores);
         Assert.StartsWith("B read 7 after ", report.File.Explain(core), StringComparison.Ordinal);
@@ -94,8 +94,8 @@ public sealed class HistoryChecksTests
     [Fact]
     public void A_long_history_without_a_core_opens_where_the_order_gets_stuck()
     {
-        var report = Check(string.Join('\n', Enumerable.Range(1, 400).Select(one =>
-            $"A {one}0..{one}1 add n 1 ; B {one}2..{one}3 read n -> {(one == 300 ? 7 : one)}")));
+        var report = Check(string.Join('\n', Enumerable.Range(1, 400).Select(value =>
+            $"A {value}0..{value}1 add n 1 ; B {value}2..{value}3 read n -> {(value == 300 ? 7 : value)}")));
 
         Assert.EndsWith(
             "stuck at B: read n → 7 (3002 to 3003).",
@@ -107,7 +107,7 @@ public sealed class HistoryChecksTests
     [Fact]
     public void A_check_whose_time_is_up_is_unknown()
     {
-        var many = string.Join('\n', Enumerable.Range(1, 60).Select(one => $"c{one} 0..99 write x {one}"));
+        var many = string.Join('\n', Enumerable.Range(1, 60).Select(value => $"c{value} 0..99 write x {value}"));
 
         var report = HistoryAnalyzer.Analyze(
             $"{many}\nr 100..101 read x -> 99", "0", new CancellationToken(canceled: true));

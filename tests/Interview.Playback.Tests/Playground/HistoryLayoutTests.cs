@@ -42,9 +42,9 @@ public sealed class HistoryLayoutTests
             var bars = HistoryLayout.Of(history).Bars;
             return bars.All(bar => bar.Width >= OperationBar.TextStart + (7.2 * bar.Words.Length))
                 && bars.All(bar => bars.All(other => bar == other || bar.Y != other.Y || AreApart(bar, other)))
-                && history.Index().All(one => history.Index().All(other =>
-                    one.Item.Return is not { } end || end >= other.Item.Call
-                    || bars[one.Index].X + bars[one.Index].Width < bars[other.Index].X));
+                && history.Index().All(item => history.Index().All(other =>
+                    item.Item.Return is not { } end || end >= other.Item.Call
+                    || bars[item.Index].X + bars[item.Index].Width < bars[other.Index].X));
         }).Check(Config.QuickThrowOnFailure.WithReplay(2026, 1));
 
     private static bool AreApart(OperationBar one, OperationBar other) =>

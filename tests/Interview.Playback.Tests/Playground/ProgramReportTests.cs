@@ -44,5 +44,5 @@ public sealed class ProgramReportTests
     public void A_count_that_nobody_waits_for_ends_without_a_verdict() => Assert.Null(
         ProgramReport.Of(Example("mutex"), Counting.Schedules, new CancellationToken(canceled: true)).Counts);
 
-    private static string Example(string name) => ProgramExamples.All.Single(one => one.Name == name).Text;
+    private static string Example(string name) => ProgramExamples.All.Single(example => example.Name == name).Text;
 }

@@ -34,7 +34,7 @@ public sealed class AdverseImpactTests
     public void A_group_needs_ten_answers_and_another_group_to_compare_with()
     {
         Assert.Empty(Of(new(20, 20), ("A", 10, 10), ("B", 4, 5)));
-        Assert.Equal(["A", "C"], Of(new(20, 20), ("A", 5, 5), ("B", 9, 0), ("C", 1, 9)).Select(one => one.Group));
+        Assert.Equal(["A", "C"], Of(new(20, 20), ("A", 5, 5), ("B", 9, 0), ("C", 1, 9)).Select(impact => impact.Group));
     }
 
     [Fact]
@@ -64,6 +64,7 @@ public sealed class AdverseImpactTests
     [
         .. AdverseImpact.Of(
             everyone,
-            groups.ToDictionary(one => one.Name, one => new GroupCount(one.Yes, one.No), StringComparer.Ordinal)),
+            groups.ToDictionary(
+                group => group.Name, group => new GroupCount(group.Yes, group.No), StringComparer.Ordinal)),
     ];
 }

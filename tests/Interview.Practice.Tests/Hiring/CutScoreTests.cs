@@ -11,7 +11,7 @@ public sealed class CutScoreTests
         var line = CutScore.Of([1, 1, 1, 1], [[8, 6, 5, 3], [7, 5, 4, 2], [9, 6, 4, 4]])!;
         var precision = new Precision(.948683, line);
 
-        Assert.Equal([2.2, 1.8, 2.3], line.Lines.Select(one => Math.Round(one, 9)));
+        Assert.Equal([2.2, 1.8, 2.3], line.Lines.Select(line => Math.Round(line, 9)));
         Assert.Equal(2.1, line.Points, 1e-9);
         Assert.Equal(.152753, line.Error, 1e-6);
         Assert.Equal(1.23149, precision.Margin, 1e-5);
@@ -30,7 +30,7 @@ public sealed class CutScoreTests
         Assert.Equal(.66, precision.Line.Error, .005);
         Assert.Equal(2.97, precision.Margin, .005);
         Assert.Equal(4.03, precision.LeastDifference, .005);
-        Assert.Equal([6, 6, 10], new[] { 1, 0, -1 }.Select(side => sides.Count(one => one == side)));
+        Assert.Equal([6, 6, 10], new[] { 1, 0, -1 }.Select(side => sides.Count(other => other == side)));
     }
 
     [Fact]

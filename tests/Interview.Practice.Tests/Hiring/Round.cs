@@ -48,5 +48,5 @@ internal static class Round
 
     /// <summary>Each candidate's points for each question.</summary>
     public static double[][] Marks() => Array.ConvertAll(
-        Rows, row => Array.ConvertAll(row.Split(' '), one => double.Parse(one, CultureInfo.InvariantCulture)));
+        Rows, row => Array.ConvertAll(row.Split(' '), value => double.Parse(value, CultureInfo.InvariantCulture)));
 }

@@ -49,7 +49,8 @@ public sealed class PairingTests
             Assert.NotEmpty(paired);
             Assert.Distinct(paired);
             Assert.All(pairs, pair => Assert.True(pair.Seeker.Free.And(pair.Partner.Free).Contains(pair.Slot.Period)));
-            Assert.All(left, one => Assert.DoesNotContain(Fit.Offers(one, left, Monday), offer => offer.Gap == 0));
+            Assert.All(
+                left, seeker => Assert.DoesNotContain(Fit.Offers(seeker, left, Monday), offer => offer.Gap == 0));
         }
     }
 

@@ -26,12 +26,12 @@ public sealed class SimulatedWeekTests
             .SelectMany(seed => SimulatedWeek.Run(people, isOneOffice ? [People.Berlin] : World, seed))
             .Where(person => person.Met is not null)
             .Select(person => (person.Met!.Gap, Days: (person.Met.Slot.Start - person.Seeker.Since).TotalDays))
-            .OrderBy(one => one.Days)
+            .OrderBy(item => item.Days)
             .ToList();
 
         Assert.Equal(meet, 100.0 * met.Count / Sample, tolerance: Points);
         Assert.Equal(days, met[met.Count / 2].Days, tolerance: 0.25);
-        Assert.Equal(ownLevel, 100.0 * met.Count(one => one.Gap == 0) / met.Count, tolerance: Points);
-        Assert.Equal(oneApart, 100.0 * met.Count(one => one.Gap <= 1) / met.Count, tolerance: Points);
+        Assert.Equal(ownLevel, 100.0 * met.Count(item => item.Gap == 0) / met.Count, tolerance: Points);
+        Assert.Equal(oneApart, 100.0 * met.Count(item => item.Gap <= 1) / met.Count, tolerance: Points);
     }
 }

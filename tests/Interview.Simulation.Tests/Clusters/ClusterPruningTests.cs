@@ -130,8 +130,8 @@ public sealed class ClusterPruningTests
             state.Nodes[voter],
             Around(state, voter),
             state.Cuts.IsCut(0, voter),
-            string.Concat(state.InFlight.Where(one => one.To == voter).Select(_ => 'a')),
-            string.Concat(state.InFlight.Where(one => one.From == voter).Select(_ => 'v'))))
+            string.Concat(state.InFlight.Where(envelope => envelope.To == voter).Select(_ => 'a')),
+            string.Concat(state.InFlight.Where(envelope => envelope.From == voter).Select(_ => 'v'))))
         .Order(StringComparer.Ordinal)
         .Append($"{Around(state, 0)} {state.Timers.Count} {state.Faults}"));
 

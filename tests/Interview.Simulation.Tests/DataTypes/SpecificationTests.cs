@@ -27,7 +27,7 @@ public sealed class SpecificationTests
                 {
                     case 0:
                         sets[replica] = sets[replica].Remove(element);
-                        removed.UnionWith(added.Where(one => one.Element == element).Select(one => one.Tag));
+                        removed.UnionWith(added.Where(item => item.Element == element).Select(item => item.Tag));
                         break;
                     case 1:
                         sets[replica] = sets[replica].Merge(sets[other]);
@@ -42,8 +42,8 @@ public sealed class SpecificationTests
             }
 
             return Enumerable.Range(0, 3).All(replica => sets[replica].Elements.ToHashSet().SetEquals(
-                models[replica].Added.Where(one => !models[replica].Removed.Contains(one.Tag))
-                    .Select(one => one.Element)));
+                models[replica].Added.Where(item => !models[replica].Removed.Contains(item.Tag))
+                    .Select(item => item.Element)));
         }).Check(Many);
 
     /// <summary>A write knows the writes that its replica had seen; what nobody has seen since is shown.</summary>

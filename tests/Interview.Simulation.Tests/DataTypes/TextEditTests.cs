@@ -39,7 +39,8 @@ public sealed class TextEditTests
     {
         foreach (var text in Texts)
         {
-            foreach (var (one, other) in Edits(text, 1).SelectMany(one => Edits(text, 2).Select(other => (one, other))))
+            foreach (var (one, other) in Edits(text, 1)
+                .SelectMany(edit => Edits(text, 2).Select(other => (edit, other))))
             {
                 Assert.Equal(
                     other.After(one).ApplyTo(one.ApplyTo(text)),

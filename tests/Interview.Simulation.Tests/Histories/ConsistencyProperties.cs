@@ -89,11 +89,11 @@ public sealed class ConsistencyProperties
         // An operation left out may have happened at any time or never: that is what a history without its times says.
         bool Legal(IEnumerable<int> noted) => NaiveCheck.IsLinearizable(
             model,
-            history.Index().Where(one => one.Item.End != OperationEnd.Failed)
-                .Select(one => noted.Contains(one.Index) ? one.Item : AnyTime(one.Item, one.Index)));
+            history.Index().Where(item => item.Item.End != OperationEnd.Failed)
+                .Select(item => noted.Contains(item.Index) ? item.Item : AnyTime(item.Item, item.Index)));
         return core.IsMinimal
             && !Legal(core.Operations)
-            && core.Operations.All(one => Legal(core.Operations.Where(other => other != one)));
+            && core.Operations.All(operation => Legal(core.Operations.Where(other => other != operation)));
     }
 
     private static Operation<Request, string> AnyTime(Operation<Request, string> operation, int number) =>
@@ -102,15 +102,15 @@ public sealed class ConsistencyProperties
     private static bool Explains(Operation<Request, string>[] history, int[] order)
     {
         var state = Store.Initial;
-        var answersFit = order.All(one =>
+        var answersFit = order.All(value =>
         {
-            var result = Store.Apply(state, history[one].Input, out state);
-            return history[one].End == OperationEnd.Unknown || result == history[one].Result;
+            var result = Store.Apply(state, history[value].Input, out state);
+            return history[value].End == OperationEnd.Unknown || result == history[value].Result;
         });
         var isInTime = order.Index().All(later =>
             order[..later.Index].All(earlier => !(history[later.Item].Return < history[earlier].Call)));
         return answersFit && isInTime && history.Index()
-            .Where(one => one.Item.End == OperationEnd.Returned).All(one => order.Contains(one.Index));
+            .Where(item => item.Item.End == OperationEnd.Returned).All(item => order.Contains(item.Index));
     }
 
     private static bool IsLegal(ConsistencyResult result) => result.Outcome == Outcome.Legal;

@@ -63,7 +63,7 @@ public sealed class HistoryFileTests
             "1\t:ok\t:read\t3", "2\t:info\t:cas\t:timed-out", ":nemesis\t:info\t:stop\tnil",
         ];
 
-        var file = HistoryFile.Read($"\n{string.Concat(events.Select(one => $"{before}{one}\n"))}");
+        var file = HistoryFile.Read($"\n{string.Concat(events.Select(other => $"{before}{other}\n"))}");
 
         Assert.Equal(
             "0 1..2 write x 3\n1 3..5 read x -> 3\n2 4.. cas x 3 4\n", HistoryText.Write(file.Operations));

@@ -39,7 +39,7 @@ public sealed class IllegalCoreTests
 
         var core = Checker.LinearizableByKey(new RegisterModel(), history).Core!;
 
-        var lines = core.Operations.Select(one => HistoryText.Line(history[one])).ToArray();
+        var lines = core.Operations.Select(operation => HistoryText.Line(history[operation])).ToArray();
         Assert.Equal(3, lines.Length);
         Assert.Equal("A 10..15 write y 1", lines[0]);
         Assert.Contains("write y", lines[1]);
@@ -54,8 +54,8 @@ public sealed class IllegalCoreTests
 
         var core = Checker.Linearizable(new RegisterModel(), history).Core!;
 
-        Assert.Equal(operations, core.Operations.Select(one => HistoryText.Line(history[one])));
-        Assert.Equal(context, core.Context.Select(one => HistoryText.Line(history[one])));
+        Assert.Equal(operations, core.Operations.Select(operation => HistoryText.Line(history[operation])));
+        Assert.Equal(context, core.Context.Select(value => HistoryText.Line(history[value])));
         Assert.True(core.IsMinimal);
     }
 }

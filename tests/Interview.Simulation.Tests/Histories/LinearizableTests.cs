@@ -68,7 +68,7 @@ public sealed class LinearizableTests
 
         Assert.Equal(Outcome.Legal, result.Outcome);
         Assert.Equal(Enumerable.Range(0, 5), result.Order.Order());
-        var placed = result.Order.Select(one => history[one]).ToArray();
+        var placed = result.Order.Select(value => history[value]).ToArray();
         Assert.DoesNotContain(
             placed.Index(), later => placed[..later.Index].Any(earlier => earlier.Call > later.Item.Return));
     }

@@ -20,7 +20,8 @@ public sealed class LongCoreTests
         {
             var history = Drawn(new(seed), length, clients, values: int.MaxValue, Verb.CompareAndSet);
             var stale = Array.FindIndex(history, length / 2, IsRead);
-            var old = Array.FindLast(history[..(stale - 40)], one => one.Input.Verb == Verb.Write)!.Input.Value;
+            var old =
+                Array.FindLast(history[..(stale - 40)], operation => operation.Input.Verb == Verb.Write)!.Input.Value;
             history[stale] = Answered(history[stale], old);
             var file = new HistoryFile([.. history], ObjectKind.Register, "");
 

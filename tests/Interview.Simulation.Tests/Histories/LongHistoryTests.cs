@@ -59,7 +59,7 @@ public sealed class LongHistoryTests
             new CounterModel(), history, request => request.Key, 5_000, TestContext.Current.CancellationToken);
 
         Assert.Equal(Outcome.Illegal, result.Outcome);
-        Assert.All(result.Core!.Operations, one => Assert.Equal("easy", history[one].Input.Key));
+        Assert.All(result.Core!.Operations, value => Assert.Equal("easy", history[value].Input.Key));
     }
 
     [Fact]

@@ -8,12 +8,12 @@ internal static class NaiveCheck
     public static bool IsLinearizable<TState>(
         ISequentialModel<TState, Request, string> model, IEnumerable<Operation<Request, string>> history)
         where TState : IEquatable<TState> =>
-        Some(model, model.Initial, [.. history.Where(one => one.End != OperationEnd.Failed)], _ => true);
+        Some(model, model.Initial, [.. history.Where(operation => operation.End != OperationEnd.Failed)], _ => true);
 
     public static bool IsSequential<TState>(
         ISequentialModel<TState, Request, string> model, IEnumerable<Operation<Request, string>> history)
         where TState : IEquatable<TState> =>
-        Some(model, model.Initial, [.. history.Where(one => one.End != OperationEnd.Failed)], SameClient);
+        Some(model, model.Initial, [.. history.Where(operation => operation.End != OperationEnd.Failed)], SameClient);
 
     private static bool SameClient((string First, string Second) clients) => clients.First == clients.Second;
 
@@ -24,21 +24,22 @@ internal static class NaiveCheck
         Func<(string First, string Second), bool> counts)
         where TState : IEquatable<TState>
     {
-        if (left.TrueForAll(one => one.End == OperationEnd.Unknown))
+        if (left.TrueForAll(operation => operation.End == OperationEnd.Unknown))
         {
             return true;
         }
 
-        foreach (var one in left)
+        foreach (var operation in left)
         {
-            var others = left.FindAll(other => other != one || !ReferenceEquals(other, one));
-            if (others.Exists(other => other.Return < one.Call && counts((other.Client, one.Client))))
+            var others = left.FindAll(other => other != operation || !ReferenceEquals(other, operation));
+            if (others.Exists(other => other.Return < operation.Call && counts((other.Client, operation.Client))))
             {
                 continue;
             }
 
-            var result = model.Apply(state, one.Input, out var next);
-            if ((one.End == OperationEnd.Unknown || result == one.Result) && Some(model, next, others, counts))
+            var result = model.Apply(state, operation.Input, out var next);
+            if ((operation.End == OperationEnd.Unknown || result == operation.Result)
+                && Some(model, next, others, counts))
             {
                 return true;
             }

@@ -101,7 +101,7 @@ public sealed class TwoPhaseCommitTests
                 "TM decides to commit: TM has not received Prepared from RM1.",
                 "RM1 aborts on its own: RM1 has voted yes: only TM's decision can release it.",
             ],
-            run.Disabled.Select(one => $"{one.Name}: {one.Reason}"));
+            run.Disabled.Select(action => $"{action.Name}: {action.Reason}"));
     }
 
     [Theory]

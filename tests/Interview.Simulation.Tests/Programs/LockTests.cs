@@ -62,7 +62,7 @@ public sealed class LockTests
 
         Assert.True(system.IsLast(both));
         Assert.Equal(["A: lock b waits: A waits for B.", "B: lock a waits: B waits for A."],
-            disabled.Select(one => $"{one.Name} waits: {one.Reason}"));
+            disabled.Select(action => $"{action.Name} waits: {action.Reason}"));
     }
 
     [Fact]

@@ -34,8 +34,8 @@ public sealed class ScheduleSpaceTests
                 var ends = List(system, system.Initial).ToArray();
                 return space.Total == ends.Length
                     && space.Right == ends.Count(system.KeepsPromise)
-                    && space.Distribution(state => state.Values[0]).All(one =>
-                        one.Count == ends.Count(end => end.Values[0] == one.Value));
+                    && space.Distribution(state => state.Values[0]).All(count =>
+                        count.Count == ends.Count(end => end.Values[0] == count.Value));
             }));
     }
 

@@ -19,5 +19,5 @@ internal static class Texts
     /// <summary>Values and how many ways end with them: "1:4 2:2".</summary>
     public static string Of(ScheduleSpace space, string name) => string.Join(
         ' ',
-        space.Distribution(state => space.System.ValueOf(state, name)).Select(one => $"{one.Value}:{one.Count}"));
+        space.Distribution(state => space.System.ValueOf(state, name)).Select(count => $"{count.Value}:{count.Count}"));
 }

@@ -53,7 +53,7 @@ public sealed class DigestTests
                 Events =
                 [
                     .. run.Trace.Events.Select(
-                        one => one with { Text = one.Text.Replace(from, to, StringComparison.Ordinal) }),
+                        other => other with { Text = other.Text.Replace(from, to, StringComparison.Ordinal) }),
                 ],
             },
         });

@@ -33,7 +33,8 @@ public sealed class EveryScenarioTests
             var other = scenario.Run(settings, 2);
 
             Assert.Equal(run.Facts.Select(fact => fact.Value), other.Facts.Select(fact => fact.Value));
-            Assert.Equal(run.Verdicts.Select(one => one.Holds), other.Verdicts.Select(one => one.Holds));
+            Assert.Equal(
+                run.Verdicts.Select(verdict => verdict.Holds), other.Verdicts.Select(verdict => verdict.Holds));
             Assert.Equal(run.Digest, scenario.Run(settings, 1).Digest);
         }
     }

@@ -78,13 +78,13 @@ public sealed class PlayableScenarioTests
             {
                 Assert.All(options, option => Assert.NotNull(option.Event));
                 Assert.Equal(options.Select(option => option.Name).Distinct(), options.Select(option => option.Name));
-                Assert.All(playback.Disabled, one => Assert.EndsWith(".", one.Reason, StringComparison.Ordinal));
+                Assert.All(playback.Disabled, action => Assert.EndsWith(".", action.Reason, StringComparison.Ordinal));
                 Assert.All(options, option => Assert.False(option.Name.EndsWith('.')));
                 playback.Choose(options[random.Below(options.Length)].Choice);
                 Assert.InRange(playback.Step, 1, MostSteps);
             }
 
-            Assert.All(playback.Trace.Events, one => Assert.EndsWith(".", one.Text, StringComparison.Ordinal));
+            Assert.All(playback.Trace.Events, other => Assert.EndsWith(".", other.Text, StringComparison.Ordinal));
         }
     }
 

@@ -50,11 +50,11 @@ public sealed partial class ScenarioCatalogTests
             if (number.AtMost is { } bound)
             {
                 var earlier = parameters.TakeWhile(parameter => parameter != number).OfType<WholeNumber>();
-                var named = Assert.Single(earlier, one => one.Name.Equals(bound, StringComparison.Ordinal));
+                var named = Assert.Single(earlier, number => number.Name.Equals(bound, StringComparison.Ordinal));
                 Assert.True(named.Min >= number.Min);
             }
         });
-        Assert.All(parameters.OfType<OneOf>(), one => Assert.Equal(one.Values.Distinct(), one.Values));
+        Assert.All(parameters.OfType<OneOf>(), of => Assert.Equal(of.Values.Distinct(), of.Values));
     }
 
     [Theory, MemberData(nameof(Ids))]

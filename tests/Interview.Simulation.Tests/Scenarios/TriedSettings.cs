@@ -55,7 +55,7 @@ internal static class TriedSettings
     private static string[] Values(Parameter parameter) => parameter switch
     {
         WholeNumber whole when IsLong(whole) => [Text(whole.Min), Text(whole.Max)],
-        WholeNumber whole => [.. Enumerable.Range(whole.Min, whole.Max - whole.Min + 1).Select(one => Text(one))],
+        WholeNumber whole => [.. Enumerable.Range(whole.Min, whole.Max - whole.Min + 1).Select(value => Text(value))],
         DecimalNumber number => [Text(number.Min), Text(number.Max)],
         OneOf one => [.. one.Values],
         _ => [Switch.Off, Switch.On],

@@ -53,7 +53,7 @@ public sealed class ShiVizLogTests
     [Fact]
     public void An_expression_finds_each_event_of_a_long_log_once()
     {
-        var log = string.Concat(Enumerable.Range(1, 9_000).Select(one => $"A {{\"A\":{one}}}\nstep {one}\n"));
+        var log = string.Concat(Enumerable.Range(1, 9_000).Select(value => $"A {{\"A\":{value}}}\nstep {value}\n"));
 
         var run = ShiVizLog.Read(log, @"^(?<host>\S*) (?<clock>{.*})\n(?<event>.*)$", cancel: Cancel)[0];
 

@@ -95,7 +95,8 @@ public sealed class ShiVizTextTests
             var trace = Played(script);
             var read = ShiVizText.Read(ShiVizText.Of(trace));
             return ShiVizText.Of(read) == ShiVizText.Of(trace)
-                && read.Events.Select(happened => happened.Cause).SequenceEqual(trace.Events.Select(one => one.Cause));
+                && read.Events.Select(happened => happened.Cause)
+                    .SequenceEqual(trace.Events.Select(other => other.Cause));
         }).Check(Config.QuickThrowOnFailure.WithMaxTest(300).WithReplay(3, 1));
     }
 

@@ -16,7 +16,7 @@ public sealed class TraceQueriesTests
         Assert.Throws<ArgumentOutOfRangeException>(() => trace.StateAfter(5));
 
         IEnumerable<string> States(int last) => trace.StateAfter(last)
-            .Select(lane => string.Join(", ", lane.Select(one => $"{one.Variable} = {one.Value}")));
+            .Select(lane => string.Join(", ", lane.Select(change => $"{change.Variable} = {change.Value}")));
     }
 
     [Fact]

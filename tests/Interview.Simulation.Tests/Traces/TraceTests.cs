@@ -55,6 +55,6 @@ public sealed class TraceTests
             trace with { Events = [happened with { Cause = 0 }] },
             trace with { Events = [happened with { Stamp = [0, 1] }] },
         ];
-        Assert.Equal(others.Length + 1, others.Append(trace).Select(one => one.Digest).Distinct().Count());
+        Assert.Equal(others.Length + 1, others.Append(trace).Select(trace => trace.Digest).Distinct().Count());
     }
 }

@@ -62,7 +62,8 @@ public sealed class MailServer : IDisposable
         await writer.WriteLineAsync("220 ready");
         while (await reader.ReadLineAsync() is { } line)
         {
-            var refusal = Refusals.FirstOrDefault(one => line.StartsWith(one.Key, StringComparison.Ordinal)).Value;
+            var refusal =
+                Refusals.FirstOrDefault(refusal => line.StartsWith(refusal.Key, StringComparison.Ordinal)).Value;
             if (line == "DATA")
             {
                 await writer.WriteLineAsync("354 go on");

@@ -20,9 +20,9 @@ public sealed class RequiredSignInTests(RequiredSignInTests.PrivateApp app)
     {
         var (stranger, opened) = (app.CreateClient(), new List<string>());
         var addresses = app.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
-            .Where(one => one.RoutePattern.Parameters.Count == 0)
-            .Where(one => one.Metadata.GetMetadata<StaticAssetDescriptor>() is null)
-            .Select(one => $"/{one.RoutePattern.RawText!.TrimStart('/')}")
+            .Where(endpoint => endpoint.RoutePattern.Parameters.Count == 0)
+            .Where(endpoint => endpoint.Metadata.GetMetadata<StaticAssetDescriptor>() is null)
+            .Select(endpoint => $"/{endpoint.RoutePattern.RawText!.TrimStart('/')}")
             .Where(address => address.Split('/')[1] is not ("account" or "healthz" or ['_', ..]))
             .Concat([Guide, "/docs/operating", "/docs/privacy", "/mock/url-shortener", "/embed/scenarios/quorum"]);
 

@@ -63,7 +63,7 @@ public sealed class SwitchedOnTests(SmallApp before) : IClassFixture<SmallApp>, 
     {
         var member = await Member.Register(before);
         var signIn = (await before.Services.GetRequiredService<SignIns>()
-            .Of(member.Id, TestContext.Current.CancellationToken)).Single();
+            .ListForAccount(member.Id, TestContext.Current.CancellationToken)).Single();
         var user = new ClaimsPrincipal(new ClaimsIdentity(
             [new(ClaimTypes.NameIdentifier, $"{member.Id}"), new(ClaimTypes.Sid, $"{signIn.Id}")], "account"));
 
@@ -93,7 +93,7 @@ public sealed class SwitchedOnTests(SmallApp before) : IClassFixture<SmallApp>, 
         var cancel = TestContext.Current.CancellationToken;
         await before.Services.GetRequiredService<FollowedPlans>().Follow(
             owner.Id, "first", new StudyDates(new DateOnly(2026, 3, 1), Weekdays.All), null, "UTC", cancel);
-        var calendar = await before.Services.GetRequiredService<PlanCalendars>().KeyOf(owner.Id, cancel);
+        var calendar = await before.Services.GetRequiredService<PlanCalendars>().FindKey(owner.Id, cancel);
 
         var program = _after.CreateClient(new() { BaseAddress = Site });
         program.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", key);

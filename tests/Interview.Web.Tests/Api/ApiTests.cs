@@ -146,7 +146,7 @@ public sealed class ApiTests(SmallApp app) : IClassFixture<SmallApp>
         await client.Sends(HttpMethod.Patch, first, HttpStatusCode.BadRequest, new { minutes = 5 });
 
         var listed = (await client.Gets(candidates)).GetProperty("items").EnumerateArray();
-        Assert.Equal([15, 0, 0], listed.Select(one => one.GetProperty("extraMinutes").GetInt32()));
+        Assert.Equal([15, 0, 0], listed.Select(element => element.GetProperty("extraMinutes").GetInt32()));
     }
 
     [Fact]
@@ -245,7 +245,7 @@ public sealed class ApiTests(SmallApp app) : IClassFixture<SmallApp>
     };
 
     private static IEnumerable<string?> Emails(JsonElement page) =>
-        page.GetProperty("items").EnumerateArray().Select(one => one.GetProperty("email").GetString());
+        page.GetProperty("items").EnumerateArray().Select(element => element.GetProperty("email").GetString());
 
     private static string Text(JsonElement json, string list, int place, string field) =>
         json.GetProperty(list)[place].GetProperty(field).GetString()!;

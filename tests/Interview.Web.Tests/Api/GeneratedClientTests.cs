@@ -76,8 +76,8 @@ public sealed class GeneratedClientTests(GeneratedClientTests.ListeningApp app)
     {
         var operations = JsonNode.Parse(await Document("openapi.json"))!["paths"]!.AsObject()
             .SelectMany(path => path.Value!.AsObject(), (_, operation) => operation.Value!)
-            .Select(one => string.Join(' ', one["responses"]!.AsObject()
-                .Select(answer => answer.Key).Order(StringComparer.Ordinal).Prepend($"{one["operationId"]}")));
+            .Select(node => string.Join(' ', node["responses"]!.AsObject()
+                .Select(answer => answer.Key).Order(StringComparer.Ordinal).Prepend($"{node["operationId"]}")));
 
         Assert.Equal(
             [

@@ -36,8 +36,8 @@ public sealed class TrackerApp : TeamApp
             .ConfigureTestServices(services =>
             {
                 // The tests do these rounds themselves.
-                services.Remove(services.Single(one => one.ImplementationType == typeof(WebhookSender)));
-                services.Remove(services.Single(one => one.ImplementationType?.Name == "TimedEventService"));
+                services.Remove(services.Single(service => service.ImplementationType == typeof(WebhookSender)));
+                services.Remove(services.Single(service => service.ImplementationType?.Name == "TimedEventService"));
             });
     }
 }

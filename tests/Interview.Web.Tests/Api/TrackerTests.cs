@@ -62,7 +62,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
     public async Task Greenhouse_sends_a_test_and_gets_the_score_once_the_last_mark_is_in()
     {
         var (team, assessment, greenhouse) = await Connect("greenhouse", Choice, TeamApp.Written);
-        await app.Services.GetRequiredService<MarkingTeams>()
+        await app.Services.GetRequiredService<GradingTeams>()
             .SetOneReviewer(team.Owner, team.Id, Guid.Parse(Last(assessment)), isWanted: false, Cancel);
         var test = Assert.Single((await greenhouse.Calls("list_tests")).AsArray())!;
         var id = (string)(await greenhouse.Calls("send_test", Test(assessment)))["partner_interview_id"]!;
@@ -316,7 +316,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
         var queue = app.Services.GetRequiredService<DeliveryQueue>();
         var start = Assert.Single(await queue.Take(1, Cancel));
         Assert.Contains("started", start.Body, StringComparison.Ordinal);
-        await queue.Note(start.Id, new DeliveryOutcome(HasArrived: true, "Delivered"), Cancel);
+        await queue.RecordOutcome(start.Id, new DeliveryOutcome(HasArrived: true, "Delivered"), Cancel);
     }
 
     /// <summary>The key of the link in the next invitation.</summary>
@@ -339,14 +339,14 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
         await app.Services.GetRequiredService<TimedEvents>().PublishDue(Cancel);
         foreach (var due in await queue.Take(10, Cancel))
         {
-            await queue.Note(due.Id, await client.Send(due, Cancel), Cancel);
+            await queue.RecordOutcome(due.Id, await client.Send(due, Cancel), Cancel);
         }
 
         return app.Systems.Calls();
     }
 
     private async Task Marks(HiringTeam team, string candidate) =>
-        Assert.True(await app.Services.GetRequiredService<CandidateReviews>().Mark(
+        Assert.True(await app.Services.GetRequiredService<CandidateReviews>().Submit(
         (await team.Joins(TeamRole.Reviewer)).User, team.Id, Guid.Parse(candidate), [new(1, [])], "", Cancel));
 
     private async Task Decides(HiringTeam team, string candidate) =>

@@ -80,18 +80,19 @@ internal sealed class HiringTeam
         _services.GetRequiredService<Candidates>().Withdraw(_owner, _id, candidate, Cancel);
 
     public Task<bool> Change(AssessmentTerms terms) =>
-        _services.GetRequiredService<Assessments>().Change(_owner, _id, Assessment, terms, Cancel);
+        _services.GetRequiredService<Assessments>().UpdateTerms(_owner, _id, Assessment, terms, Cancel);
 
     public async Task<IReadOnlyList<Candidate>> ListCandidates() =>
-        (await _services.GetRequiredService<Candidates>().Of(_owner, _id, Assessment, Cancel))!;
+        (await _services.GetRequiredService<Candidates>().ListForAssessment(_owner, _id, Assessment, Cancel))!;
 
     /// <summary>Makes a link for so many people, and gives the secret part of it.</summary>
-    public async Task<string> OpenToAll(int most) => (await _services.GetRequiredService<Assessments>().OpenToAll(
+    public async Task<string> OpenToAll(
+        int most) => (await _services.GetRequiredService<Assessments>().CreatePublicLink(
         _owner, _id, Assessment, most, Cancel))!;
 
     /// <summary>What the team learns about a candidate who has finished.</summary>
     public async Task<CandidateReport> Report(Guid candidate) =>
-        (await _services.GetRequiredService<AssessmentReports>().Report(_owner, _id, candidate, Cancel))!;
+        (await _services.GetRequiredService<AssessmentReports>().GetReport(_owner, _id, candidate, Cancel))!;
 
     /// <summary>Those of the candidates who have an answer that matches a model answer.</summary>
     public async Task<IReadOnlySet<Guid>> ListFlagged(params Guid[] candidates) =>

@@ -36,7 +36,8 @@ public sealed class DueReviewTests(AppWithClock app) : IClassFixture<AppWithCloc
             var first = (await browser.Page(list)).QuerySelector("tbody tr")!;
             Assert.Equal($"/questions/{Question}", first.QuerySelector("a")!.GetAttribute("href"));
             Assert.Equal(
-                ["Missed", "Due"], first.QuerySelectorAll(".question-status").Select(one => one.TextContent.Trim()));
+                ["Missed", "Due"],
+                first.QuerySelectorAll(".question-status").Select(element => element.TextContent.Trim()));
         }
 
         Assert.Equal("1 review due", (await browser.Page("/practice")).QuerySelector(".lead a")!.TextContent);

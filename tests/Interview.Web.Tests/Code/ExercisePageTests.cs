@@ -43,7 +43,8 @@ public sealed class ExercisePageTests(App app) : IClassFixture<App>
         Assert.Equal("Broken", Text(page, ".code-head .code-mark"));
         Assert.Contains("self.bell.wait()", Text(page, "code-run"), StringComparison.Ordinal);
         Assert.NotEmpty(page.QuerySelectorAll("code-run details li"));
-        Assert.Equal([mistake.Title, "Hints"], page.QuerySelectorAll(".code-notes h2").Select(one => one.TextContent));
+        Assert.Equal(
+            [mistake.Title, "Hints"], page.QuerySelectorAll(".code-notes h2").Select(element => element.TextContent));
         Assert.DoesNotContain("not_full", page.Source.Text, StringComparison.Ordinal);
     }
 

@@ -25,7 +25,8 @@ public sealed class RunScriptTests
         var script = CodeRunModel.Of(Broken(Step(0), Step(1, matters: false), Step(3), Step(2), Step(0)), "", Check);
 
         Assert.Equal(
-            [("Ch", 0), ("C1", 0), ("R2", 2), ("R3", 1)], script.Threads.Select(one => (one.Badge, one.Column)));
+            [("Ch", 0), ("C1", 0), ("R2", 2), ("R3", 1)],
+            script.Threads.Select(thread => (thread.Badge, thread.Column)));
     }
 
     [Fact]
@@ -76,7 +77,8 @@ public sealed class RunScriptTests
     [InlineData("", 1)]
     public void A_listing_has_the_code_as_text_line_by_line(string code, int lines)
     {
-        var listing = new HtmlParser().ParseDocument($"<pre>{PythonHighlighter.ToHtml(code, blamed: 1)}</pre>").Body!;
+        var listing =
+            new HtmlParser().ParseDocument($"<pre>{PythonHighlighter.ToHtml(code, highlightedLine: 1)}</pre>").Body!;
 
         Assert.Equal(code, listing.TextContent);
         Assert.Equal(lines, listing.QuerySelectorAll("pre > [data-line]").Length);

@@ -12,7 +12,7 @@ public sealed class DeferredComponentTests : BunitContext
     public void A_component_draws_nothing_before_its_data_is_there()
     {
         var data = new TaskCompletionSource<string>();
-        var reader = Render<Reader>(it => it.Add(one => one.Data, data.Task));
+        var reader = Render<Reader>(it => it.Add(reader => reader.Data, data.Task));
         Assert.Equal("", reader.Markup);
 
         data.SetResult("late");

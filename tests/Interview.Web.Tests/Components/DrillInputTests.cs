@@ -147,7 +147,8 @@ public sealed class DrillInputTests : BunitContext
         var history = Read(DrillSamples.History, DrillSamples.Block);
         var marked = this.Show(history, [], "neither", isRevealed: true, isLocked: true);
         Assert.Equal(
-            ["none", "missed", "wrong"], marked.FindAll(".choice").Select(one => one.GetAttribute("data-state")));
+            ["none", "missed", "wrong"],
+            marked.FindAll(".choice").Select(element => element.GetAttribute("data-state")));
 
         var run = this.Show(
             Read(DrillSamples.Schedule), [], DrillSamples.LostUpdate(0, 1, 0, 0), isRevealed: true, isLocked: true);
@@ -166,5 +167,5 @@ public sealed class DrillInputTests : BunitContext
             .Add(it => it.Toggled, place => _toggled = place));
 
     private static void Press(IRenderedComponent<AnswerInput> input, string button) =>
-        input.FindAll(".actions button").Single(one => one.TextContent.Trim() == button).Click();
+        input.FindAll(".actions button").Single(element => element.TextContent.Trim() == button).Click();
 }

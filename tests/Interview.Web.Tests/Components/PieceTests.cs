@@ -23,19 +23,20 @@ public sealed class PieceTests : BunitContext
     public void A_select_has_its_label_above_its_options_in_their_groups_and_tells_the_choice()
     {
         var chosen = "";
-        var field = Render<SelectField>(it => Topic(it).Add(one => one.ValueChanged, value => chosen = value));
+        var field = Render<SelectField>(it => Topic(it).Add(other => other.ValueChanged, value => chosen = value));
 
         field.Find("select[name=topic][form=filter]").Change("paxos");
 
         Assert.Equal("Topic", field.Find("label > :first-child").TextContent);
-        Assert.Equal(["Raft", "Paxos"], field.FindAll("[label=Consensus] option").Select(one => one.TextContent));
+        Assert.Equal(
+            ["Raft", "Paxos"], field.FindAll("[label=Consensus] option").Select(element => element.TextContent));
         Assert.Equal("paxos", chosen);
     }
 
     [Fact]
     public void MudBlazors_select_shows_the_text_and_sends_the_value()
     {
-        var page = InMudBlazor<SelectField>(it => Topic(it).Add(one => one.Value, "raft"));
+        var page = InMudBlazor<SelectField>(it => Topic(it).Add(other => other.Value, "raft"));
 
         Assert.True(page.HasComponent<MudSelect<string>>());
         Assert.Equal("Raft", page.Find("[role=combobox]").GetAttribute("value"));
@@ -45,9 +46,9 @@ public sealed class PieceTests : BunitContext
     [Fact]
     public void Each_of_several_choices_is_sent()
     {
-        var page = InMudBlazor<SelectField>(it => Topic(it).Add(one => one.Values, ["raft", "paxos"]));
+        var page = InMudBlazor<SelectField>(it => Topic(it).Add(other => other.Values, ["raft", "paxos"]));
 
-        Assert.Equal(["raft", "paxos"], page.FindAll("[name=topic]").Select(one => one.GetAttribute("value")));
+        Assert.Equal(["raft", "paxos"], page.FindAll("[name=topic]").Select(element => element.GetAttribute("value")));
     }
 
     [Fact]
@@ -55,7 +56,8 @@ public sealed class PieceTests : BunitContext
     {
         var isOn = false;
         var field = Render<SwitchField>(it => it
-            .Add(one => one.Label, "Ask").Add(one => one.Name, "ask").Add(one => one.IsOnChanged, on => isOn = on));
+            .Add(other => other.Label, "Ask").Add(other => other.Name, "ask")
+            .Add(other => other.IsOnChanged, on => isOn = on));
 
         field.Find(".mud-switch [type=checkbox][role=switch][name=ask][value=on]").Change(true);
 
@@ -69,8 +71,8 @@ public sealed class PieceTests : BunitContext
     {
         var points = 1m;
         var field = Render<NumberField<decimal>>(it => it
-            .Add(one => one.Label, "Points").Add(one => one.Min, 0.5m).Add(one => one.Step, 0.5m)
-            .Bind(one => one.Value, points, value => points = value));
+            .Add(other => other.Label, "Points").Add(other => other.Min, 0.5m).Add(other => other.Step, 0.5m)
+            .Bind(other => other.Value, points, value => points = value));
 
         field.Find("[min='0.5'][step='0.5']:not([max])").Change("2.5");
 
@@ -82,11 +84,11 @@ public sealed class PieceTests : BunitContext
     {
         var working = new TaskCompletionSource();
         var field = Render<NumberField<int>>(it => it
-            .Add(one => one.Label, "Replicas").Add(one => one.Value, 3)
-            .Add(one => one.ValueChanged, (int _) => working.Task));
+            .Add(other => other.Label, "Replicas").Add(other => other.Value, 3)
+            .Add(other => other.ValueChanged, (int _) => working.Task));
 
         var change = field.Find("input").ChangeAsync(new ChangeEventArgs { Value = "5" });
-        field.Render(it => it.Add(one => one.Value, 4));
+        field.Render(it => it.Add(other => other.Value, 4));
         Assert.Equal("5", field.Find("input").GetAttribute("value"));
 
         working.SetResult();
@@ -96,7 +98,7 @@ public sealed class PieceTests : BunitContext
 
     private static ComponentParameterCollectionBuilder<SelectField> Topic(
         ComponentParameterCollectionBuilder<SelectField> field) => field
-        .Add(one => one.Label, "Topic").Add(one => one.Name, "topic").Add(one => one.Options, Topics)
+        .Add(other => other.Label, "Topic").Add(other => other.Name, "topic").Add(other => other.Options, Topics)
         .AddUnmatched("form", "filter");
 
     private IRenderedComponent<MudProviders> InMudBlazor<T>(Action<ComponentParameterCollectionBuilder<T>> piece)

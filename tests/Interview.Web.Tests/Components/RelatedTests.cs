@@ -26,9 +26,9 @@ public sealed class RelatedTests : BunitContext
         Services.AddSingleton(bank);
 
         var link = Render<RelatedLinks>(related => related
-            .Add(one => one.Question, bank.Find("replication/level-2")!)
-            .Add(one => one.Asked, ["replication/level-2"])
-            .Add(one => one.IsCorrect, score >= 1)).Find("a");
+            .Add(links => links.Question, bank.Find("replication/level-2")!)
+            .Add(links => links.Asked, ["replication/level-2"])
+            .Add(links => links.IsCorrect, score >= 1)).Find("a");
 
         Assert.Equal(
             (words, $"/questions/replication/{next}"),

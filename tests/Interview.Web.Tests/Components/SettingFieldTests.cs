@@ -54,7 +54,7 @@ public sealed class SettingFieldTests : BunitContext
     {
         var field = Field(name);
 
-        var (input, parameter) = (field.Find("input"), Quorum.Parameters.Single(one => one.Name == name));
+        var (input, parameter) = (field.Find("input"), Quorum.Parameters.Single(parameter => parameter.Name == name));
         Assert.Contains(parameter.Label, input.Closest("label")!.TextContent, StringComparison.Ordinal);
         Assert.Equal(parameter.Meaning, field.Find($"#{input.GetAttribute("aria-describedby")}").TextContent);
     }

@@ -15,16 +15,16 @@ public sealed class ItemFiguresTests
     [InlineData(30, 70, 10, "Doesn't tell strong from weak")]
     public void A_question_to_review_says_why_once_ten_people_have_answered(
         int people, double right, double discrimination, string? why) =>
-        Assert.Equal(why, Figures(people, right, discrimination).Review);
+        Assert.Equal(why, Figures(people, right, discrimination).ReviewReason);
 
     [Theory]
     [InlineData(5, 20, "1 of 5")]
     [InlineData(10, 20, "20%")]
     public void Fewer_than_ten_people_make_no_percentage(int people, double right, string says) =>
-        Assert.Equal(says, Figures(people, right, 40).Right);
+        Assert.Equal(says, Figures(people, right, 40).AverageText);
 
     [Fact]
-    public void Without_an_answer_there_is_no_figure() => Assert.Equal("–", Figures(0, right: null, 0).Right);
+    public void Without_an_answer_there_is_no_figure() => Assert.Equal("–", Figures(0, right: null, 0).AverageText);
 
     /// <summary>A claim: half of those who guess are right.</summary>
     private static QuizItemAnalysis Figures(int people, double? right, double discrimination) => new(

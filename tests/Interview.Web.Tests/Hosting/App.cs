@@ -103,11 +103,11 @@ public class App : WebApplicationFactory<Program>
         .ConfigureTestServices(services =>
         {
             // The search's index and the runs of scenarios are then made by the tests that use them.
-            services.Remove(services.Single(one => one.ImplementationType == typeof(WarmupService)));
+            services.Remove(services.Single(service => service.ImplementationType == typeof(WarmupService)));
 
             // Nothing reads or writes behind a test's back: those that need a look at the site take one.
             services.Remove(
-                services.Single(one => one.ImplementationFactory?.Method.ReturnType == typeof(SiteMonitor)));
+                services.Single(service => service.ImplementationFactory?.Method.ReturnType == typeof(SiteMonitor)));
 
             // Hashing would take a quarter of the time of these tests; PasswordHashTests checks the real cost.
             services.Configure<PasswordHasherOptions>(hasher => hasher.IterationCount = 1);

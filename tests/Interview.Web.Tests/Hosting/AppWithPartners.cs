@@ -43,7 +43,7 @@ public sealed class AppWithPartners : AppWithClock
         while (await queue.Take(Cancel) is { } due)
         {
             emails.Add(due.Email!);
-            await queue.Note(due.Id, EmailState.Sent, Cancel);
+            await queue.RecordOutcome(due.Id, EmailState.Sent, Cancel);
         }
 
         return emails;
@@ -68,9 +68,10 @@ public sealed class AppWithPartners : AppWithClock
 
         builder.ConfigureTestServices(services =>
         {
-            services.Remove(services.Single(one => one.ImplementationType == typeof(EmailDeliveryService)));
+            services.Remove(services.Single(service => service.ImplementationType == typeof(EmailDeliveryService)));
             services.Remove(
-                services.Single(one => one.ImplementationFactory?.Method.ReturnType == typeof(MatchmakingService)));
+                services.Single(
+                    service => service.ImplementationFactory?.Method.ReturnType == typeof(MatchmakingService)));
         });
     }
 }

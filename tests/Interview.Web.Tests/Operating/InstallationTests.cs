@@ -109,5 +109,5 @@ public sealed class InstallationTests(App app) : IClassFixture<App>
     private static SiteUrl ReadAddress(string? address) =>
         SiteUrl.Of(new ConfigurationBuilder().AddInMemoryCollection([new("Site:Address", address)]).Build());
 
-    private static SiteNodeStatus Node(NodeMetrics figures) => new("node", figures, TimeSpan.Zero, IsThisOne: false);
+    private static SiteNodeStatus Node(NodeMetrics figures) => new("node", figures, TimeSpan.Zero, IsLocal: false);
 }

@@ -66,7 +66,8 @@ public sealed class OperatingPageTests : IAsyncDisposable
         var troubles = Texts(page, ".troubles strong");
         Assert.Equal($"{troubles.Length} things need attention", page.QuerySelector("h1")!.TextContent);
         Assert.Equal("The clock on other is 2 h 0 min ahead", troubles[0]);
-        Assert.Contains(troubles, one => one.EndsWith(" in /quiz/{Slug}/{SessionId:guid}", StringComparison.Ordinal));
+        Assert.Contains(
+            troubles, value => value.EndsWith(" in /quiz/{Slug}/{SessionId:guid}", StringComparison.Ordinal));
         Assert.Contains("0.9.0", Texts(page, ".nodes td"));
     }
 

@@ -49,8 +49,8 @@ internal sealed class Prometheus : IAsyncDisposable
         while (await _process.StandardError.ReadLineAsync(Cancel) is { } line)
         {
             log.Add(line);
-            var address = log.Find(one => one.Contains(Listening, StringComparison.Ordinal))?.Split(Listening)[1];
-            if (address is not null && log.Exists(one => one.Contains("is ready to", StringComparison.Ordinal)))
+            var address = log.Find(value => value.Contains(Listening, StringComparison.Ordinal))?.Split(Listening)[1];
+            if (address is not null && log.Exists(value => value.Contains("is ready to", StringComparison.Ordinal)))
             {
                 _client.BaseAddress = new Uri($"http://{address.Split(' ')[0]}");
                 return;

@@ -63,7 +63,7 @@ public sealed class TroubleTests(AppWithClock app) : IClassFixture<AppWithClock>
             ],
             troubles.Select(trouble => trouble.Title));
         var runbook = await app.CreateClient().Page("/docs/runbook");
-        var away = SiteProblemDetector.Detect(new SiteSnapshot { IsAway = true, Failure = "refused" }, [], Now);
+        var away = SiteProblemDetector.Detect(new SiteSnapshot { IsUnreachable = true, Failure = "refused" }, [], Now);
         Assert.All(troubles.Concat(away), trouble => Assert.Equal(
             trouble.Help, runbook.GetElementById(trouble.GetHelpUrl().Split('#')[1])?.TextContent));
     }
@@ -85,5 +85,5 @@ public sealed class TroubleTests(AppWithClock app) : IClassFixture<AppWithClock>
     }
 
     private static SiteNodeStatus Node(string name, NodeMetrics figures) =>
-        new(name, NodeMetrics.FromJson(figures.ToJson()), TimeSpan.Zero, IsThisOne: false);
+        new(name, NodeMetrics.FromJson(figures.ToJson()), TimeSpan.Zero, IsLocal: false);
 }

@@ -159,7 +159,7 @@ public sealed class ListTests(App app)
         var first = await Follow(await _browser.Page("/bookmarks"), $"Bookmarked {MoreThanAPage}");
         var second = await _browser.Page(Next(first));
 
-        Assert.Equivalent(OfManyTopics.Select(one => one.Title), Cells(first).Concat(Cells(second)), strict: true);
+        Assert.Equivalent(OfManyTopics.Select(topic => topic.Title), Cells(first).Concat(Cells(second)), strict: true);
         var none = await Follow(first, "With notes 0");
         Assert.Equal("/bookmarks", none.QuerySelector(".none a")!.GetAttribute("href"));
     }
@@ -180,7 +180,7 @@ public sealed class ListTests(App app)
         var page = await _browser.Page("/coverage/quizzes/consensus?sort=question");
 
         Assert.Equal(
-            Bank.FindQuiz("consensus")!.Questions.Select(one => one.Title)
+            Bank.FindQuiz("consensus")!.Questions.Select(question => question.Title)
                 .OrderDescending(StringComparer.InvariantCulture),
             Cells(page));
         var none = await Follow(page, "To review 0");

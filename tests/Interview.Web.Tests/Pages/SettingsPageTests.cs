@@ -104,7 +104,7 @@ public sealed partial class SettingsPageTests(App app) : IClassFixture<App>
         page.QuerySelector($"input[name={name}]")!.GetAttribute("value");
 
     private static (string, string)[] With(params (string Name, string Value)[] chosen) =>
-        [.. Usual.Where(field => !chosen.Any(one => one.Name == field.Name)), .. chosen];
+        [.. Usual.Where(field => !chosen.Any(item => item.Name == field.Name)), .. chosen];
 
     private async Task Save(params (string Name, string Value)[] chosen)
     {

@@ -16,9 +16,10 @@ public sealed class TryPageTests(App app)
 
     public static TheoryData<string> Examples =>
     [
-        .. HistoryExamples.All.Select(one => $"/try/history?example={one.Name}"),
-        .. ProgramExamples.All.Select(one => $"/try/programs?example={one.Name}"),
-        .. LogExamples.All.Where(one => one.Name != "wrong-clock").Select(one => $"/try/log?example={one.Name}"),
+        .. HistoryExamples.All.Select(example => $"/try/history?example={example.Name}"),
+        .. ProgramExamples.All.Select(example => $"/try/programs?example={example.Name}"),
+        .. LogExamples.All.Where(example => example.Name != "wrong-clock")
+            .Select(example => $"/try/log?example={example.Name}"),
     ];
 
     [Theory, MemberData(nameof(Examples))]
@@ -203,7 +204,8 @@ public sealed class TryPageTests(App app)
     }
 
     private static string Log(int events) =>
-        string.Concat(Enumerable.Range(1, events).Select(one => $"A {{\"A\":{one}}}\nstep {one * 7919L % 10_007}\n"));
+        string.Concat(
+            Enumerable.Range(1, events).Select(value => $"A {{\"A\":{value}}}\nstep {value * 7919L % 10_007}\n"));
 
     private static string Heading(IHtmlDocument page) => page.QuerySelector(".try-result > h2")!.TextContent.Trim();
 

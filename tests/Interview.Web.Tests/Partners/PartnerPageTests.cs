@@ -65,7 +65,7 @@ public sealed class PartnerPageTests
             asked.Select(email => email.Subject).Order(StringComparer.Ordinal));
         Assert.All([subscribed, file], text => Assert.Equal(
             (day.ToDateTime(new(18, 0)), day.ToDateTime(new(19, 40))),
-            Ical.Net.Calendar.Load(text)!.Events.Select(one => (one.Start!.AsUtc, one.End!.AsUtc)).Single()));
+            Ical.Net.Calendar.Load(text)!.Events.Select(other => (other.Start!.AsUtc, other.End!.AsUtc)).Single()));
         Assert.StartsWith("Mock interview in 1 day, 5 hours", Bar(await ana.Page("/guides")), StringComparison.Ordinal);
         app.PassTo(day, 15);
         var reminders = await app.Tick();
@@ -73,7 +73,7 @@ public sealed class PartnerPageTests
         Assert.StartsWith("Still good for", Bar(await ana.Page("/")), StringComparison.Ordinal);
         Assert.DoesNotContain(
             "Benedikt",
-            subscribed + string.Concat(asked.Concat(reminders).Select(one => one.Text)),
+            subscribed + string.Concat(asked.Concat(reminders).Select(email => email.Text)),
             StringComparison.Ordinal);
     }
 

@@ -41,7 +41,7 @@ public sealed class ProblemPageTests(ProblemPageTests.CuratedApp app) : IClassFi
         var reports = app.Services.GetRequiredService<ProblemReports>();
         var cancel = TestContext.Current.CancellationToken;
         await reports.Send("question/replication/lag", ProblemKind.Typo, "A secret typo", cancel);
-        var report = (await reports.Page(1, 100, cancel)).Single(it => it.Text == "A secret typo");
+        var report = (await reports.ListOpen(1, 100, cancel)).Single(it => it.Text == "A secret typo");
         var visitor = app.CreateClient();
         var other = app.CreateClient();
         await other.Register();
@@ -56,7 +56,7 @@ public sealed class ProblemPageTests(ProblemPageTests.CuratedApp app) : IClassFi
             Assert.Equal(HttpStatusCode.NotFound, closed.StatusCode);
         }
 
-        Assert.Contains(report, await reports.Page(1, 100, cancel));
+        Assert.Contains(report, await reports.ListOpen(1, 100, cancel));
         await reports.Close(report.Id, true, cancel);
     }
 
@@ -66,7 +66,7 @@ public sealed class ProblemPageTests(ProblemPageTests.CuratedApp app) : IClassFi
     [InlineData(null)]
     public async Task A_report_without_words_or_with_too_many_is_sent_back_with_what_was_typed(string? text)
     {
-        text ??= new string('x', ProblemReports.TextMost + 1);
+        text ??= new string('x', ProblemReports.MaxTextLength + 1);
 
         using var answer = await app.CreateClient().Submit(Form, "main form", ("kind", "Typo"), ("text", text));
 

@@ -53,7 +53,7 @@ public sealed class PromisedDownloadTests(ReleasedDataApp app) : IClassFixture<R
             using var json = new MemoryStream();
             await DataExportEndpoints.WriteJson(app.Services, learner, json, Cancel);
             entries.AddRange(JsonFieldPaths.List("data.json ", JsonElement.Parse(json.ToArray())));
-            foreach (var (table, rows) in app.Services.GetRequiredService<LearnerData>().Of(learner))
+            foreach (var (table, rows) in app.Services.GetRequiredService<LearnerData>().Export(learner))
             {
                 entries.AddRange(await rows.SelectMany(row => ListColumns(table, row)).ToListAsync(Cancel));
             }
@@ -74,7 +74,7 @@ public sealed class PromisedDownloadTests(ReleasedDataApp app) : IClassFixture<R
         var services = scope.ServiceProvider;
         var results = await ActivatorUtilities.CreateInstance<ExportTables>(services)
             .Load(owner, team, assessment, Cancel);
-        var points = await services.GetRequiredService<PointTables>().Of(owner, team, assessment, Cancel);
+        var points = await services.GetRequiredService<PointTables>().GetForAssessment(owner, team, assessment, Cancel);
         var organization = await services.GetRequiredService<Organizations>().Find(owner, team, Cancel);
         ExportTable[] tables =
         [

@@ -52,12 +52,12 @@ public sealed class PromisedSettingTests
     private static string Read(string key, string? value)
     {
         // Mails go to a folder only where there is no server.
-        var others = Lines.Select(Parts).Where(one => one.Usual == "nothing"
-            && one.Key != key && (one.Key, key) != ("Mail:Host", "Mail:Folder"));
+        var others = Lines.Select(Parts).Where(item => item.Usual == "nothing"
+            && item.Key != key && (item.Key, key) != ("Mail:Host", "Mail:Folder"));
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { EnvironmentName = "Production" });
         builder.Configuration
             .AddJsonFile(Path.Combine(AppContext.BaseDirectory, "appsettings.json"))
-            .AddInMemoryCollection(others.ToDictionary(one => one.Key, one => (string?)one.Other));
+            .AddInMemoryCollection(others.ToDictionary(other => other.Key, other => (string?)other.Other));
         if (value is not null)
         {
             builder.Configuration[key] = value;

@@ -23,14 +23,15 @@ public sealed class ExerciseLinkTests(AppWithClock app) : PlanTest(app)
     public async Task The_list_the_search_the_guide_and_the_scenario_lead_to_its_page()
     {
         App.Services.GetRequiredService<BankSearch>().Build();
-        var exercise = Bank.Exercises.First(one => Bank.Guides.Any(guide => guide.Topic == one.Topic)
-            && Bank.Scenarios.Any(scenario => scenario.Topics.Contains(one.Topic)));
+        var exercise = Bank.Exercises.First(exercise => Bank.Guides.Any(guide => guide.Topic == exercise.Topic)
+            && Bank.Scenarios.Any(scenario => scenario.Topics.Contains(exercise.Topic)));
         string[] pages =
         [
             $"/questions?kind=code&topic={exercise.Topic}",
             $"/search?q={Uri.EscapeDataString(exercise.Title)}",
             $"/guides/{exercise.Topic}",
-            .. Bank.Scenarios.Where(one => one.Topics.Contains(exercise.Topic)).Select(one => $"/scenarios/{one.Slug}"),
+            .. Bank.Scenarios.Where(scenario => scenario.Topics.Contains(exercise.Topic))
+                .Select(scenario => $"/scenarios/{scenario.Slug}"),
         ];
 
         foreach (var page in pages)

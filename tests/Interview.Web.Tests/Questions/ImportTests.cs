@@ -214,7 +214,8 @@ public sealed class ImportTests(SmallApp app) : IClassFixture<SmallApp>
             await _browser.Upload("quiz.gift", new byte[(OwnQuestionImporter.MaxFileMegabytes << 20) + 1]);
         Assert.Equal("This file is over 10 MB. Split it into smaller files.", await Problem(large));
 
-        var questions = Enumerable.Range(0, OwnQuestions.Most + 1).Select(number => $"Is {number} even? {{T}}\n\n");
+        var questions =
+            Enumerable.Range(0, OwnQuestions.MaxQuestions + 1).Select(number => $"Is {number} even? {{T}}\n\n");
         using var many = await _browser.Upload("quiz.gift", Encoding.UTF8.GetBytes(string.Concat(questions)));
         Assert.Equal("This file has more than 2,000 questions. Split it into smaller files.", await Problem(many));
     }

@@ -52,7 +52,7 @@ public sealed class HintTests(App app)
     private async Task<QuizRun> Ask(Func<Question, bool> fits)
     {
         var cancel = TestContext.Current.CancellationToken;
-        var question = Of<QuestionBank>().Questions.OfType<SingleChoiceQuestion>().First(one => fits(one));
+        var question = Of<QuestionBank>().Questions.OfType<SingleChoiceQuestion>().First(question => fits(question));
         var user = await Of<VisitorAccounts>().Create(cancel);
         var wishes = new PracticeWishes(Wish.Best, 1, [], []) { Questions = [question.Id] };
         var id = await Of<QuestionPicker>().Start(user, wishes, asksCertainty: false);

@@ -36,16 +36,16 @@ public sealed class SessionLengthTests(AppWithClock app) : IClassFixture<AppWith
         {
             labels.Add(SessionText.FormatPosition(run.Session, run.Index));
             await Settle(run, () => moves[random.Next(moves.Length)]);
-            var running = await Sessions.LatestRunning(user, Cancel);
+            var running = await Sessions.FindLatestRunning(user, Cancel);
             Assert.Equal((Math.Min(labels.Count, length), length), (running!.Answered, running.Questions));
             await run.Proceed(run.Index, revealed: true);
         }
 
-        var answers = await Get<AnswerLog>().Of(user, Cancel);
+        var answers = await Get<AnswerLog>().ListForUser(user, Cancel);
         var retried = answers.Take(length).Where(answer => !answer.WasKnown && !wishes.SkipsRetries).ToList();
         Assert.Equal([.. Number("Question", length), .. Number("Retry", retried.Count)], labels);
         Assert.Equal(retried.Select(answer => answer.Question), answers.Skip(length).Select(answer => answer.Question));
-        var entry = Assert.Single((await Sessions.History(user, new HistoryFilter(), 1, 10, Cancel)).Entries);
+        var entry = Assert.Single((await Sessions.GetHistory(user, new HistoryFilter(), 1, 10, Cancel)).Entries);
         var sections = new SessionResult(run.Session).Sections;
         Assert.Equal((length, length), (entry.Questions, sections.Sum(section => section.Tally.Count)));
         Assert.Equal(entry.Score!.Value, sections.Sum(section => section.Tally.Sum), 9);
@@ -61,7 +61,7 @@ public sealed class SessionLengthTests(AppWithClock app) : IClassFixture<AppWith
             $"UPDATE session_items SET reason = 'You missed this one.' WHERE lower(session_id) = '{id}' AND place = 2");
         var run = await Open(user, id);
         Assert.Equal("Question 3 of 3", SessionText.FormatPosition(run.Session, run.Index));
-        Assert.Equal(3, (await Sessions.LatestRunning(user, Cancel))!.Questions);
+        Assert.Equal(3, (await Sessions.FindLatestRunning(user, Cancel))!.Questions);
 
         await Reveal(run, count: 2);
 
@@ -119,7 +119,7 @@ public sealed class SessionLengthTests(AppWithClock app) : IClassFixture<AppWith
     {
         "best" => new(Wish.Best, length, [], ["single-choice"]),
         "cram" => new(Wish.Cram, length, [], ["single-choice"]),
-        _ => new(Wish.Best, PracticeWishes.MostQuestions, [], [])
+        _ => new(Wish.Best, PracticeWishes.MaxQuestions, [], [])
         {
             Questions =
                 [.. Get<QuestionBank>().Questions.OfType<SingleChoiceQuestion>().Take(length).Select(item => item.Id)],

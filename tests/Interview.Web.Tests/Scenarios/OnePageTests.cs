@@ -48,7 +48,7 @@ public sealed class OnePageTests(App app)
         var wrong =
             from story in Bank.Stories
             let scenario = ScenarioCatalog.Find(story.Slug)!
-            let nodes = story.Situations.SelectMany(one => one.Stage).SelectMany(row => row.Nodes)
+            let nodes = story.Situations.SelectMany(situation => situation.Stage).SelectMany(row => row.Nodes)
             from lane in scenario.Run(Settings.Read(scenario, story.Situations[0].Settings).Settings, 1).Trace.Lanes
             let name = new RunRenamer(story).GetNodeName(lane.Id)
             where name.Length <= 2 && !nodes.Any(node => node.Name[0] == name[0] && node.Name.Length <= 3)

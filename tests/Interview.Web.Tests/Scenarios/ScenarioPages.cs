@@ -37,7 +37,7 @@ internal static class ScenarioPages
         foreach (var words in links)
         {
             var link = page.QuerySelectorAll("scenario-page a[href]")
-                .First(one => one.Words().Contains(words, StringComparison.Ordinal));
+                .First(element => element.Words().Contains(words, StringComparison.Ordinal));
             page = await browser.Page(link.GetAttribute("href")!);
         }
 

@@ -116,7 +116,7 @@ public sealed class SpaceTimeDiagramTests : BunitContext
         var background = diagram.FindComponent<SpaceTimeBackground>();
         var before = background.RenderCount;
 
-        diagram.Render(it => it.Add(one => one.Current, 3));
+        diagram.Render(it => it.Add(item => item.Current, 3));
 
         Assert.Equal("translate(0 108)", diagram.Find(".ahead").GetAttribute("transform"));
         Assert.Equal(before, background.RenderCount);
@@ -156,7 +156,7 @@ public sealed class SpaceTimeDiagramTests : BunitContext
     [Fact]
     public void The_legend_explains_what_stands_in_the_diagram_and_nothing_else()
     {
-        var legend = Render<DiagramLegend>(it => it.Add(one => one.Trace, SmallTrace.Of()));
+        var legend = Render<DiagramLegend>(it => it.Add(legend => legend.Trace, SmallTrace.Of()));
 
         Assert.Equal(
             [
@@ -177,8 +177,8 @@ public sealed class SpaceTimeDiagramTests : BunitContext
             trace.Receive((i + 1) % 6, sent, "The other one gets a heartbeat of term 4 from it.");
         }
 
-        var diagram = Render<SpaceTimeDiagram>(it => it.Add(one => one.Trace, trace.Build())
-            .Add(one => one.Label, "Sixty events"));
+        var diagram = Render<SpaceTimeDiagram>(it => it.Add(item => item.Trace, trace.Build())
+            .Add(item => item.Label, "Sixty events"));
 
         Assert.InRange(diagram.Markup.Length, 1, 25_000);
     }
@@ -194,8 +194,8 @@ public sealed class SpaceTimeDiagramTests : BunitContext
         diagram.Find(path).GetAttribute("d")!.Count(letter => letter == 'M');
 
     private IRenderedComponent<SpaceTimeDiagram> Static(bool hasStamps = false, int? current = null) =>
-        Render<SpaceTimeDiagram>(it => it.Add(one => one.Trace, SmallTrace.Of())
-            .Add(one => one.Label, "A small run")
-            .Add(one => one.Current, current)
-            .Add(one => one.HasStamps, hasStamps));
+        Render<SpaceTimeDiagram>(it => it.Add(item => item.Trace, SmallTrace.Of())
+            .Add(item => item.Label, "A small run")
+            .Add(item => item.Current, current)
+            .Add(item => item.HasStamps, hasStamps));
 }

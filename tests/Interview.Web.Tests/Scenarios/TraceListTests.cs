@@ -8,7 +8,7 @@ public sealed class TraceListTests : BunitContext
     [Fact]
     public void Every_event_is_said_with_who_it_concerns_and_what_changed()
     {
-        var list = Render<TraceList>(it => it.Add(one => one.Trace, SmallTrace.Of()).Add(one => one.Current, 1));
+        var list = Render<TraceList>(it => it.Add(item => item.Trace, SmallTrace.Of()).Add(item => item.Current, 1));
 
         string[] said = [.. list.FindAll("li").Select(line => string.Join(
             ' ', line.TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)))];

@@ -114,7 +114,7 @@ public sealed class CloneDatabaseTests : IDisposable
         var settings =
             AppLauncher.CreateBuilder([.. words, $"--{AppSettings.FolderKey}={_bin}"], configure: null).Configuration;
         await DevelopmentDatabase.Use(settings, Data, _said);
-        return settings.GetDatabaseOptions().Place();
+        return settings.GetDatabaseOptions().DescribeLocation();
     }
 
     /// <summary>Copies the files of a database that is open, and has its last row only in the log.</summary>

@@ -39,7 +39,8 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         Assert.Equal(("ines@example.org", "kim@example.org"), (email.Address, email.ReplyTo));
         Assert.StartsWith("Hi Ines Duarte,", email.Text, StringComparison.Ordinal);
         Assert.Equal(
-            string.Join("\n\n", (await previewed.Page()).QuerySelectorAll("#mail p").Select(one => one.TextContent))
+            string.Join(
+                "\n\n", (await previewed.Page()).QuerySelectorAll("#mail p").Select(element => element.TextContent))
                 .Split("before")[0],
             email.Text.Split("before")[0]);
         var page = await app.CreateClient().Page(LinkIn(email));
@@ -48,7 +49,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
             words =>
                 Assert.All([email.Text, Words(page)], text => Assert.Contains(words, text, StringComparison.Ordinal)));
         Assert.Equal(
-            ["0", "12"], page.QuerySelectorAll("[name=extra] option").Select(one => one.GetAttribute("value")));
+            ["0", "12"], page.QuerySelectorAll("[name=extra] option").Select(element => element.GetAttribute("value")));
     }
 
     [Fact]
@@ -85,7 +86,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
             ["backend", "None", "on"],
             page.QuerySelectorAll("[type=radio][checked], [name=colleagues][checked]").Select(Value));
         Assert.Empty(await app.Emails());
-        Assert.Empty((await Of<Assessments>().Of(owner.Id, IdOf(team), Cancel))!);
+        Assert.Empty((await Of<Assessments>().ListForTeam(owner.Id, IdOf(team), Cancel))!);
     }
 
     [Fact]

@@ -179,8 +179,9 @@ public sealed class InvitationEmailTests(InvitationEmailTests.HandSendingApp app
         protected override void ConfigureWebHost(IWebHostBuilder builder)
         {
             base.ConfigureWebHost(builder);
-            Smtp.Serve(builder).ConfigureTestServices(services => services.Remove(services.Single(one =>
-                one.ServiceType == typeof(IHostedService) && one.ImplementationType == typeof(EmailDeliveryService))));
+            Smtp.Serve(builder).ConfigureTestServices(services => services.Remove(services.Single(service =>
+                service.ServiceType == typeof(IHostedService)
+                && service.ImplementationType == typeof(EmailDeliveryService))));
         }
     }
 }

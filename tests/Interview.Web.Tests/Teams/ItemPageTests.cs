@@ -89,7 +89,7 @@ public sealed class ItemPageTests(SmallApp app)
         await owner.Publishes(team);
         var cancel = TestContext.Current.CancellationToken;
         var sets = await app.Services.GetRequiredService<QuestionSets>()
-            .Of(owner.Id, Guid.Parse(team.Split('/')[^1]), cancel);
+            .ListForTeam(owner.Id, Guid.Parse(team.Split('/')[^1]), cancel);
 
         using var moved = await owner.Browser.GetAsync(
             new Uri($"{team}/sets/{sets![0].Id}/changes?from=1&to=1", UriKind.Relative), cancel);

@@ -25,7 +25,7 @@ public sealed class MailingApp : AppWithClock
         while (await queue.Take(Cancel) is { } due)
         {
             emails.Add(due.Email!);
-            await queue.Note(due.Id, EmailState.Sent, Cancel);
+            await queue.RecordOutcome(due.Id, EmailState.Sent, Cancel);
         }
 
         return emails;
@@ -53,8 +53,8 @@ public sealed class MailingApp : AppWithClock
         base.ConfigureWebHost(builder);
         _smtp.Serve(builder).ConfigureTestServices(services =>
         {
-            services.Remove(services.Single(one => one.ImplementationType == typeof(EmailDeliveryService)));
-            services.Remove(services.Single(one => one.ImplementationType == typeof(TeamEmailService)));
+            services.Remove(services.Single(service => service.ImplementationType == typeof(EmailDeliveryService)));
+            services.Remove(services.Single(service => service.ImplementationType == typeof(TeamEmailService)));
         });
     }
 }

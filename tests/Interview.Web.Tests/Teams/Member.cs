@@ -56,8 +56,8 @@ internal sealed class Member
         var colleague = await Register(_app);
         using var joined = await colleague.Sends(new Uri(link).AbsolutePath, "join");
         Assert.Equal(team, joined.Target());
-        await _app.Services.GetRequiredService<GivenAssessments>()
-            .Give(Id, Guid.Parse(team.Split('/')[^1]), colleague.Id, assessments: null, Cancel);
+        await _app.Services.GetRequiredService<ViewerAccess>()
+            .SetAssessments(Id, Guid.Parse(team.Split('/')[^1]), colleague.Id, assessments: null, Cancel);
         return colleague;
     }
 

@@ -25,7 +25,7 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
         await Get<QuestionSets>().Save(owner.Id, team, set, "Ours", Define(minutes: 40), Cancel);
         using var third = await owner.Sends(url, "start", ("later", "on"));
 
-        var assessments = await Get<Assessments>().Of(owner.Id, team, Cancel);
+        var assessments = await Get<Assessments>().ListForTeam(owner.Id, team, Cancel);
         Assert.Equal(
             [(1, 30, 1), (1, 30, 1), (2, 40, 0)],
             assessments!.Select(row => (row.Version, row.Terms.Minutes, row.Candidates)).Order());
@@ -36,7 +36,7 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
     public async Task A_set_that_needs_approval_is_refused_by_the_page_and_the_service()
     {
         var (owner, team, set) = await CreateDraft();
-        Assert.True(await Get<Organizations>().ReviewSets(owner.Id, team, isWanted: true, Cancel));
+        Assert.True(await Get<Organizations>().RequireSetApproval(owner.Id, team, isWanted: true, Cancel));
         var terms = TermsForm.CreateDefault("Ours", 30, Get<TimeProvider>().GetUtcNow());
 
         using var refused = await owner.Sends($"/teams/{team}/start?set={set}", "start", Ann);
@@ -44,7 +44,7 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
             owner.Id, team, new FirstAssessment(new("Ours", Define(30)), terms) { SetId = set }, Cancel);
 
         Assert.Matches("isn't approved yet", (await refused.Page()).QuerySelector("[role=alert]")!.TextContent);
-        Assert.Empty((await Get<Assessments>().Of(owner.Id, team, Cancel))!);
+        Assert.Empty((await Get<Assessments>().ListForTeam(owner.Id, team, Cancel))!);
     }
 
     [Fact]
@@ -59,7 +59,7 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
         var page = await app.CreateClient().Page(
             new Uri((await sent.Page()).QuerySelector("#invitation-link")!.GetAttribute("value")!).AbsolutePath);
         Assert.All([email.Text, page.Body!.TextContent], text => Assert.Matches("write code in Python", text));
-        var terms = Assert.Single((await Get<Assessments>().Of(owner.Id, team, Cancel))!).Terms;
+        var terms = Assert.Single((await Get<Assessments>().ListForTeam(owner.Id, team, Cancel))!).Terms;
         Assert.Equal((5, false, email.ReplyTo), (terms.DaysToStart, terms.SkipsDemographicSurvey, terms.ContactEmail));
     }
 

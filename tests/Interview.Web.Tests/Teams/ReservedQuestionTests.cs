@@ -150,7 +150,7 @@ public sealed partial class ReservedQuestionTests(AppWithClock app) : IClassFixt
         var user = await Get<VisitorAccounts>().Create(Cancel);
         var sessions = Get<QuizSessions>();
         var quiz = new Interview.Questions.Quiz(
-            TrialRuns.QuizOf(Guid.NewGuid(), Guid.NewGuid()),
+            TrialRuns.GetQuizSlug(Guid.NewGuid(), Guid.NewGuid()),
             "Trial",
             new RichText("", ""),
             TimeSpan.FromDays(1),
@@ -161,8 +161,8 @@ public sealed partial class ReservedQuestionTests(AppWithClock app) : IClassFixt
         await sessions.Finish(user, session, Cancel);
 
         Assert.Equal(AnswerOutcome.Saved, result.Outcome);
-        Assert.Empty(await Get<AnswerLog>().Of(user, Cancel));
-        Assert.Null(await sessions.StartWrongOnes(user, session, Cancel));
+        Assert.Empty(await Get<AnswerLog>().ListForUser(user, Cancel));
+        Assert.Null(await sessions.StartRetry(user, session, Cancel));
     }
 
     private static string[] ListLikelyUrls(Question question) =>

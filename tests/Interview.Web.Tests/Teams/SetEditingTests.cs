@@ -13,7 +13,7 @@ public sealed class SetEditingTests
         {
             await (changed.Title == "Older" ? slow.Task : Task.CompletedTask);
             stored.Add(changed.Title);
-            return new SetSaving(changed, null);
+            return new SetSaveResult(changed, null);
         });
 
         var saves = Task.WhenAll(editing.Change(Titled("Older")), editing.Change(Titled("Newer")));

@@ -200,8 +200,8 @@ public sealed class SetEditorTests : BunitContext, IClassFixture<SmallApp>
         return () =>
         {
             var editor = Render<SetEditor>(it => it
-                .Add(one => one.TeamId, team)
-                .Add(one => one.Set, set!.Value)
+                .Add(editor => editor.TeamId, team)
+                .Add(editor => editor.Set, set!.Value)
                 .AddCascadingValue(Task.FromResult(new AuthenticationState(user))));
             editor.WaitForElement(".set-total");
             return editor;

@@ -39,7 +39,7 @@ public sealed class SetFolderTests(SmallApp app)
         var after = (await Sets.Find(member.Id, team, set, Cancel))!;
         Assert.Equal(before.Title, after.Title);
         Assert.Equal(JsonSerializer.Serialize(before.Draft), JsonSerializer.Serialize(after.Draft));
-        Assert.Equal(own, Assert.Single((await Items.Of(member.Id, team, Cancel))!).Question.Id);
+        Assert.Equal(own, Assert.Single((await Items.ListForTeam(member.Id, team, Cancel))!).Question.Id);
     }
 
     [Fact]
@@ -56,9 +56,9 @@ public sealed class SetFolderTests(SmallApp app)
         Assert.Empty((await Folders.Import(member.Id, team, zip, Cancel)).Problems);
         var copy = await Folders.Import(member.Id, other, zip, Cancel);
 
-        var here = Assert.Single((await Items.Of(member.Id, team, Cancel))!);
+        var here = Assert.Single((await Items.ListForTeam(member.Id, team, Cancel))!);
         Assert.Equal((own, "A refund arrives late"), (here.Question.Id, here.Question.Title));
-        var there = Assert.Single((await Items.Of(member.Id, other, Cancel))!);
+        var there = Assert.Single((await Items.ListForTeam(member.Id, other, Cancel))!);
         Assert.NotEqual(own, there.Question.Id);
         Assert.NotEqual(set, copy.Set);
         var draft = (await Sets.Find(member.Id, other, copy.Set!.Value, Cancel))!.Draft;
@@ -78,13 +78,14 @@ public sealed class SetFolderTests(SmallApp app)
         ]);
 
         using var answer = await Upload(member.Browser, $"{address}/sets/import", zip);
-        var problems = (await answer.Page()).QuerySelectorAll("main [role=alert] li").Select(one => one.TextContent);
+        var problems =
+            (await answer.Page()).QuerySelectorAll("main [role=alert] li").Select(element => element.TextContent);
 
         Assert.Collection(
             problems,
             set => Assert.StartsWith("set.md, line 5: ", set, StringComparison.Ordinal),
             question => Assert.StartsWith("questions/own/new.md: ", question, StringComparison.Ordinal));
-        Assert.Empty((await Sets.Of(member.Id, Guid.Parse(address.Split('/')[^1]), Cancel))!);
+        Assert.Empty((await Sets.ListForTeam(member.Id, Guid.Parse(address.Split('/')[^1]), Cancel))!);
     }
 
     [Theory]
@@ -144,7 +145,7 @@ public sealed class SetFolderTests(SmallApp app)
         var team = Guid.Parse((await member.CreatesTeam()).Split('/')[^1]);
         var texts = app.Services.GetRequiredService<OwnQuestions>();
         var own = texts.NewIds().First();
-        var question = texts.Read(own, ItemText.WithId(own, ItemText.Example)).Question!;
+        var question = texts.Parse(own, ItemText.WithId(own, ItemText.Example)).Question!;
         Assert.True(await Items.Save(member.Id, team, question, Cancel));
         var draft = new SetDefinition(
             [

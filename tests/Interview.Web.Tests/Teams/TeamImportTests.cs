@@ -34,13 +34,13 @@ public sealed class TeamImportTests(SmallApp app) : IClassFixture<SmallApp>
             Assert.Equal(heading, (await member.Browser.Page(saved.Target()!)).QuerySelector("h1")!.TextContent);
             using var invite = await member.Browser.Submit(saved.Target()!, "[value=invite]", ("next", "invite"));
 
-            var set = Assert.Single((await sets.Of(member.Id, team, Cancel))!);
+            var set = Assert.Single((await sets.ListForTeam(member.Id, team, Cancel))!);
             Assert.Equal($"{url}/start?set={set.Id}", invite.Target());
             Assert.DoesNotContain("backend", set.Title, StringComparison.OrdinalIgnoreCase);
             Assert.Empty((await sets.Check(member.Id, team, set.Id, Cancel))!.Faults);
         }
 
-        var items = (await app.Services.GetRequiredService<TeamItems>().Of(member.Id, team, Cancel))!;
+        var items = (await app.Services.GetRequiredService<TeamItems>().ListForTeam(member.Id, team, Cancel))!;
         Assert.Equal(["Lease", "A majority"], items.Select(item => item.Question.RightAnswer.Plain));
         Assert.Single(Assert.IsType<OpenQuestion>(items[1].Question).Rubric);
     }

@@ -118,7 +118,8 @@ public sealed class TeamPageTests(SmallApp app)
         await owner.Publishes(team);
         var id = Guid.Parse(team.Split('/')[^1]);
         var cancel = TestContext.Current.CancellationToken;
-        var set = Assert.Single((await app.Services.GetRequiredService<QuestionSets>().Of(owner.Id, id, cancel))!).Id;
+        var set = Assert.Single(
+            (await app.Services.GetRequiredService<QuestionSets>().ListForTeam(owner.Id, id, cancel))!).Id;
 
         var run = await app.Services.GetRequiredService<SetTrial>().Start(owner.Id, id, set);
         var back = (await owner.Browser.Page(run!)).QuerySelector("main .crumbs a")!.GetAttribute("href")!;
@@ -172,7 +173,7 @@ public sealed class TeamPageTests(SmallApp app)
         var address = await owner.Assesses(team, await owner.Publishes(team));
         using var invited = await owner.Sends(address, "invite", ("people", "Some Name <name@example.org>"));
         var key = Link(await invited.Page()).Split('/')[^1];
-        await app.Services.GetRequiredService<DeletionRequests>().Ask(key, TestContext.Current.CancellationToken);
+        await app.Services.GetRequiredService<DeletionRequests>().Submit(key, TestContext.Current.CancellationToken);
 
         using var deleted = await owner.Browser.Submit(team, "form[action$='/report/delete']", ("sure", "on"));
 

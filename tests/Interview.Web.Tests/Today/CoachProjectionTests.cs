@@ -51,7 +51,7 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
     {
         var response = question is SingleChoiceQuestion ? Student.Response(question, random.Next(2) == 0) : null;
         var age = TimeSpan.FromDays(random.Next(10) == 0 ? random.Next(10) : 0);
-        await Get<PracticeCards>().AnswerLate(user, question, new(response), new(Guid.NewGuid(), null, age), Cancel);
+        await Get<PracticeCards>().AnswerOffline(user, question, new(response), new(Guid.NewGuid(), null, age), Cancel);
     }
 
     private async Task AssertMatchesReplay(Guid user, Goal goal, Question[] existing)
@@ -62,7 +62,7 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
             TopicOf = id => existing.Any(question => question.Id == id) ? whole.TopicOf(id) : null,
         };
         var empty = new AnswerSummary(LearnerSettings.Default, LearnerDays.Unknown, TimeZoneInfo.Utc);
-        var answers = (await Get<AnswerLog>().Of(user, Cancel))
+        var answers = (await Get<AnswerLog>().ListForUser(user, Cancel))
             .Select(answer => new DayAnswer(empty.GetDay(answer.At), answer.Question, answer.WasKnown))
             .ToList();
         var replay = new StudyHistory(answers, [.. Get<SpokenQuestions>().ListActivities(answers)], []);

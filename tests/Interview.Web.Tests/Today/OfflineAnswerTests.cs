@@ -31,7 +31,7 @@ public sealed class OfflineAnswerTests(AppWithClock app) : PlanTest(app)
         var replies = await Task.WhenAll(Put(id, answer), Put(id, answer));
 
         Assert.Equal([HttpStatusCode.NoContent, HttpStatusCode.NoContent], replies);
-        var kept = Assert.Single(await App.Services.GetRequiredService<AnswerLog>().Of(student.User, Cancel));
+        var kept = Assert.Single(await App.Services.GetRequiredService<AnswerLog>().ListForUser(student.User, Cancel));
         Assert.Equal(1, kept.Score);
         Assert.Equal(App.Now.AddHours(-2), kept.At, TimeSpan.FromMinutes(5));
     }
@@ -77,9 +77,9 @@ public sealed class OfflineAnswerTests(AppWithClock app) : PlanTest(app)
         var online = await LoadDay(onlineUser);
         var offline = await LoadDay(offlineUser);
         var log = App.Services.GetRequiredService<AnswerLog>();
-        var answer = Assert.Single(await log.Of(offlineUser, Cancel));
+        var answer = Assert.Single(await log.ListForUser(offlineUser, Cancel));
         Assert.Equal(score, answer.Score, tolerance: 0.01);
-        Assert.Equal(Assert.Single(await log.Of(onlineUser, Cancel)) with { At = answer.At }, answer);
+        Assert.Equal(Assert.Single(await log.ListForUser(onlineUser, Cancel)) with { At = answer.At }, answer);
         Assert.Equal(
             online.Learner.Record.Skills[question.Id] with { LastAt = answer.At },
             offline.Learner.Record.Skills[question.Id]);
@@ -131,7 +131,7 @@ public sealed class OfflineAnswerTests(AppWithClock app) : PlanTest(app)
             var response = Student.Response(question, step == "right");
             Task saved = step switch
             {
-                "hint" => practice.Hint(user, session, 0, Cancel),
+                "hint" => practice.RecordHint(user, session, 0, Cancel),
                 "reveal" => practice.Show(user, session, 0, Cancel),
                 _ => sessions.Answer(new(user, session, 0, ++tries, response, Certainty.High), Cancel),
             };

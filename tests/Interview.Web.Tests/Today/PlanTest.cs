@@ -38,7 +38,8 @@ public abstract class PlanTest(AppWithClock app) : IClassFixture<AppWithClock>
     }
 
     /// <summary>Takes the core out of the way, as if it had been checked off yesterday.</summary>
-    private protected Task CoverCore(Student student) => app.Services.GetRequiredService<FollowedPlans>().Retick(
+    private protected Task CoverCore(
+        Student student) => app.Services.GetRequiredService<FollowedPlans>().UpdateCompleted(
         student.User,
         [.. app.Services.GetRequiredService<QuestionBank>().CoreTopics.Select(topic => $"Closed {In(-1)} {topic}")],
         _ => false,

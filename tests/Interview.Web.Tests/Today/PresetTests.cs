@@ -58,7 +58,8 @@ public sealed class PresetTests(AppWithClock app) : PlanTest(app)
         var user = (await Student.Of(App)).User;
         var plans = App.Services.GetRequiredService<FollowedPlans>();
         await plans.Follow(user, "one-week", new StudyDates(App.Today, Weekdays.All), null, "UTC", Cancel);
-        await plans.Retick(user, ["read replication/quorum", "day Partitioning", "do Replication"], _ => false, Cancel);
+        await plans.UpdateCompleted(
+            user, ["read replication/quorum", "day Partitioning", "do Replication"], _ => false, Cancel);
         App.Pass(1);
 
         var home = await Home();

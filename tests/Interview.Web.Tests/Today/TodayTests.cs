@@ -218,13 +218,14 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
         var plans = App.Services.GetRequiredService<FollowedPlans>();
         var cancel = TestContext.Current.CancellationToken;
         await plans.Follow(student.User, "interview", new StudyDates(App.Today, Weekdays.All), null, "UTC", cancel);
-        await plans.Tick(student.User, "topic technique/answer-shape", isDone: true, cancel);
+        await plans.SetCompleted(student.User, "topic technique/answer-shape", isDone: true, cancel);
         App.Pass(1);
 
         var first = await student.Sees(await Open("NewTopics"));
 
         Assert.Equal("Today, day 2 of 10", Text((await Home()).QuerySelector(".day header span")));
-        Assert.DoesNotContain(first.Wishes!.Questions.Select(Bank.Find), one => one!.Topic == "technique/answer-shape");
+        Assert.DoesNotContain(
+            first.Wishes!.Questions.Select(Bank.Find), question => question!.Topic == "technique/answer-shape");
     }
 
     [Fact]

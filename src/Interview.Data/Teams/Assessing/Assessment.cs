@@ -3,8 +3,8 @@ namespace Interview.Data.Teams.Assessing;
 /// <summary>An assessment, as its organization sees it.</summary>
 /// <param name="Set">The question set.</param>
 /// <param name="Version">The number of the set's version.</param>
-/// <param name="OpenMost">The public link's candidate limit, or null if there's no public link.</param>
+/// <param name="MaxPublicCandidates">The public link's candidate limit, or null if there's no public link.</param>
 /// <param name="Candidates">The number of invited candidates, excluding colleagues and withdrawn invitations.</param>
 /// <param name="Started">The number of candidates who have started, excluding colleagues.</param>
 public sealed record Assessment(
-    Guid Id, Guid Set, int Version, AssessmentTerms Terms, int? OpenMost, int Candidates, int Started);
+    Guid Id, Guid Set, int Version, AssessmentTerms Terms, int? MaxPublicCandidates, int Candidates, int Started);

@@ -63,7 +63,7 @@ public sealed class AssessmentLinks
             Kinds = set.ListKinds(),
             DeletionAskedAt = candidate?.DeletionAskedAt,
             Decision = candidate is { DecisionMessage: { } message, DecisionSentAt: { } sentAt }
-                ? new ToldDecision(message, sentAt)
+                ? new DecisionNotice(message, sentAt)
                 : null,
         };
     }

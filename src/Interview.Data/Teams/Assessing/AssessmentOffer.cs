@@ -26,11 +26,11 @@ public sealed record AssessmentOffer(
     public DateTimeOffset? DeletionAskedAt { get; init; }
 
     /// <summary>The decision message sent to the candidate, if any.</summary>
-    public ToldDecision? Decision { get; init; }
+    public DecisionNotice? Decision { get; init; }
 }
 
 /// <summary>A team's decision message, as sent to the candidate.</summary>
-public sealed record ToldDecision(string Message, DateTimeOffset SentAt);
+public sealed record DecisionNotice(string Message, DateTimeOffset SentAt);
 
 /// <summary>The status of an assessment attempt, as seen from one browser.</summary>
 public enum AttemptState

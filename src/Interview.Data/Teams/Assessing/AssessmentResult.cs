@@ -6,7 +6,7 @@ namespace Interview.Data.Teams.Assessing;
 /// <param name="Points">The points earned, or null if they're hidden or answers still need grading.</param>
 /// <param name="Highest">The maximum points, or null if the points aren't shown.</param>
 /// <param name="Items">The questions with their answers; empty where they are not shown.</param>
-public sealed record AssessmentResult(double? Points, double? Highest, ImmutableArray<PaperItem> Items)
+public sealed record AssessmentResult(double? Points, double? Highest, ImmutableArray<AttemptItem> Items)
 {
     /// <summary>The number of questions hidden only because the team still uses them.</summary>
     public int Withheld { get; init; }

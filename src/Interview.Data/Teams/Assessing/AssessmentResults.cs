@@ -11,11 +11,11 @@ public sealed class AssessmentResults
 {
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly TimeProvider _time;
-    private readonly GradedAttempts _papers;
+    private readonly GradedAttempts _attempts;
 
-    internal AssessmentResults(IDbContextFactory<InterviewDb> contexts, TimeProvider time, GradedAttempts papers)
+    internal AssessmentResults(IDbContextFactory<InterviewDb> contexts, TimeProvider time, GradedAttempts attempts)
     {
-        (_contexts, _time, _papers) = (contexts, time, papers);
+        (_contexts, _time, _attempts) = (contexts, time, attempts);
     }
 
     /// <summary>Returns the result of an attempt taken in this browser, or null if it hasn't ended.</summary>
@@ -36,22 +36,23 @@ public sealed class AssessmentResults
 
         var assessment =
             await db.Assessments.SingleAsync(assessmentRow => assessmentRow.Id == row.AssessmentId, cancel);
-        if (await _papers.Load(db, assessment, session, now, cancel) is not [var paper])
+        if (await _attempts.Load(db, assessment, session, now, cancel) is not [var attempt])
         {
             return null;
         }
 
         // Hide the score while typed text still counts, or a candidate could try answers until one is right.
         var run = await db.Sessions.SingleAsync(sessionRow => sessionRow.Id == session, cancel);
-        var terms = run.TakesText(now) ? assessment.Terms with { Shows = CandidateView.Nothing } : assessment.Terms;
-        var isTold = terms.Shows != CandidateView.Nothing && paper.Items.All(item => item.Score is not null);
-        var result = new AssessmentResult(isTold ? paper.Points : null, isTold ? paper.Highest : null, [])
+        var terms = run.AcceptsText(now) ? assessment.Terms with { Shows = CandidateView.Nothing } : assessment.Terms;
+        var showsPoints = terms.Shows != CandidateView.Nothing && attempt.Items.All(item => item.Score is not null);
+        var result = new AssessmentResult(
+            showsPoints ? attempt.Points : null, showsPoints ? attempt.MaxPoints : null, [])
         {
             Session = session,
-            Reserved = paper.Items.Count(item => QuestionIds.IsReserved(item.Question.Id)),
-            QuestionCount = paper.Items.Length,
-            Answered = paper.Items.Count(item => item.Response is not null),
-            HasLateText = paper.Items.Any(item => item.Uncounted?.Late is not null),
+            Reserved = attempt.Items.Count(item => QuestionIds.IsReserved(item.Question.Id)),
+            QuestionCount = attempt.Items.Length,
+            Answered = attempt.Items.Count(item => item.Response is not null),
+            HasLateText = attempt.Items.Any(item => item.Uncounted?.Late is not null),
             RanOutOfTime = run.EndedAt(now) == run.Deadline,
         };
         if (terms.Shows != CandidateView.Answers || now < terms.ClosesAt)
@@ -60,7 +61,7 @@ public sealed class AssessmentResults
         }
 
         var inUse = await ListQuestionsInUse(db, assessment.OrganizationId, now, cancel);
-        var unreserved = paper.Items.RemoveAll(item => QuestionIds.IsReserved(item.Question.Id));
+        var unreserved = attempt.Items.RemoveAll(item => QuestionIds.IsReserved(item.Question.Id));
         var shown = unreserved.RemoveAll(item => inUse.Contains(item.Question.Id));
         return result with { Items = shown, Withheld = unreserved.Length - shown.Length };
     }

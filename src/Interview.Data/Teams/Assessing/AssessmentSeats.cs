@@ -117,7 +117,7 @@ public sealed class AssessmentSeats
     /// <param name="browser">The browser's learner ID.</param>
     /// <param name="size">How many characters were pasted; 0 for anything else.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Note(
+    public Task<bool> RecordEvidence(
         Guid browser, Guid candidate, EvidenceKind kind, int size, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
@@ -128,13 +128,13 @@ public sealed class AssessmentSeats
                 .Where(row => running.Any(session => session.Id == row.SessionId))
                 .Join(db.Assessments, row => row.AssessmentId, row => row.Id, (_, row) => row)
                 .SingleOrDefaultAsync();
-            var isTold = kind switch
+            var isRecorded = kind switch
             {
                 EvidenceKind.LeftPage or EvidenceKind.CameBack => assessment?.Terms.RecordsFocus == true,
                 EvidenceKind.Pasted => assessment?.Terms.RecordsPastes == true,
                 _ => false,
             };
-            if (!isTold
+            if (!isRecorded
                 || size < 0
                 || await db.Evidence.CountAsync(entry => entry.CandidateId == candidate) >= MaxEvidenceEntries)
             {

@@ -7,13 +7,13 @@ namespace Interview.Data.Teams.Assessing;
 public sealed record AssessmentTerms
 {
     /// <summary>The maximum length of the contact's name or email address, in characters.</summary>
-    public const int ContactMost = 200;
+    public const int MaxContactLength = 200;
 
     /// <summary>The maximum length of <see cref="Welcome"/>, in characters.</summary>
-    public const int WelcomeMost = 500;
+    public const int MaxWelcomeLength = 500;
 
     /// <summary>The maximum length of <see cref="EmailText"/>, in characters.</summary>
-    public const int EmailTextMost = 4000;
+    public const int MaxEmailTextLength = 4000;
 
     /// <summary>The maximum <see cref="DaysToStart"/>.</summary>
     public const int MaxDaysToStart = 365;
@@ -95,15 +95,15 @@ public sealed record AssessmentTerms
     public DateTimeOffset ClampDeadline(DateTimeOffset? deadline) => deadline < ClosesAt ? deadline.Value : ClosesAt;
 
     /// <summary>Returns a percentage of the time limit, rounded up to whole minutes.</summary>
-    public int MinutesOf(int percent) => ((Minutes * percent) + 99) / 100;
+    public int PercentToMinutes(int percent) => ((Minutes * percent) + 99) / 100;
 
     /// <summary>Lists the amounts of extra time that candidates can choose from, in minutes.</summary>
-    public IEnumerable<int> ExtraChoices() =>
-        ExtraPercents.Where(percent => percent <= ExtraPercentMost).Select(MinutesOf).Distinct();
+    public IEnumerable<int> ListExtraMinutes() =>
+        ExtraPercents.Where(percent => percent <= ExtraPercentMost).Select(PercentToMinutes).Distinct();
 
     /// <summary>Whether the terms are valid and consistent.</summary>
-    internal bool AreGood => EmailedNames.IsPlain(Title)
-        && Title.Length <= QuestionSets.TitleMost
+    internal bool AreValid => EmailedNames.IsPlain(Title)
+        && Title.Length <= QuestionSets.MaxTitleLength
         && OpensAt < ClosesAt
         && ClosesAt < KeepUntil
         && DaysToStart is null or (>= 1 and <= MaxDaysToStart)
@@ -111,9 +111,9 @@ public sealed record AssessmentTerms
         && Enum.IsDefined(Shows)
         && (Help is not { } help || Enum.IsDefined(help))
         && new[] { ContactName, ContactEmail }.All(
-            text => text.Length == 0 || (text.Length <= ContactMost && EmailedNames.IsPlain(text)))
-        && EmailedNames.IsText(Welcome, WelcomeMost)
-        && EmailedNames.IsText(EmailText, EmailTextMost)
+            text => text.Length == 0 || (text.Length <= MaxContactLength && EmailedNames.IsPlain(text)))
+        && EmailedNames.IsText(Welcome, MaxWelcomeLength)
+        && EmailedNames.IsText(EmailText, MaxEmailTextLength)
         && (ExtraPercentMost == 0 || ExtraPercents.Contains(ExtraPercentMost));
 
     /// <summary>Determines whether a candidate can start at the given time.</summary>

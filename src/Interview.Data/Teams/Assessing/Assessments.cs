@@ -9,7 +9,7 @@ namespace Interview.Data.Teams.Assessing;
 public sealed class Assessments
 {
     /// <summary>The maximum number of candidates who can join through a public link.</summary>
-    public const int OpenMost = 10_000;
+    public const int MaxPublicCandidates = 10_000;
 
     private readonly TeamAuthorizer _authorizer;
     private readonly QuestionSets _sets;
@@ -42,7 +42,8 @@ public sealed class Assessments
     }
 
     /// <summary>Lists an organization's assessments, newest first.</summary>
-    public Task<IReadOnlyList<Assessment>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
+    public Task<IReadOnlyList<Assessment>?> ListForTeam(
+        Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<Assessment>>(user, organization, TeamRight.Read, async work =>
             await SelectAssessments(work.Db, work.QueryAssessments().OrderByDescending(row => row.Id))
                 .ToListAsync(cancel), cancel);
@@ -52,7 +53,7 @@ public sealed class Assessments
     /// The ID of the last assessment on the previous page, or an empty ID for the first page.
     /// </param>
     /// <param name="size">The maximum number of results.</param>
-    public Task<IReadOnlyList<Assessment>?> Page(
+    public Task<IReadOnlyList<Assessment>?> ListPage(
         Guid user, Guid organization, Guid after, int size, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<Assessment>>(user, organization, TeamRight.Read, async work =>
             await SelectAssessments(work.Db, work.QueryAssessments()
@@ -73,12 +74,12 @@ public sealed class Assessments
     /// Updates an assessment's terms. Once a candidate has started, the time limit, allowed help, and recording
     /// settings can't change.
     /// </summary>
-    public Task<bool> Change(
+    public Task<bool> UpdateTerms(
         Guid user, Guid organization, Guid assessment, AssessmentTerms terms, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
-            if (row is null || !terms.AreGood)
+            if (row is null || !terms.AreValid)
             {
                 return false;
             }
@@ -105,29 +106,34 @@ public sealed class Assessments
     /// <summary>
     /// Creates a public link that anyone can use to take the assessment, replacing any previous link.
     /// </summary>
-    /// <param name="most">The candidate limit, from 1 to <see cref="OpenMost"/>.</param>
+    /// <param name="maxCandidates">The candidate limit, from 1 to <see cref="MaxPublicCandidates"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The link's secret key, which is returned only once.</returns>
-    public Task<string?> OpenToAll(
-        Guid user, Guid organization, Guid assessment, int most, CancellationToken cancel = default) =>
+    public Task<string?> CreatePublicLink(
+        Guid user, Guid organization, Guid assessment, int maxCandidates, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
             var key = LinkKey.Generate();
-            var isOpen = most is >= 1 and <= OpenMost && await SetLink(work, assessment, LinkKey.Hash(key), most);
+            var isOpen = maxCandidates is >= 1 and <= MaxPublicCandidates
+                && await SetLink(work, assessment, LinkKey.Hash(key), maxCandidates);
             return isOpen ? key : null;
         }, cancel);
 
     /// <summary>Revokes the public link. Candidates who already signed up keep their personal links.</summary>
-    public Task<bool> CloseToAll(
+    public Task<bool> RevokePublicLink(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Write(
-            user, organization, TeamRight.Curate, work => SetLink(work, assessment, hash: null, most: 0), cancel);
+            user,
+            organization,
+            TeamRight.Curate,
+            work => SetLink(work, assessment, hash: null, maxCandidates: 0),
+            cancel);
 
     /// <summary>Publishes a set if necessary, and creates its assessment in the caller's transaction.</summary>
     internal static async Task<Guid?> Add(TeamContext work, QuestionSets sets, FirstAssessment first)
     {
         await work.Lock();
-        if (!first.Terms.AreGood || (first.SetId ?? await sets.PublishNew(work, first.Set)) is not { } set)
+        if (!first.Terms.AreValid || (first.SetId ?? await sets.PublishNew(work, first.Set)) is not { } set)
         {
             return null;
         }
@@ -139,7 +145,7 @@ public sealed class Assessments
     /// <summary>Creates an assessment in the caller's transaction.</summary>
     internal static async Task<Guid?> Add(TeamContext work, Guid set, int version, AssessmentTerms terms)
     {
-        if (!terms.AreGood || await QuestionSets.FindVersion(work, set, version, CancellationToken.None) is null)
+        if (!terms.AreValid || await QuestionSets.FindVersion(work, set, version, CancellationToken.None) is null)
         {
             return null;
         }
@@ -159,11 +165,11 @@ public sealed class Assessments
         return id;
     }
 
-    private static async Task<bool> SetLink(TeamContext work, Guid assessment, string? hash, int most) =>
+    private static async Task<bool> SetLink(TeamContext work, Guid assessment, string? hash, int maxCandidates) =>
         await work.QueryAssessment(assessment).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.OpenKeyHash, hash)
-            .SetProperty(row => row.OpenMost, most)) == 1
-        && await work.WriteAuditEntry(TeamAct.ChangedPublicLink, assessment, $"{most}");
+            .SetProperty(row => row.OpenMost, maxCandidates)) == 1
+        && await work.WriteAuditEntry(TeamAct.ChangedPublicLink, assessment, $"{maxCandidates}");
 
     private static IQueryable<Assessment> SelectAssessments(InterviewDb db, IQueryable<AssessmentRow> rows) =>
         rows.Select(row => new Assessment(

@@ -67,7 +67,7 @@ public sealed record CandidateList(
 public sealed record NewCandidate(string Name, string Email, int ExtraMinutes = 0)
 {
     /// <summary>The maximum length of <see cref="ExternalId"/>, in characters.</summary>
-    public const int ExternalIdMost = 200;
+    public const int MaxExternalIdLength = 200;
 
     /// <summary>The candidate's ID in the team's own system, if any.</summary>
     /// <remarks>Omitted when null, so that a retried request has the same hash as in earlier releases.</remarks>
@@ -80,7 +80,7 @@ public sealed record NewCandidate(string Name, string Email, int ExtraMinutes = 
 
     /// <summary>Determines whether a value is a valid external ID. Null is valid.</summary>
     public static bool IsExternalId(string? id) =>
-        id is null || (id.Length <= ExternalIdMost && !id.Any(char.IsControl));
+        id is null || (id.Length <= MaxExternalIdLength && !id.Any(char.IsControl));
 }
 
 /// <summary>A candidate's personal invitation link.</summary>

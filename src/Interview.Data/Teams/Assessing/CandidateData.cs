@@ -26,7 +26,7 @@ public sealed class CandidateData
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly TimeProvider _time;
     private readonly TeamAuthorizer _authorizer;
-    private readonly GradedAttempts _papers;
+    private readonly GradedAttempts _attempts;
     private readonly ILogger<CandidateData> _log;
 
     internal CandidateData(
@@ -34,14 +34,14 @@ public sealed class CandidateData
         IDbContextFactory<InterviewDb> contexts,
         TimeProvider time,
         TeamAuthorizer authorizer,
-        GradedAttempts papers,
+        GradedAttempts attempts,
         ILogger<CandidateData> log)
     {
         _transactions = transactions;
         _contexts = contexts;
         _time = time;
         _authorizer = authorizer;
-        _papers = papers;
+        _attempts = attempts;
         _log = log;
     }
 
@@ -111,10 +111,10 @@ public sealed class CandidateData
         {
             await db.LockSession(session);
             var assessment = await db.Assessments.SingleAsync(assessmentRow => assessmentRow.Id == row.AssessmentId);
-            if (await _papers.Load(db, assessment, session, now, CancellationToken.None) is [var paper]
-                && !paper.IsTrial)
+            if (await _attempts.Load(db, assessment, session, now, CancellationToken.None) is [var attempt]
+                && !attempt.IsTrial)
             {
-                await CopyAnonymously(db, assessment, paper);
+                await CopyAnonymously(db, assessment, attempt);
             }
         }
 
@@ -137,7 +137,7 @@ public sealed class CandidateData
             db.Members.Where(member => team.Contains(member.OrganizationId)).Select(memberRow => memberRow.UserId),
             row.Id);
         await AuditLog.RedactCandidate(db, row);
-        await GroupAnswers.CountDeleted(db, row);
+        await DemographicSurveys.CountDeleted(db, row);
         await WebhookEvents.DeleteForCandidate(db, row);
         var candidate = db.Candidates.Where(candidateRow => candidateRow.Id == row.Id);
         await CandidateInterviews.DeleteTeamHosted(db, candidate);
@@ -145,7 +145,7 @@ public sealed class CandidateData
     }
 
     /// <summary>Saves the grades under new IDs that don't reveal a timestamp.</summary>
-    private static async Task CopyAnonymously(InterviewDb db, AssessmentRow assessment, GradedAttempt paper)
+    private static async Task CopyAnonymously(InterviewDb db, AssessmentRow assessment, GradedAttempt attempt)
     {
         var at = assessment.Terms.OpensAt;
         var session = new SessionRow
@@ -162,7 +162,7 @@ public sealed class CandidateData
         };
         db.Users.Add(new UserRow { Id = session.UserId, CreatedAt = at });
         db.Sessions.Add(session);
-        var items = await db.SessionItems.Where(item => item.SessionId == paper.Session).ToListAsync();
+        var items = await db.SessionItems.Where(item => item.SessionId == attempt.Session).ToListAsync();
         db.SessionItems.AddRange(items.Select(item => new SessionItemRow
         {
             SessionId = session.Id,
@@ -174,7 +174,7 @@ public sealed class CandidateData
             Seed = item.Seed,
         }));
         await db.SaveChangesAsync();
-        foreach (var (item, asked) in paper.Items.Zip(items.OrderBy(item => item.Place)))
+        foreach (var (item, asked) in attempt.Items.Zip(items.OrderBy(item => item.Place)))
         {
             await AttemptLog.Add(db, CreateAttemptRow(session, asked, item));
         }
@@ -184,10 +184,10 @@ public sealed class CandidateData
     /// Returns the saved response to a choice question, or null. A choice is kept as it was saved because corrections
     /// still apply to it.
     /// </summary>
-    private static string? GetSavedChoice(PaperItem item) =>
+    private static string? GetSavedChoice(AttemptItem item) =>
         item.Question is ChoiceQuestion or TrueFalseQuestion ? item.Scoring.Saved.Response : null;
 
-    private static AttemptRow CreateAttemptRow(SessionRow session, SessionItemRow asked, PaperItem item) => new()
+    private static AttemptRow CreateAttemptRow(SessionRow session, SessionItemRow asked, AttemptItem item) => new()
     {
         Id = Guid.NewGuid(),
         UserId = session.UserId,

@@ -31,14 +31,14 @@ public sealed class Candidates
     /// <summary>
     /// Lists an assessment's candidates by number. Reviewers have no access, as they must not see names.
     /// </summary>
-    public Task<IReadOnlyList<Candidate>?> Of(
+    public Task<IReadOnlyList<Candidate>?> ListForAssessment(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
-        Page(user, organization, assessment, after: 0, int.MaxValue, cancel);
+        ListPage(user, organization, assessment, after: 0, int.MaxValue, cancel);
 
     /// <summary>Returns a page of an assessment's candidates, ordered by number.</summary>
     /// <param name="after">The last candidate number on the previous page, or 0.</param>
     /// <param name="size">The maximum number of results.</param>
-    public Task<IReadOnlyList<Candidate>?> Page(
+    public Task<IReadOnlyList<Candidate>?> ListPage(
         Guid user, Guid organization, Guid assessment, int after, int size, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<Candidate>?>(user, organization, TeamRight.Curate, async work =>
         {

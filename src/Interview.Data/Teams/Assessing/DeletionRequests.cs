@@ -20,7 +20,7 @@ public sealed class DeletionRequests
     /// <summary>Records a candidate's request to delete their data. The call is idempotent.</summary>
     /// <param name="key">The secret part of the candidate's link.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<InvitationOutcome> Ask(string key, CancellationToken cancel = default) => _transactions.Run(
+    public Task<InvitationOutcome> Submit(string key, CancellationToken cancel = default) => _transactions.Run(
         async db =>
         {
             var now = _time.GetNow();
@@ -39,7 +39,7 @@ public sealed class DeletionRequests
         cancel);
 
     /// <summary>Lists an organization's open deletion requests, oldest first.</summary>
-    public Task<IReadOnlyList<DeletionRequest>?> Of(
+    public Task<IReadOnlyList<DeletionRequest>?> ListOpen(
         Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<DeletionRequest>>(user, organization, TeamRight.Curate, async work =>
             await work.Db.Candidates

@@ -20,7 +20,7 @@ internal sealed record EncryptedInvitation(byte[] Email, byte[] Key)
         var keys = new Dictionary<Guid, byte[]>();
         foreach (var (id, (email, key)) in candidates.Zip(state == EmailState.Waiting ? invitations! : []))
         {
-            work.Db.Emails.Add(EmailQueue.CreateRow(email, work.Now, EmailQueue.LifetimeMost, candidate: id));
+            work.Db.Emails.Add(EmailQueue.CreateRow(email, work.Now, EmailQueue.MaxLifetime, candidate: id));
             keys[id] = key;
         }
 

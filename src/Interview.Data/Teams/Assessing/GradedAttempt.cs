@@ -5,14 +5,14 @@ using Interview.Practice;
 namespace Interview.Data.Teams.Assessing;
 
 /// <summary>A finished attempt at an assessment.</summary>
-/// <param name="Sitting">The attempt's candidate, timing, and reviews.</param>
+/// <param name="Metadata">The attempt's candidate, timing, and reviews.</param>
 /// <param name="Items">The questions and answers, in order.</param>
-internal sealed record GradedAttempt(AttemptMetadata Sitting, ImmutableArray<PaperItem> Items)
+internal sealed record GradedAttempt(AttemptMetadata Metadata, ImmutableArray<AttemptItem> Items)
 {
-    public Guid Session => Sitting.Session;
+    public Guid Session => Metadata.Session;
 
     /// <summary>The candidate, or null if deleted.</summary>
-    public CandidateRow? Candidate => Sitting.Candidate;
+    public CandidateRow? Candidate => Metadata.Candidate;
 
     /// <summary>Whether this is a colleague's trial attempt.</summary>
     public bool IsTrial => Candidate?.IsColleague == true;
@@ -21,7 +21,7 @@ internal sealed record GradedAttempt(AttemptMetadata Sitting, ImmutableArray<Pap
     public double Points => Items.Sum(item => (item.Score ?? 0) * item.Points);
 
     /// <summary>The maximum points available on graded answers.</summary>
-    public double Highest => Items.Sum(item => item.Score is null ? 0 : item.Points);
+    public double MaxPoints => Items.Sum(item => item.Score is null ? 0 : item.Points);
 
     /// <summary>Whether every answer has at least a provisional score.</summary>
     public bool IsScored => Items.All(item => item.Score is not null);
@@ -35,7 +35,7 @@ internal sealed record GradedAttempt(AttemptMetadata Sitting, ImmutableArray<Pap
         get
         {
             var count = Items.Count(item => item is { Score: not null, IsLeftOut: false });
-            return new Tally(count, Highest > 0 ? count * Points / Highest : 0);
+            return new Tally(count, MaxPoints > 0 ? count * Points / MaxPoints : 0);
         }
     }
 
@@ -46,7 +46,7 @@ internal sealed record GradedAttempt(AttemptMetadata Sitting, ImmutableArray<Pap
     };
 
     /// <summary>Returns the answers that need a grade and that the member can still grade.</summary>
-    public IEnumerable<PaperItem> ListAwaitingGrade(Guid member) => Items.Where(item => item.MarksMissing > 0
+    public IEnumerable<AttemptItem> ListAwaitingGrade(Guid member) => Items.Where(item => item.MarksMissing > 0
         && item.FindGradeBy(member) is null
-        && !Sitting.Reviews.Any(review => review.Reviewer == member && review.Marks.IsEmpty));
+        && !Metadata.Reviews.Any(review => review.Reviewer == member && review.Marks.IsEmpty));
 }

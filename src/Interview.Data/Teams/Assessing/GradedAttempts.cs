@@ -40,26 +40,26 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
             cancel);
 
     /// <summary>Loads and grades the given attempts.</summary>
-    /// <param name="over">The IDs of the finished sessions to load.</param>
+    /// <param name="sessionIds">The IDs of the finished sessions to load.</param>
     public async Task<List<GradedAttempt>> Load(
-        InterviewDb db, AssessmentRow assessment, IQueryable<Guid> over, CancellationToken cancel) =>
-        (await LoadStored(db, assessment, over, only: null, cancel)).Grade(drawsVariants: true);
+        InterviewDb db, AssessmentRow assessment, IQueryable<Guid> sessionIds, CancellationToken cancel) =>
+        (await LoadStored(db, assessment, sessionIds, only: null, cancel)).Grade(drawsVariants: true);
 
     /// <summary>Loads the given attempts as stored.</summary>
-    /// <param name="over">The IDs of the finished sessions to load.</param>
+    /// <param name="sessionIds">The IDs of the finished sessions to load.</param>
     /// <param name="only">Selects the questions whose answers to load, or null for all.</param>
     public async Task<StoredAttempts> LoadStored(
         InterviewDb db,
         AssessmentRow assessment,
-        IQueryable<Guid> over,
+        IQueryable<Guid> sessionIds,
         Func<FrozenItem, bool>? only,
         CancellationToken cancel)
     {
         var set = await TeamQueries.LoadSet(db, assessment, cancel);
         var hashes = only is null ? null : set.Items.Where(only).Select(item => item.ContentHash).ToList();
-        var sittings = hashes is [] ? [] : await LoadMetadata(db, over, cancel);
+        var sittings = hashes is [] ? [] : await LoadMetadata(db, sessionIds, cancel);
         var answers =
-            (hashes is [] ? [] : await LoadAnswers(db, over, hashes, cancel)).ToLookup(answer => answer.Session);
+            (hashes is [] ? [] : await LoadAnswers(db, sessionIds, hashes, cancel)).ToLookup(answer => answer.Session);
         var corrections = await db.Corrections.Where(row => row.AssessmentId == assessment.Id).ToListAsync(cancel);
         return await Assemble(db, assessment, set, sittings, answers, corrections, cancel);
     }
@@ -109,9 +109,9 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
         db.Sessions.Where(row => row.FinishedAt != null || row.Deadline <= now);
 
     private static Task<List<SavedAnswer>> LoadAnswers(
-        InterviewDb db, IQueryable<Guid> over, List<string>? hashes, CancellationToken cancel)
+        InterviewDb db, IQueryable<Guid> sessionIds, List<string>? hashes, CancellationToken cancel)
     {
-        var items = db.SessionItems.Where(item => over.Contains(item.SessionId));
+        var items = db.SessionItems.Where(item => sessionIds.Contains(item.SessionId));
         return (
             from item in hashes is null ? items : items.Where(item => hashes.Contains(item.ContentHash))
             from attempt in db.Attempts
@@ -134,10 +134,11 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
     }
 
     private static async Task<List<AttemptMetadata>> LoadMetadata(
-        InterviewDb db, IQueryable<Guid> over, CancellationToken cancel)
+        InterviewDb db, IQueryable<Guid> sessionIds, CancellationToken cancel)
     {
-        var sessions = await db.Sessions.Where(row => over.Contains(row.Id)).OrderBy(row => row.Id).ToListAsync(cancel);
-        var taken = db.Candidates.Where(row => over.Contains(row.SessionId!.Value));
+        var sessions =
+            await db.Sessions.Where(row => sessionIds.Contains(row.Id)).OrderBy(row => row.Id).ToListAsync(cancel);
+        var taken = db.Candidates.Where(row => sessionIds.Contains(row.SessionId!.Value));
         var candidates = await taken.ToDictionaryAsync(row => row.SessionId!.Value, cancel);
         var reviews = (await taken
             .Join(

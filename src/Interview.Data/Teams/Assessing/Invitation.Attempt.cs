@@ -27,7 +27,7 @@ internal sealed partial record Invitation
             return InvitationOutcome.NotOpen;
         }
 
-        if (extraMinutes != 0 && !Terms.ExtraChoices().Contains(extraMinutes))
+        if (extraMinutes != 0 && !Terms.ListExtraMinutes().Contains(extraMinutes))
         {
             return InvitationOutcome.InvalidMinutes;
         }

@@ -21,14 +21,14 @@ public static class InvitationEmails
     internal static async Task<bool> TryReserveQuota(
         TeamContext work, int count, TeamAct act = TeamAct.EmailedInvitations)
     {
-        var most = act == TeamAct.EmailedSample ? SamplesPerDay : PerDay;
+        var limit = act == TeamAct.EmailedSample ? SamplesPerDay : PerDay;
         var owners = await QueryOwners(work.Db).Where(row => row.OrganizationId == work.Organization)
             .Select(row => row.UserId).OrderBy(owner => owner).ToListAsync();
         foreach (var owner in owners)
         {
             // The lock serializes concurrent quota checks.
             await work.Db.LockUser(owner);
-            if (count > most - await CountRecentlySent(work, owner, act))
+            if (count > limit - await CountRecentlySent(work, owner, act))
             {
                 return false;
             }

@@ -45,7 +45,7 @@ internal sealed record StoredAttempts(
         var frozen = Set.Items.ToDictionary(item => item.ContentHash, StringComparer.Ordinal);
         return Attempts.ConvertAll(attempt =>
         {
-            var (free, items, took) = (slots.ToList(), new List<PaperItem>(), 0L);
+            var (free, items, took) = (slots.ToList(), new List<AttemptItem>(), 0L);
             foreach (var (index, answer) in attempt.Answers.Index())
             {
                 took += answer.TookMs ?? 0;
@@ -68,7 +68,7 @@ internal sealed record StoredAttempts(
     /// Removes excluded questions' points. A candidate who drew an excluded question keeps the same total as everyone
     /// else.
     /// </summary>
-    private static ImmutableArray<PaperItem> ApplyExclusions(List<PaperItem> items)
+    private static ImmutableArray<AttemptItem> ApplyExclusions(List<AttemptItem> items)
     {
         var kept = items.Where(item => !item.IsLeftOut).Sum(item => item.Points);
         var lost = items.Where(item => item is { IsLeftOut: true, IsDrawn: true }).Sum(item => item.Points);
@@ -80,7 +80,7 @@ internal sealed record StoredAttempts(
         ];
     }
 
-    private PaperItem BuildItem(SavedAnswer answer, SetSection section, SetSlot? slot, long tookMs, bool drawsVariant)
+    private AttemptItem BuildItem(SavedAnswer answer, SetSection section, SetSlot? slot, long tookMs, bool drawsVariant)
     {
         var (asked, corrections) = (Texts[answer.ContentHash], GetCorrections(answer.ContentHash));
         var saved = new ScoredAnswer(
@@ -89,7 +89,7 @@ internal sealed record StoredAttempts(
             answer.Score ?? 0);
         var scoring = new AnswerScoring(saved, answer.Reread, corrections);
         var (question, response, score) = scoring.Result;
-        return new PaperItem(
+        return new AttemptItem(
             answer.Place,
             section.Title,
             question,

@@ -18,9 +18,9 @@ internal static partial class VariantSelector
     private const int VariantsToTry = 32;
 
     /// <summary>Selects a variant of a question, or returns the question itself if it has no variants.</summary>
-    /// <param name="chance">The random seed that breaks ties between equally suitable variants.</param>
+    /// <param name="seed">The random seed that breaks ties between equally suitable variants.</param>
     /// <param name="taken">The seeds of other candidates' variants, which are avoided if possible.</param>
-    public static Question Draw(Question question, ulong chance, ImmutableArray<ulong> taken)
+    public static Question Draw(Question question, ulong seed, ImmutableArray<ulong> taken)
     {
         if (question.Family is not { } family)
         {
@@ -29,7 +29,7 @@ internal static partial class VariantSelector
 
         var usual = GenerateVariants(family, 0).Select(CountDigits).Order().ElementAt(VariantsToTry / 2);
         var times = taken.CountBy(family.IndexOf).ToDictionary();
-        return GenerateVariants(family, chance)
+        return GenerateVariants(family, seed)
             .OrderBy(variant => variant.Level == question.Level && Math.Abs(CountDigits(variant) - usual) <= 1 ? 0 : 1)
             .ThenBy(variant => times.GetValueOrDefault(family.IndexOf(variant.Seed)))
             .First();

@@ -13,7 +13,7 @@ namespace Interview.Data.Teams.Items;
 public sealed class TeamItems
 {
     /// <summary>The maximum length of a comment, in characters.</summary>
-    public const int CommentMost = 4000;
+    public const int MaxCommentLength = 4000;
 
     private readonly TeamAuthorizer _authorizer;
     private readonly OwnQuestions _own;
@@ -25,7 +25,8 @@ public sealed class TeamItems
     }
 
     /// <summary>Lists an organization's custom questions, oldest first.</summary>
-    public Task<IReadOnlyList<TeamItem>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
+    public Task<IReadOnlyList<TeamItem>?> ListForTeam(
+        Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<TeamItem>>(user, organization, TeamRight.Read, async work =>
         {
             var rows = await QueryRows(work).OrderBy(row => row.Id).ToListAsync(cancel);
@@ -47,7 +48,7 @@ public sealed class TeamItems
         }, cancel);
 
     /// <summary>Returns the source of a question version that was sent for review, or null if not found.</summary>
-    public Task<string?> Text(
+    public Task<string?> FindSource(
         Guid user, Guid organization, string id, string contentHash, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
         {
@@ -92,7 +93,7 @@ public sealed class TeamItems
     /// <param name="step">Any but <see cref="ItemStep.Written"/>.</param>
     /// <param name="comment">The comment. Required only for <see cref="ItemStep.Commented"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Take(
+    public Task<bool> ApplyStep(
         Guid user,
         Guid organization,
         string id,
@@ -103,7 +104,7 @@ public sealed class TeamItems
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
             var key = OwnQuestions.ParseKey(id);
-            if (comment.Length > CommentMost
+            if (comment.Length > MaxCommentLength
                 || (step == ItemStep.Commented && string.IsNullOrWhiteSpace(comment))
                 || await QueryRows(work).SingleOrDefaultAsync(row => row.Id == key && row.ContentHash == contentHash)
                     is not { State: { } state } row
@@ -166,7 +167,7 @@ public sealed class TeamItems
             .ToDictionaryAsync(row => row.Id);
         var added = keys.Where(key => !known.ContainsKey(key)).ToList();
         if (added.Count > 0 && (await work.Db.OwnQuestions.AnyAsync(row => added.Contains(row.Id))
-            || await QueryRows(work).CountAsync() + added.Count > OwnQuestions.Most))
+            || await QueryRows(work).CountAsync() + added.Count > OwnQuestions.MaxQuestions))
         {
             return false;
         }
@@ -205,7 +206,8 @@ public sealed class TeamItems
     }
 
     private static IQueryable<OwnQuestionRow> QueryRows(TeamContext work) => work.Db.OwnQuestions.Where(
-        row => work.Given == null && row.OwnerId == work.Organization && row.OwnerKind == OwnerKind.Organization);
+        row => work.VisibleAssessments == null && row.OwnerId == work.Organization
+            && row.OwnerKind == OwnerKind.Organization);
 
     private static Task<bool> RequiresApproval(TeamContext work) =>
         work.Db.Organizations.AnyAsync(row => row.Id == work.Organization && !row.SkipsQuestionApproval);

@@ -8,10 +8,10 @@ namespace Interview.Data.Teams.Keys;
 public sealed class ApiKeys
 {
     /// <summary>The maximum length of a key's name, in characters.</summary>
-    public const int NameMost = 100;
+    public const int MaxNameLength = 100;
 
     /// <summary>The maximum number of active keys per organization.</summary>
-    public const int Most = 20;
+    public const int MaxKeys = 20;
 
     /// <summary>The prefix that lets secret scanners recognize a leaked key.</summary>
     private const string Prefix = "interview_";
@@ -36,14 +36,14 @@ public sealed class ApiKeys
         {
             var key = Generate();
             var isGood = !string.IsNullOrWhiteSpace(name)
-                && name.Length <= NameMost
+                && name.Length <= MaxNameLength
                 && scopes != ApiScopes.None
                 && (scopes & ~AllScopes) == ApiScopes.None;
             return isGood && await Add(work, name.Trim(), scopes, key) is not null ? key : null;
         }, cancel);
 
     /// <summary>Lists an organization's active API keys, oldest first.</summary>
-    public Task<IReadOnlyList<ApiKey>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
+    public Task<IReadOnlyList<ApiKey>?> ListForTeam(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<ApiKey>>(user, organization, TeamRight.Manage, async work =>
         {
             var rows = await QueryActive(work).OrderBy(row => row.Id).ToListAsync(cancel);
@@ -75,7 +75,7 @@ public sealed class ApiKeys
     /// <summary>Stores a key and returns its ID, or null if the key limit is reached.</summary>
     internal static async Task<Guid?> Add(TeamContext work, string name, ApiScopes scopes, string key)
     {
-        if (await QueryActive(work).CountAsync() >= Most)
+        if (await QueryActive(work).CountAsync() >= MaxKeys)
         {
             return null;
         }

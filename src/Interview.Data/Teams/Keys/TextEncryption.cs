@@ -15,22 +15,25 @@ internal static class TextEncryption
     public static byte[] Encrypt(string text, string secret)
     {
         var plain = Encoding.UTF8.GetBytes(text);
-        var locked = new byte[NonceBytes + TagBytes + plain.Length];
-        var nonce = locked.AsSpan(0, NonceBytes);
+        var encrypted = new byte[NonceBytes + TagBytes + plain.Length];
+        var nonce = encrypted.AsSpan(0, NonceBytes);
         RandomNumberGenerator.Fill(nonce);
         using var cipher = new AesGcm(DeriveKey(secret), TagBytes);
-        cipher.Encrypt(nonce, plain, locked.AsSpan(NonceBytes + TagBytes), locked.AsSpan(NonceBytes, TagBytes));
-        return locked;
+        cipher.Encrypt(nonce, plain, encrypted.AsSpan(NonceBytes + TagBytes), encrypted.AsSpan(NonceBytes, TagBytes));
+        return encrypted;
     }
 
     /// <summary>Returns the original text.</summary>
     /// <exception cref="AuthenticationTagMismatchException">The secret is wrong.</exception>
-    public static string Decrypt(ReadOnlySpan<byte> locked, string secret)
+    public static string Decrypt(ReadOnlySpan<byte> encrypted, string secret)
     {
-        var plain = new byte[locked.Length - NonceBytes - TagBytes];
+        var plain = new byte[encrypted.Length - NonceBytes - TagBytes];
         using var cipher = new AesGcm(DeriveKey(secret), TagBytes);
         cipher.Decrypt(
-            locked[..NonceBytes], locked[(NonceBytes + TagBytes)..], locked.Slice(NonceBytes, TagBytes), plain);
+            encrypted[..NonceBytes],
+            encrypted[(NonceBytes + TagBytes)..],
+            encrypted.Slice(NonceBytes, TagBytes),
+            plain);
         return Encoding.UTF8.GetString(plain);
     }
 

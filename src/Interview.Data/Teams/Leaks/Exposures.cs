@@ -8,7 +8,7 @@ namespace Interview.Data.Teams.Leaks;
 public sealed class Exposures
 {
     /// <summary>The maximum number of a team's recent attempts that are checked for a leak.</summary>
-    public const int AttemptsMost = 300;
+    public const int MaxAttempts = 300;
 
     private readonly TeamAuthorizer _authorizer;
     private readonly ExposureCounts _counts;
@@ -23,7 +23,7 @@ public sealed class Exposures
     /// Returns the exposure of each question that the team has asked, keyed by ID. Answers are included only for the
     /// given assessment's questions.
     /// </summary>
-    public Task<IReadOnlyDictionary<string, Exposure>?> Of(
+    public Task<IReadOnlyDictionary<string, Exposure>?> GetForAssessment(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyDictionary<string, Exposure>?>(user, organization, TeamRight.Read, async work =>
         {
@@ -60,7 +60,7 @@ public sealed class Exposures
             .Where(session => session.FinishedAt != null || session.Deadline <= work.Now)
             .Where(session => session.Deadline > session.StartedAt)
             .OrderByDescending(session => session.StartedAt)
-            .Take(AttemptsMost);
+            .Take(MaxAttempts);
         var tries = await latest
             .Join(
                 db.Attempts,

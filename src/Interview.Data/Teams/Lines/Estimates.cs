@@ -20,17 +20,17 @@ public sealed class Estimates
     private const int MaxPending = 5;
 
     private readonly TeamAuthorizer _authorizer;
-    private readonly GradedAttempts _papers;
+    private readonly GradedAttempts _attempts;
 
-    internal Estimates(TeamAuthorizer authorizer, GradedAttempts papers)
+    internal Estimates(TeamAuthorizer authorizer, GradedAttempts attempts)
     {
-        (_authorizer, _papers) = (authorizer, papers);
+        (_authorizer, _attempts) = (authorizer, attempts);
     }
 
     /// <summary>
     /// Returns a member's estimates, plus the others' once at least three members, and all who started, have finished.
     /// </summary>
-    public Task<EstimateSheet?> Sheet(
+    public Task<EstimateSheet?> GetSheet(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Review, async work =>
             await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is { } row
@@ -126,7 +126,7 @@ public sealed class Estimates
 
     /// <summary>Loads the set and its corrections without any attempts.</summary>
     private Task<StoredAttempts> LoadWithoutAttempts(TeamContext work, AssessmentRow row, CancellationToken cancel) =>
-        _papers.LoadStored(
+        _attempts.LoadStored(
             work.Db, row, GradedAttempts.QueryFinishedIds(work.Db, row.Id, work.Now), only: _ => false, cancel);
 
     private async Task<List<(Guid, string)>> LoadPending(TeamContext work, CancellationToken cancel)
@@ -197,7 +197,7 @@ public sealed class Estimates
         {
             questions.Add(sheets.GetCorrections(pool[index].ContentHash) is [.., var last]
                 ? last.Text
-                : await _papers.LoadQuestion(db, pool[index], cancel));
+                : await _attempts.LoadQuestion(db, pool[index], cancel));
         }
 
         return [.. questions];

@@ -7,16 +7,16 @@ namespace Interview.Data.Teams.Lines;
 /// <summary>An assessment's maximum score, margin of error, and passing score.</summary>
 /// <param name="Highest">The maximum possible points.</param>
 /// <param name="Margin">The margin of error, in points.</param>
-/// <param name="LeastDifference">The smallest score difference that reliably distinguishes two candidates.</param>
+/// <param name="MinDifference">The smallest score difference that reliably distinguishes two candidates.</param>
 /// <param name="People">The number of attempts that the statistics are based on.</param>
 /// <param name="Questions">The number of questions that the statistics are based on.</param>
-public sealed record ScoreScale(double Highest, double Margin, double LeastDifference, int People, int Questions)
+public sealed record ScoreScale(double Highest, double Margin, double MinDifference, int People, int Questions)
 {
     /// <summary>The minimum number of members whose estimates are needed for a passing score.</summary>
-    public const int JudgesLeast = CutScore.JudgesLeast;
+    public const int MinJudges = CutScore.JudgesLeast;
 
     /// <summary>The minimum number of attempts needed to report reliability.</summary>
-    public const int LeastForReliability = Precision.LeastForReliability;
+    public const int MinForReliability = Precision.LeastForReliability;
 
     /// <summary>
     /// The fraction of score variance due to skill, or null if there are too few scores or all are equal.
@@ -41,9 +41,10 @@ public sealed record ScoreScale(double Highest, double Margin, double LeastDiffe
     internal static ScoreScale Of(ImmutableArray<SetSlot> slots, Standings standings, StoredEstimates estimates)
     {
         var (test, precision, done) = (standings.Test, standings.Precision, estimates.ListComplete(slots));
-        return new ScoreScale(standings.Highest, precision.Margin, precision.LeastDifference, test.Count, slots.Length)
+        return new ScoreScale(
+            standings.MaxPoints, precision.Margin, precision.LeastDifference, test.Count, slots.Length)
         {
-            Reliability = test is { Count: >= LeastForReliability, InternalConsistency: { } percent }
+            Reliability = test is { Count: >= MinForReliability, InternalConsistency: { } percent }
                 ? Math.Max(0, percent / 100)
                 : null,
             Line = precision.Line?.Points,

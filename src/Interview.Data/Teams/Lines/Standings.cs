@@ -12,22 +12,22 @@ internal sealed class Standings
     private readonly Dictionary<string, double> _ease;
 
     /// <summary>Computes the standings from the fully scored attempts.</summary>
-    public Standings(StoredAttempts stored, List<GradedAttempt> papers, StoredEstimates estimates)
+    public Standings(StoredAttempts stored, List<GradedAttempt> attempts, StoredEstimates estimates)
     {
         var slots = stored.Slots;
         TypedPassingScore = TypedPassingScores.FindTyped(stored);
         var passingScore = TypedPassingScore is { } typed
             ? new CutScore(typed, Error: 0, [])
             : estimates.ComputePassingScore(slots);
-        var scored = papers.FindAll(paper => paper is { IsTrial: false, IsScored: true });
-        Highest = slots.Sum(slot => slot.Points);
+        var scored = attempts.FindAll(attempt => attempt is { IsTrial: false, IsScored: true });
+        MaxPoints = slots.Sum(slot => slot.Points);
         Test = ComputeStatistics(slots, scored);
         Precision = Precision.Of(slots.Select(slot => slot.Points), Test, passingScore);
         _ease = DrawLuck.Ease([.. scored.SelectMany(ComputeScoreDeltas)]);
     }
 
     /// <summary>The maximum possible points.</summary>
-    public double Highest { get; }
+    public double MaxPoints { get; }
 
     public double? TypedPassingScore { get; }
 
@@ -39,14 +39,14 @@ internal sealed class Standings
     /// Computes statistics per slot. A drawn slot is one column, regardless of which question filled it.
     /// </summary>
     public static TestStatistics ComputeStatistics(
-        ImmutableArray<SetSlot> slots, List<GradedAttempt> papers) => TestStatistics.Of(
+        ImmutableArray<SetSlot> slots, List<GradedAttempt> attempts) => TestStatistics.Of(
         [.. slots.Select(slot => slot.Points)],
-        papers.ConvertAll<IReadOnlyList<double>>(paper =>
+        attempts.ConvertAll<IReadOnlyList<double>>(attempt =>
         {
             // An excluded drawn question is given the attempt's average score.
             var shares = new double[slots.IsEmpty ? 0 : slots[^1].Number + 1];
-            Array.Fill(shares, paper.Highest is > 0 and var highest ? Math.Min(1, paper.Points / highest) : 0);
-            foreach (var item in paper.Items.Where(item => item is { IsLeftOut: false, Slot: not null }))
+            Array.Fill(shares, attempt.MaxPoints is > 0 and var highest ? Math.Min(1, attempt.Points / highest) : 0);
+            foreach (var item in attempt.Items.Where(item => item is { IsLeftOut: false, Slot: not null }))
             {
                 shares[item.Slot!.Number] = item.Score ?? 0;
             }
@@ -57,12 +57,12 @@ internal sealed class Standings
     /// <summary>
     /// Returns the points added for drawing harder questions than other candidates, or subtracted for easier ones.
     /// </summary>
-    public double ComputeAdjustment(GradedAttempt paper) =>
-        -paper.Items.Sum(item => item.IsDrawn ? item.Points * _ease.GetValueOrDefault(item.ContentHash) : 0);
+    public double ComputeAdjustment(GradedAttempt attempt) =>
+        -attempt.Items.Sum(item => item.IsDrawn ? item.Points * _ease.GetValueOrDefault(item.ContentHash) : 0);
 
     /// <summary>Returns the score group, or null if there is no passing score or an answer is still unscored.</summary>
-    public ScoreGroup? FindGroup(GradedAttempt paper) =>
-        (paper.IsScored ? Compare(paper) : null) switch
+    public ScoreGroup? FindGroup(GradedAttempt attempt) =>
+        (attempt.IsScored ? Compare(attempt) : null) switch
         {
             null => null,
             > 0 => ScoreGroup.Above,
@@ -73,12 +73,12 @@ internal sealed class Standings
     /// <summary>
     /// Returns how much higher each drawn answer scored than the answers to the questions that everyone got.
     /// </summary>
-    private static IEnumerable<(string, double)> ComputeScoreDeltas(GradedAttempt paper)
+    private static IEnumerable<(string, double)> ComputeScoreDeltas(GradedAttempt attempt)
     {
-        var common = paper.Items.Sum(item => item.IsDrawn ? 0 : item.Points);
-        var points = paper.Items.Sum(item => item.IsDrawn ? 0 : item.Score!.Value * item.Points);
+        var common = attempt.Items.Sum(item => item.IsDrawn ? 0 : item.Points);
+        var points = attempt.Items.Sum(item => item.IsDrawn ? 0 : item.Score!.Value * item.Points);
         var share = common > 0 ? points / common : 0;
-        return paper.Items.Where(item => item is { IsDrawn: true, IsLeftOut: false })
+        return attempt.Items.Where(item => item is { IsDrawn: true, IsLeftOut: false })
             .Select(item => (item.ContentHash, item.Score!.Value - share));
     }
 
@@ -86,8 +86,8 @@ internal sealed class Standings
     /// Compares an attempt with the passing score. A typed passing score may be within the margin of error of either
     /// end. Zero still fails, and a perfect score still passes.
     /// </summary>
-    private int? Compare(GradedAttempt paper) =>
-        TypedPassingScore is { } typed && (paper.Points <= 0 || paper.Points >= paper.Highest)
-            ? Math.Round(paper.Points, 2).CompareTo(typed)
-            : Precision.SideOf(paper.Points + ComputeAdjustment(paper));
+    private int? Compare(GradedAttempt attempt) =>
+        TypedPassingScore is { } typed && (attempt.Points <= 0 || attempt.Points >= attempt.MaxPoints)
+            ? Math.Round(attempt.Points, 2).CompareTo(typed)
+            : Precision.SideOf(attempt.Points + ComputeAdjustment(attempt));
 }

@@ -15,20 +15,20 @@ namespace Interview.Data.Teams.Lines;
 public sealed record TrialGroup(int Finished, ImmutableArray<double> Points, TimeSpan? MedianTime, int? Reaching)
 {
     /// <summary>The minimum number of colleagues needed to show results.</summary>
-    public const int Least = TrialRule.Least;
+    public const int MinSize = TrialRule.Least;
 
     /// <summary>Whether so few colleagues passed that the passing score or the questions may be wrong.</summary>
     public bool CastsDoubt => Reaching is { } reaching && TrialRule.Doubts(reaching, Points.Length);
 
-    internal static TrialGroup Of(List<GradedAttempt> papers, double? line)
+    internal static TrialGroup Of(List<GradedAttempt> attempts, double? passingScore)
     {
-        var trials = papers.FindAll(paper => paper.IsTrial);
-        var points = trials.Where(paper => paper.IsScored).Select(paper => paper.Points).Order().ToList();
-        var seconds = new Sample([.. trials.Select(paper => paper.Sitting.Took.TotalSeconds)]);
+        var trials = attempts.FindAll(attempt => attempt.IsTrial);
+        var points = trials.Where(attempt => attempt.IsScored).Select(attempt => attempt.Points).Order().ToList();
+        var seconds = new Sample([.. trials.Select(attempt => attempt.Metadata.Took.TotalSeconds)]);
         return new TrialGroup(
             trials.Count,
-            points.Count >= Least ? [.. points] : [],
-            trials.Count >= Least ? TimeSpan.FromSeconds(seconds.Median!.Value) : null,
-            points.Count >= Least && line is not null ? points.Count(item => item >= line) : null);
+            points.Count >= MinSize ? [.. points] : [],
+            trials.Count >= MinSize ? TimeSpan.FromSeconds(seconds.Median!.Value) : null,
+            points.Count >= MinSize && passingScore is not null ? points.Count(item => item >= passingScore) : null);
     }
 }

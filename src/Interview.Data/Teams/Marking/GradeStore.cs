@@ -14,14 +14,14 @@ namespace Interview.Data.Teams.Marking;
 internal static class GradeStore
 {
     /// <summary>Adds to or replaces the member's earlier grades and writes an audit entry.</summary>
-    /// <param name="paper">The attempt before these grades are applied.</param>
+    /// <param name="attempt">The attempt before these grades are applied.</param>
     /// <param name="comment">The member's comment on the whole attempt, or null to leave it unchanged.</param>
     public static async Task<bool> Save(
-        TeamContext work, GradedAttempt paper, IReadOnlyList<ReviewMark> marks, string? comment)
+        TeamContext work, GradedAttempt attempt, IReadOnlyList<ReviewMark> marks, string? comment)
     {
-        var (candidate, member) = (paper.Candidate!, work.User);
-        var items = paper.Items.ToDictionary(item => item.Place);
-        var before = paper.Items.Select(item => item.FindGradeBy(member)).OfType<ReviewMark>().ToList();
+        var (candidate, member) = (attempt.Candidate!, work.User);
+        var items = attempt.Items.ToDictionary(item => item.Place);
+        var before = attempt.Items.Select(item => item.FindGradeBy(member)).OfType<ReviewMark>().ToList();
         var all = marks.Select(mark => mark with { IsThird = IsThirdGrade(items[mark.Place], member) })
             .UnionBy(before, mark => mark.Place).OrderBy(mark => mark.Place);
         var own = work.Db.Reviews.Where(row => row.CandidateId == candidate.Id && row.ReviewerId == member);
@@ -40,7 +40,7 @@ internal static class GradeStore
             await Graders.SetGrader(work.Db, candidate.AssessmentId, member, marks: true);
         }
 
-        await RequestThirdGrade(work, paper, marks);
+        await RequestThirdGrade(work, attempt, marks);
         await FinalResultPublisher.FlagCandidate(work, candidate.Id);
 
         // Omit the points and the candidate from the log, or an owner who grades could see what's meant to be blind.
@@ -74,23 +74,24 @@ internal static class GradeStore
     }
 
     /// <summary>Notifies the other graders if these grades differ too much from another reviewer's.</summary>
-    private static async Task RequestThirdGrade(TeamContext work, GradedAttempt paper, IReadOnlyList<ReviewMark> marks)
+    private static async Task RequestThirdGrade(
+        TeamContext work, GradedAttempt attempt, IReadOnlyList<ReviewMark> marks)
     {
         var disputed = (
-            from item in paper.Items
+            from item in attempt.Items
             join mark in marks on item.Place equals mark.Place
             let others = item.Marks.RemoveAll(given => given.Reviewer == work.User)
             where others is [var other] && DoubleMarking.NeedThird(other.Mark.Found, mark.Found, item.Rubric.Length)
             select others[0].Reviewer).ToList();
         if (disputed.Count > 0)
         {
-            var assessment = paper.Candidate!.AssessmentId;
+            var assessment = attempt.Candidate!.AssessmentId;
             var markers = await Graders.QueryIds(work.Db, assessment).ToListAsync();
             await TeamNotifications.NotifyGradesDue(
                 work, assessment, markers.FindAll(id => disputed.Exists(first => first != id)));
         }
     }
 
-    private static bool IsThirdGrade(PaperItem item, Guid member) =>
+    private static bool IsThirdGrade(AttemptItem item, Guid member) =>
         item.FindGradeBy(member)?.IsThird ?? item.NeedsThird;
 }

@@ -12,7 +12,7 @@ internal static class ReviewScoring
     /// <summary>
     /// Returns the answer with its grades, the resulting score, and the number of grades it still needs.
     /// </summary>
-    public static PaperItem ApplyGrades(PaperItem item, AttemptMetadata sitting, bool hasOneReviewer)
+    public static AttemptItem ApplyGrades(AttemptItem item, AttemptMetadata sitting, bool hasOneReviewer)
     {
         if (item is { Question: not OpenQuestion, Verdict: not Judge.Verdict.Unknown })
         {

@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Marking;
 
 /// <summary>Loads only the answers that may need manual grading.</summary>
-internal sealed class WrittenAnswers(GradedAttempts papers)
+internal sealed class WrittenAnswers(GradedAttempts attempts)
 {
     /// <summary>Loads an assessment's finished attempts, each with only the answers that may need grading.</summary>
     public Task<List<GradedAttempt>> Load(
@@ -44,5 +44,5 @@ internal sealed class WrittenAnswers(GradedAttempts papers)
 
     private async Task<List<GradedAttempt>> Load(
         InterviewDb db, AssessmentRow assessment, IQueryable<Guid> over, CancellationToken cancel) =>
-        (await papers.LoadStored(db, assessment, over, MayNeedGrading, cancel)).Grade(drawsVariants: true);
+        (await attempts.LoadStored(db, assessment, over, MayNeedGrading, cancel)).Grade(drawsVariants: true);
 }

@@ -16,13 +16,13 @@ public sealed class AuditLog
     /// <summary>Returns a page of an organization's audit log, newest first.</summary>
     /// <param name="page">The one-based page number.</param>
     /// <param name="size">The page size, from 1 to 100.</param>
-    public Task<IReadOnlyList<AuditEntry>?> Page(
+    public Task<IReadOnlyList<AuditEntry>?> ListPage(
         Guid user, Guid organization, int page, int size, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Manage, work =>
             LoadEntries(work, Paginate(QueryRows(work, assessment: null), page, size), cancel), cancel);
 
     /// <summary>Returns a page of audit entries about an assessment and its candidates, newest first.</summary>
-    public Task<IReadOnlyList<AuditEntry>?> PageAbout(
+    public Task<IReadOnlyList<AuditEntry>?> ListPageForAssessment(
         Guid user, Guid organization, Guid assessment, int page, int size, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Manage, async work =>
             await work.QueryAssessment(assessment).AnyAsync(cancel)
@@ -30,7 +30,7 @@ public sealed class AuditLog
                 : null, cancel);
 
     /// <summary>Exports the whole audit log or one assessment's entries, newest first, and logs the download.</summary>
-    public async Task<IReadOnlyList<AuditEntry>?> Take(
+    public async Task<IReadOnlyList<AuditEntry>?> Export(
         Guid user, Guid organization, Guid? assessment, CancellationToken cancel = default) =>
         await _authorizer.Write(user, organization, TeamRight.Manage, async work =>
             (assessment is not { } id || await work.QueryAssessment(id).AnyAsync())
@@ -44,7 +44,7 @@ public sealed class AuditLog
             : null;
 
     /// <summary>Logs that a member downloaded an assessment's data or a question set.</summary>
-    public Task<bool> NoteDownload(
+    public Task<bool> RecordDownload(
         Guid user, Guid organization, Guid subject, Download download, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Read, async work =>
             (await work.QueryAssessment(subject).AnyAsync()

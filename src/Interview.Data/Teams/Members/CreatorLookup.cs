@@ -10,36 +10,36 @@ internal sealed class CreatorLookup
     private static readonly List<TeamAct> CreationActions =
         [TeamAct.InvitedMember, TeamAct.CreatedKey, TeamAct.SharedReport, TeamAct.AddedWebhook, TeamAct.SetJoinRule];
 
-    private readonly ILookup<Guid, CreationEntry> _made;
+    private readonly ILookup<Guid, CreationEntry> _entries;
 
-    private CreatorLookup(ILookup<Guid, CreationEntry> made)
+    private CreatorLookup(ILookup<Guid, CreationEntry> entries)
     {
-        _made = made;
+        _entries = entries;
     }
 
     public static async Task<CreatorLookup> Load(TeamContext work, CancellationToken cancel)
     {
         var db = work.Db;
-        var made = await db.AuditEntries
+        var entries = await db.AuditEntries
             .Where(row => row.OrganizationId == work.Organization && CreationActions.Contains(row.Act))
             .Select(row => new CreationEntry(
                 row,
                 db.Accounts.Where(account => account.Id == row.By).Select(account => account.Email).FirstOrDefault()))
             .ToListAsync(cancel);
-        return new CreatorLookup(made.ToLookup(entry => entry.Entry.Subject));
+        return new CreatorLookup(entries.ToLookup(entry => entry.Entry.Subject));
     }
 
     /// <summary>Returns the creator of an invitation, key, webhook, or join rule.</summary>
-    public Maker GetCreator(Guid thing) => GetFirstCreator(_made[thing]);
+    public Maker GetCreator(Guid thing) => GetFirstCreator(_entries[thing]);
 
     /// <summary>
     /// Returns the creator of a results link. The audit log records its assessment, time, and lifetime in days.
     /// </summary>
-    public Maker GetCreator(ReportLinkRow link) => GetFirstCreator(_made[link.AssessmentId].Where(entry =>
+    public Maker GetCreator(ReportLinkRow link) => GetFirstCreator(_entries[link.AssessmentId].Where(entry =>
         entry.Entry.At.AddDays(int.Parse(entry.Entry.Detail, CultureInfo.InvariantCulture)) == link.ExpiresAt));
 
-    private static Maker GetFirstCreator(IEnumerable<CreationEntry> made) =>
-        made.Select(entry => new Maker(entry.Entry.By, entry.Email)).FirstOrDefault(new Maker(Guid.Empty, null));
+    private static Maker GetFirstCreator(IEnumerable<CreationEntry> entries) =>
+        entries.Select(entry => new Maker(entry.Entry.By, entry.Email)).FirstOrDefault(new Maker(Guid.Empty, null));
 
     private sealed record CreationEntry(AuditEntryRow Entry, string? Email);
 }

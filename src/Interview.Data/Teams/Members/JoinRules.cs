@@ -22,7 +22,8 @@ public sealed class JoinRules
     }
 
     /// <summary>Lists an organization's join rules, oldest first.</summary>
-    public Task<IReadOnlyList<JoinRule>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
+    public Task<IReadOnlyList<JoinRule>?> ListForTeam(
+        Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<JoinRule>>(user, organization, TeamRight.Manage, async work =>
             await QueryForTeam(work)
                 .OrderBy(row => row.Id)
@@ -30,7 +31,7 @@ public sealed class JoinRules
                 .ToListAsync(cancel), cancel);
 
     /// <summary>Lists the provider and domain pairs for which this owner can set a join rule.</summary>
-    public Task<IReadOnlyList<CompanySignIn>?> Offers(
+    public Task<IReadOnlyList<CompanySignIn>?> ListEligibleCompanies(
         Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<CompanySignIn>>(user, organization, TeamRight.Manage, async work =>
         {
@@ -48,7 +49,7 @@ public sealed class JoinRules
         }, cancel);
 
     /// <summary>Sets a join rule, replacing any existing rule for the same provider and domain.</summary>
-    /// <param name="company">One of <see cref="Offers"/>.</param>
+    /// <param name="company">One of <see cref="ListEligibleCompanies"/>.</param>
     /// <param name="role">The role for new members, which can't be owner.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<bool> Set(

@@ -18,7 +18,8 @@ public sealed class Leftovers
     /// <summary>
     /// Lists the keys, links, webhooks, and rules that outlived their creator's role and need an owner's decision.
     /// </summary>
-    public Task<IReadOnlyList<Leftover>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
+    public Task<IReadOnlyList<Leftover>?> ListForTeam(
+        Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<Leftover>>(
             user, organization, TeamRight.Manage, async work => await ListUnresolved(work, cancel), cancel);
 

@@ -64,8 +64,8 @@ internal static class MemberMerge
             await db.SaveChangesAsync();
         }
 
-        var (role, given) = (both.Max(row => row.Role), both.ConvertAll(GivenAssessments.GetVisibleIds));
-        var seen = role != TeamRole.Viewer ? GivenAssessments.EmptyJson
+        var (role, given) = (both.Max(row => row.Role), both.ConvertAll(ViewerAccess.GetVisibleIds));
+        var seen = role != TeamRole.Viewer ? ViewerAccess.EmptyJson
             : given.Contains(null) ? null
             : JsonSerializer.Serialize(given.SelectMany(ids => ids!).Distinct().Order());
         await members.Where(row => row.UserId == to).ExecuteUpdateAsync(rows => rows

@@ -10,10 +10,10 @@ namespace Interview.Data.Teams.Members;
 public sealed class Organizations
 {
     /// <summary>The maximum length of an organization's name, in characters.</summary>
-    public const int NameMost = 100;
+    public const int MaxNameLength = 100;
 
     /// <summary>The number of owned organizations at which a user can't create more.</summary>
-    public const int OwnedMost = 10;
+    public const int MaxOwned = 10;
 
     private static readonly TimeSpan InvitationLifetime = TimeSpan.FromDays(7);
 
@@ -33,7 +33,7 @@ public sealed class Organizations
 
     /// <summary>Creates an organization with its first owner.</summary>
     /// <returns>
-    /// The ID, or null if the user has no account, the name is invalid, or they already own <see cref="OwnedMost"/>
+    /// The ID, or null if the user has no account, the name is invalid, or they already own <see cref="MaxOwned"/>
     /// organizations.
     /// </returns>
     public Task<Guid?> Create(Guid user, string name, CancellationToken cancel = default) => _transactions.Run(
@@ -42,7 +42,7 @@ public sealed class Organizations
             await db.LockUser(user);
             if (!IsValidName(name)
                 || !await db.Accounts.AnyAsync(account => account.Id == user)
-                || await db.Members.CountAsync(row => row.UserId == user && row.Role == TeamRole.Owner) >= OwnedMost)
+                || await db.Members.CountAsync(row => row.UserId == user && row.Role == TeamRole.Owner) >= MaxOwned)
             {
                 return (Guid?)null;
             }
@@ -58,7 +58,7 @@ public sealed class Organizations
         cancel);
 
     /// <summary>Lists the organizations that a user belongs to, ordered by name.</summary>
-    public async Task<IReadOnlyList<Membership>> Of(Guid user, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<Membership>> ListForUser(Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await db.Members
@@ -91,14 +91,14 @@ public sealed class Organizations
                 .ToListAsync(cancel);
             var seen = members.Select(item => new Member(item.Row.UserId, item.Email, item.Row.Role, item.Row.JoinedAt)
             {
-                Assessments = GivenAssessments.GetVisibleIds(item.Row),
+                Assessments = ViewerAccess.GetVisibleIds(item.Row),
             });
             var row = await work.Db.Organizations.SingleAsync(row => row.Id == organization, cancel);
             return new Organization(organization, row.Name, work.Role, [.. seen])
             {
                 ReviewsSets = row.ReviewsSets,
                 ReviewsQuestions = !row.SkipsQuestionApproval,
-                SeesAll = work.Given is null,
+                SeesAll = work.VisibleAssessments is null,
             };
         }, cancel);
 
@@ -123,7 +123,7 @@ public sealed class Organizations
             && await work.WriteAuditEntry(TeamAct.ChangedApproval, organization, isWanted ? "on" : "off"), cancel);
 
     /// <summary>Sets whether question sets alone require approval, for the form used by earlier releases.</summary>
-    public Task<bool> ReviewSets(
+    public Task<bool> RequireSetApproval(
         Guid user, Guid organization, bool isWanted, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
             await work.Db.Organizations.Where(row => row.Id == organization)
@@ -136,7 +136,7 @@ public sealed class Organizations
         _authorizer.Write(user, organization, TeamRight.Manage, work => Invite(work, role, LinkKey.Generate()), cancel);
 
     /// <summary>Lists an organization's valid member invitations, oldest first.</summary>
-    public Task<IReadOnlyList<MemberInvitation>?> Invitations(
+    public Task<IReadOnlyList<MemberInvitation>?> ListInvitations(
         Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<MemberInvitation>>(user, organization, TeamRight.Manage, async work =>
         {
@@ -158,7 +158,7 @@ public sealed class Organizations
             && await work.WriteAuditEntry(TeamAct.WithdrewInvitation, invitation), cancel);
 
     /// <summary>Returns the organization and role for an invitation key, or null if it's invalid or expired.</summary>
-    public async Task<MemberOffer?> Offer(string key, CancellationToken cancel = default)
+    public async Task<MemberOffer?> FindOffer(string key, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await QueryOpenInvitation(db, key)
@@ -259,7 +259,7 @@ public sealed class Organizations
             OrganizationId = organization,
             UserId = user,
             Role = role,
-            Assessments = GivenAssessments.EmptyJson,
+            Assessments = ViewerAccess.EmptyJson,
             JoinedAt = now,
         };
 
@@ -267,7 +267,7 @@ public sealed class Organizations
         db.Members.AnyAsync(row =>
             row.OrganizationId == organization && row.UserId != member && row.Role == TeamRole.Owner);
 
-    private static bool IsValidName(string name) => EmailedNames.IsPlain(name) && name.Length <= NameMost;
+    private static bool IsValidName(string name) => EmailedNames.IsPlain(name) && name.Length <= MaxNameLength;
 
     private IQueryable<MemberInvitationRow> QueryOpenInvitation(InterviewDb db, string key)
     {

@@ -57,7 +57,7 @@ internal static class TeamOffboarding
     public static async Task<bool> ChangeRole(InterviewDb db, Guid organization, Guid member, TeamRole role)
     {
         if (await QueryMember(db, organization, member).ExecuteUpdateAsync(rows => rows
-            .SetProperty(row => row.Assessments, row => row.Role == role ? row.Assessments : GivenAssessments.EmptyJson)
+            .SetProperty(row => row.Assessments, row => row.Role == role ? row.Assessments : ViewerAccess.EmptyJson)
             .SetProperty(row => row.Role, role)) == 0)
         {
             return false;

@@ -10,7 +10,7 @@ namespace Interview.Data.Teams.Messages;
 public sealed record DecisionLetter(Decision Decision, string Message, IReadOnlyList<Guid> Candidates)
 {
     /// <summary>Whether to save the message as the default for this decision.</summary>
-    public bool IsKept { get; init; }
+    public bool SavesAsTemplate { get; init; }
 
     /// <summary>Builds a candidate's email, or null if email isn't available.</summary>
     public Func<Addressee, Email>? Write { get; init; }
@@ -18,15 +18,15 @@ public sealed record DecisionLetter(Decision Decision, string Message, IReadOnly
     /// <summary>Whether the decision is advance or decline, and the message can be emailed.</summary>
     public bool IsValid => Decision is Decision.Advance or Decision.Decline
         && !string.IsNullOrWhiteSpace(Message)
-        && EmailedNames.IsText(Message, DecisionMessages.MessageMost);
+        && EmailedNames.IsText(Message, DecisionMessages.MaxMessageLength);
 }
 
 /// <summary>The result of sending a <see cref="DecisionLetter"/>.</summary>
-/// <param name="Told">
+/// <param name="NotifiedCount">
 /// The number of candidates notified. The rest were already notified, or their decision changed.
 /// </param>
 /// <param name="IsOverLimit">Whether nothing was sent, because the team reached its daily email limit.</param>
-public sealed record SentLetter(int Told, bool IsOverLimit = false);
+public sealed record SentLetter(int NotifiedCount, bool IsOverLimit = false);
 
 /// <summary>An assessment's decided candidates and their notification status.</summary>
 /// <param name="Candidates">The candidates who have a decision or were sent one, ordered by number.</param>
@@ -41,7 +41,7 @@ public sealed record DecisionList(
 public sealed record DecidedCandidate(Guid Id, string Name, Decision Decision, SentDecision? Sent)
 {
     /// <summary>Whether the current decision hasn't been sent to the candidate yet.</summary>
-    public bool IsToBeTold => Decision != Decision.Open && Decision != Sent?.Decision;
+    public bool NeedsNotification => Decision != Decision.Open && Decision != Sent?.Decision;
 }
 
 /// <summary>A decision message that was sent to a candidate.</summary>

@@ -13,7 +13,7 @@ namespace Interview.Data.Teams.Messages;
 public sealed class DecisionMessages
 {
     /// <summary>The maximum length of a decision message, in characters.</summary>
-    public const int MessageMost = 4000;
+    public const int MaxMessageLength = 4000;
 
     private readonly TeamAuthorizer _authorizer;
     private readonly EmailQueue _emails;
@@ -27,7 +27,8 @@ public sealed class DecisionMessages
     /// <summary>
     /// Lists decided candidates and their notification status, except those the member must grade first.
     /// </summary>
-    public Task<DecisionList?> Of(Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
+    public Task<DecisionList?> ListForAssessment(
+        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Curate, async work =>
         {
             if (await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } own)
@@ -44,7 +45,7 @@ public sealed class DecisionMessages
         }, cancel);
 
     /// <summary>Counts the candidates who haven't been sent their decision, keyed by assessment ID.</summary>
-    public Task<IReadOnlyDictionary<Guid, int>?> Unsent(
+    public Task<IReadOnlyDictionary<Guid, int>?> CountUnsent(
         Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyDictionary<Guid, int>>(user, organization, TeamRight.Curate, async work =>
             await work.Db.Assessments.Where(row => row.OrganizationId == organization)
@@ -69,20 +70,20 @@ public sealed class DecisionMessages
         return emails is null ? null : await _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
             await work.Lock();
-            var untold = await QueryUnnotified(work.Db, assessment, letter).ToListAsync();
-            var count = untold.Count(row => emails.ContainsKey(row.Id));
+            var unnotified = await QueryUnnotified(work.Db, assessment, letter).ToListAsync();
+            var count = unnotified.Count(row => emails.ContainsKey(row.Id));
             if (count > 0 && !await InvitationEmails.TryReserveQuota(work, count, TeamAct.EmailedDecisions))
             {
                 return new SentLetter(0, IsOverLimit: true);
             }
 
-            foreach (var row in untold)
+            foreach (var row in unnotified)
             {
                 await Notify(work, row.Id, letter, emails.GetValueOrDefault(row.Id));
             }
 
             await SaveAsTemplate(work.QueryAssessment(assessment), letter);
-            return new SentLetter(untold.Count);
+            return new SentLetter(unnotified.Count);
         }, cancel);
     }
 
@@ -115,14 +116,14 @@ public sealed class DecisionMessages
         if (email is not null)
         {
             work.Db.Emails.Add(EmailQueue.CreateRow(
-                email, work.Now, EmailQueue.LifetimeMost, candidate: candidate, later: FollowUpEmailKind.Decision));
+                email, work.Now, EmailQueue.MaxLifetime, candidate: candidate, later: FollowUpEmailKind.Decision));
         }
 
         await work.WriteAuditEntry(TeamAct.SentDecision, candidate, new AuditDetails { After = $"{letter.Decision}" });
     }
 
     private static Task SaveAsTemplate(IQueryable<AssessmentRow> assessment, DecisionLetter letter) =>
-        !letter.IsKept ? Task.CompletedTask
+        !letter.SavesAsTemplate ? Task.CompletedTask
         : letter.Decision == Decision.Advance
             ? assessment.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.AdvanceMessage, letter.Message))
             : assessment.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DeclineMessage, letter.Message));

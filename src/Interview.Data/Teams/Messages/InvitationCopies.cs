@@ -20,9 +20,9 @@ public sealed class InvitationCopies
     /// Emails a member a sample invitation. Returns false if the address isn't their own confirmed one, or the daily
     /// limit is reached.
     /// </summary>
-    public Task<bool> Sample(Guid user, Guid organization, Email sample, CancellationToken cancel = default)
+    public Task<bool> SendSample(Guid user, Guid organization, Email sample, CancellationToken cancel = default)
     {
-        var (locked, address) = (_emails.Protect(sample), sample.Address);
+        var (encrypted, address) = (_emails.Protect(sample), sample.Address);
         return _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
             if (!await work.Db.Accounts.AnyAsync(row => row.Id == user && row.EmailConfirmed && row.Email == address)
@@ -31,7 +31,7 @@ public sealed class InvitationCopies
                 return false;
             }
 
-            work.Db.Emails.Add(EmailQueue.CreateRow(locked, work.Now, EmailQueue.LifetimeMost, account: user));
+            work.Db.Emails.Add(EmailQueue.CreateRow(encrypted, work.Now, EmailQueue.MaxLifetime, account: user));
             await work.Db.SaveChangesAsync();
             return true;
         }, cancel);
@@ -43,11 +43,11 @@ public sealed class InvitationCopies
     /// <param name="role">The role that the new member gets.</param>
     /// <param name="write">Writes the email, given the secret part of the link.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<RenewedLink?> Colleague(
+    public Task<RenewedLink?> InviteMember(
         Guid user, Guid organization, TeamRole role, Func<string, Email> write, CancellationToken cancel = default)
     {
         var key = LinkKey.Generate();
-        var locked = _emails.Protect(write(key));
+        var encrypted = _emails.Protect(write(key));
         return _authorizer.Write(user, organization, TeamRight.Manage, async work =>
         {
             if (await Organizations.Invite(work, role, key) is null)
@@ -60,7 +60,7 @@ public sealed class InvitationCopies
                 return new RenewedLink(key, EmailState.OverLimit);
             }
 
-            work.Db.Emails.Add(EmailQueue.CreateRow(locked, work.Now, EmailQueue.LifetimeMost, account: user));
+            work.Db.Emails.Add(EmailQueue.CreateRow(encrypted, work.Now, EmailQueue.MaxLifetime, account: user));
             await work.Db.SaveChangesAsync();
             return new RenewedLink(key, EmailState.Waiting);
         }, cancel);

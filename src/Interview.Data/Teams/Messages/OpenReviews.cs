@@ -17,7 +17,8 @@ public sealed class OpenReviews
     }
 
     /// <summary>Lists the question sets, then the questions, that a member needs to approve or revise.</summary>
-    public Task<IReadOnlyList<OpenReview>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
+    public Task<IReadOnlyList<OpenReview>?> ListForMember(
+        Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<OpenReview>>(user, organization, TeamRight.Review, async work =>
         {
             var (db, found) = (work.Db, new List<OpenReview?>());

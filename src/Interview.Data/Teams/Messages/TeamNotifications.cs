@@ -82,15 +82,16 @@ internal static class TeamNotifications
     }
 
     /// <summary>Returns when to notify a member, given the time of their last email.</summary>
-    public static DateTimeOffset ComputeDueTime(News kind, DateTimeOffset? toldAt, DateTimeOffset now) =>
-        toldAt + (RoutineNews.HasFlag(kind) ? CandidateDigestInterval : UrgentDigestInterval) ?? now;
+    public static DateTimeOffset ComputeDueTime(News kind, DateTimeOffset? lastSentAt, DateTimeOffset now) =>
+        lastSentAt + (RoutineNews.HasFlag(kind) ? CandidateDigestInterval : UrgentDigestInterval) ?? now;
 
     private static IQueryable<MemberRow> QueryMembers(InterviewDb db, Guid organization) =>
         db.Members.Where(row => row.OrganizationId == organization);
 
     private static void Add(InterviewDb db, List<MemberRow> members, News kind, Guid subject, DateTimeOffset now)
     {
-        db.Notices.AddRange(members.Where(member => NewsChoices.GetSubscriptions(member).HasFlag(kind)).Select(member =>
+        db.Notices.AddRange(members.Where(
+            member => NotificationPreferences.GetSubscriptions(member).HasFlag(kind)).Select(member =>
             new NoticeRow
             {
                 OrganizationId = member.OrganizationId,

@@ -76,10 +76,10 @@ public sealed record FiledAnswer(string Title, string? Answer, DateTimeOffset? S
 
 /// <summary>A reviewer's grade in a candidate's data export.</summary>
 /// <param name="Found">The number of rubric points met.</param>
-/// <param name="Most">The total number of rubric points.</param>
+/// <param name="MaxPoints">The total number of rubric points.</param>
 /// <param name="Points">The text of each rubric point met; empty if the question is withheld.</param>
 /// <param name="Comment">The reviewer's comment, if any.</param>
-public sealed record FiledMark(int Found, int Most, ImmutableArray<string> Points, string? Comment);
+public sealed record FiledMark(int Found, int MaxPoints, ImmutableArray<string> Points, string? Comment);
 
 /// <summary>The audience of a candidate's data export.</summary>
 public enum FileCopy

@@ -37,7 +37,7 @@ internal sealed record CandidateFileView(bool NamesMembers, IReadOnlySet<string>
     /// <summary>
     /// Converts an answer. For an auto-graded answer, showing the points would reveal the answer key.
     /// </summary>
-    public FiledAnswer ToFiledAnswer(PaperItem item, DateTimeOffset? savedAt)
+    public FiledAnswer ToFiledAnswer(AttemptItem item, DateTimeOffset? savedAt)
     {
         var isFree = !InUse.Contains(item.Question.Id) && (HasReserved || !QuestionIds.IsReserved(item.Question.Id));
         var (isShown, isJudged) = (isFree && HasQuestions, JudgedUntil is not null);
@@ -59,7 +59,7 @@ internal sealed record CandidateFileView(bool NamesMembers, IReadOnlySet<string>
             mark.Comment);
     }
 
-    private static string? DescribeResponse(PaperItem item) =>
+    private static string? DescribeResponse(AttemptItem item) =>
         item.Response is not { } given ? null
         : item.Question is not CodeQuestion && item.Question.Read(given).Response is { } response
             ? item.Question.Describe(response).Plain

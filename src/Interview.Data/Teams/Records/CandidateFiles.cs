@@ -13,7 +13,7 @@ public sealed class CandidateFiles
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly TimeProvider _time;
     private readonly TeamAuthorizer _authorizer;
-    private readonly GradedAttempts _papers;
+    private readonly GradedAttempts _attempts;
     private readonly WrittenAnswers _written;
     private readonly SiteHeartbeat _heartbeat;
 
@@ -21,18 +21,18 @@ public sealed class CandidateFiles
         IDbContextFactory<InterviewDb> contexts,
         TimeProvider time,
         TeamAuthorizer authorizer,
-        GradedAttempts papers,
+        GradedAttempts attempts,
         WrittenAnswers written,
         SiteHeartbeat heartbeat)
     {
-        (_contexts, _time, _authorizer, _papers, _written) = (contexts, time, authorizer, papers, written);
+        (_contexts, _time, _authorizer, _attempts, _written) = (contexts, time, authorizer, attempts, written);
         _heartbeat = heartbeat;
     }
 
     /// <summary>
     /// Exports a candidate's file and logs the download. Returns null if the member must grade it first.
     /// </summary>
-    public Task<CandidateFile?> Take(
+    public Task<CandidateFile?> Export(
         Guid user, Guid organization, Guid candidate, FileCopy copy, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Curate, async work =>
         {
@@ -59,7 +59,7 @@ public sealed class CandidateFiles
     /// <summary>
     /// Returns a candidate's own file by link key, or null unless this browser was used for the attempt.
     /// </summary>
-    public async Task<CandidateFile?> Own(Guid browser, string key, CancellationToken cancel = default)
+    public async Task<CandidateFile?> FindOwn(Guid browser, string key, CancellationToken cancel = default)
     {
         var hash = LinkKey.Hash(key);
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -70,7 +70,7 @@ public sealed class CandidateFiles
     }
 
     /// <summary>Lists a learner's own files for all assessments that they participated in, oldest first.</summary>
-    public async Task<IReadOnlyList<CandidateFile>> AllOwn(Guid browser, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<CandidateFile>> ListOwn(Guid browser, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var files = new List<CandidateFile>();
@@ -134,7 +134,7 @@ public sealed class CandidateFiles
         // Hide the score while typed text still counts, or a candidate could try answers until one is right.
         await _heartbeat.ConfirmDeadline(row.SessionId, cancel);
         var session = await db.Sessions.SingleOrDefaultAsync(sessionRow => sessionRow.Id == row.SessionId, cancel);
-        var showsScore = assessment.Terms.Shows != CandidateView.Nothing && session?.TakesText(work.Now) == false;
+        var showsScore = assessment.Terms.Shows != CandidateView.Nothing && session?.AcceptsText(work.Now) == false;
         return await Load(
             work, row, isFinal => view.ToSelfService(row, assessment.Terms, showsScore && isFinal), cancel);
     }
@@ -148,9 +148,9 @@ public sealed class CandidateFiles
         var team =
             await db.Organizations.SingleAsync(organizationRow => organizationRow.Id == work.Organization, cancel);
         var session = await db.Sessions.SingleOrDefaultAsync(sessionRow => sessionRow.Id == row.SessionId, cancel);
-        var paper = session is null
+        var attempt = session is null
             ? null
-            : (await _papers.Load(db, assessment, session.Id, work.Now, cancel)).SingleOrDefault();
+            : (await _attempts.Load(db, assessment, session.Id, work.Now, cancel)).SingleOrDefault();
         var saved = (await db.Attempts
             .Where(attemptRow => attemptRow.SessionId != null && attemptRow.SessionId == row.SessionId)
             .Select(attemptRow => new { attemptRow.Place, attemptRow.At }).ToListAsync(cancel))
@@ -159,14 +159,14 @@ public sealed class CandidateFiles
             .OrderBy(evidenceRow => evidenceRow.Id)
             .Select(evidenceRow => new Evidence(evidenceRow.At, evidenceRow.Kind, evidenceRow.Size))
             .ToListAsync(cancel);
-        var (view, ended) = (viewOf(paper?.IsFinal == true), session?.EndedAt(work.Now));
+        var (view, ended) = (viewOf(attempt?.IsFinal == true), session?.EndedAt(work.Now));
         var file = new CandidateFile(
             team.Name, assessment.Terms, row.Number, row.Name, row.Email, row.ExternalId, row.ExtraMinutes)
         {
             Time = ended is null ? null : AttemptTime.From(session!),
-            Score = paper is not null && view.HasScore ? (paper.Points, paper.Highest) : null,
-            IsFinal = paper?.IsFinal == true,
-            Answers = [.. (paper?.Items ?? []).Select(item => view.ToFiledAnswer(item, saved[item.Place].Max()))],
+            Score = attempt is not null && view.HasScore ? (attempt.Points, attempt.MaxPoints) : null,
+            IsFinal = attempt?.IsFinal == true,
+            Answers = [.. (attempt?.Items ?? []).Select(item => view.ToFiledAnswer(item, saved[item.Place].Max()))],
             Evidence = [.. evidence],
             DeletionAskedAt = row.DeletionAskedAt,
             Recipients = await FileRecipients.Load(work, row, ended, view.NamesMembers, cancel),

@@ -36,7 +36,8 @@ public sealed class DeletionWarnings
     }
 
     /// <summary>Lists the assessments whose candidate data will be deleted soon, earliest first.</summary>
-    public Task<IReadOnlyList<DeletionWarning>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
+    public Task<IReadOnlyList<DeletionWarning>?> ListForTeam(
+        Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<DeletionWarning>>(user, organization, TeamRight.Curate, async work =>
             await QueryDueSoon(work.Db, work.QueryAssessments(), work.Now).ToListAsync(cancel), cancel);
 
@@ -68,7 +69,7 @@ public sealed class DeletionWarnings
                 {
                     work.Emails.AddRange(
                         emails.Select(
-                            email => EmailQueue.CreateRow(email.Locked, now, EmailQueue.LifetimeMost, email.Id)));
+                            email => EmailQueue.CreateRow(email.Locked, now, EmailQueue.MaxLifetime, email.Id)));
                 }
 
                 return await work.SaveChangesAsync();

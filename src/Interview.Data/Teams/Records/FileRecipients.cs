@@ -47,7 +47,7 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
                 entryRow.Detail))
             .ToListAsync(cancel);
         return new FileRecipients(
-            members.Count(member => GivenAssessments.GetVisibleIds(member)?.Contains(row.AssessmentId) != false),
+            members.Count(member => ViewerAccess.GetVisibleIds(member)?.Contains(row.AssessmentId) != false),
             [.. keys.Concat(webhooks.Select(address => new Uri(address).Host)).Distinct(StringComparer.Ordinal)],
             [.. acts.Where(act => act.Subject == row.Id || GetDisclosureEnd(act) >= endedAt)]);
     }

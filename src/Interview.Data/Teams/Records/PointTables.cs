@@ -18,7 +18,8 @@ public sealed class PointTables
     }
 
     /// <summary>Returns per-question points for all finished candidates, ordered by number and without names.</summary>
-    public Task<PointTable?> Of(Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
+    public Task<PointTable?> GetForAssessment(
+        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
         {
             if (await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } row)
@@ -27,23 +28,23 @@ public sealed class PointTables
             }
 
             var board = await Scoreboard.Load(_cohorts, work, row, cancel);
-            var papers = board.Attempts.OrderBy(paper => paper.Candidate!.Number).ToList();
-            var questions = papers.SelectMany(paper => paper.Items)
+            var attempts = board.Attempts.OrderBy(attempt => attempt.Candidate!.Number).ToList();
+            var questions = attempts.SelectMany(attempt => attempt.Items)
                 .Where(item => !item.IsLeftOut)
                 .Select(item => (item.Slot?.Number, Column: new PointColumn(item.Question.Id, item.Question.Title)))
                 .OrderBy(entry => entry.Number).ThenBy(entry => entry.Column.Id, StringComparer.Ordinal)
                 .Select(entry => entry.Column)
                 .DistinctBy(column => column.Id, StringComparer.Ordinal);
-            return new PointTable([.. questions], [.. papers.Select(paper => BuildRow(board, paper))]);
+            return new PointTable([.. questions], [.. attempts.Select(attempt => BuildRow(board, attempt))]);
         }, cancel);
 
     /// <summary>
     /// Builds a row. The external ID is hidden from blind graders, because it identifies the candidate.
     /// </summary>
-    private static PointRow BuildRow(Scoreboard board, GradedAttempt paper) => new(
-        board.Rank(paper) with { Name = null, Email = null },
-        board.IsBlind(paper) ? null : paper.Candidate!.ExternalId,
-        board.RedactIfBlind(paper).Items
+    private static PointRow BuildRow(Scoreboard board, GradedAttempt attempt) => new(
+        board.Rank(attempt) with { Name = null, Email = null },
+        board.IsBlind(attempt) ? null : attempt.Candidate!.ExternalId,
+        board.RedactIfBlind(attempt).Items
             .Where(item => item.Score is not null)
             .GroupBy(item => item.Question.Id, StringComparer.Ordinal)
             .ToDictionary(

@@ -9,24 +9,24 @@ namespace Interview.Data.Teams.Reports;
 public sealed class AssessmentReports
 {
     private readonly TeamAuthorizer _authorizer;
-    private readonly GradedAttempts _papers;
+    private readonly GradedAttempts _attempts;
     private readonly CohortCache _cohorts;
 
-    internal AssessmentReports(TeamAuthorizer authorizer, GradedAttempts papers, CohortCache cohorts)
+    internal AssessmentReports(TeamAuthorizer authorizer, GradedAttempts attempts, CohortCache cohorts)
     {
         _authorizer = authorizer;
-        _papers = papers;
+        _attempts = attempts;
         _cohorts = cohorts;
     }
 
     /// <summary>Lists the candidates who have finished, highest score first.</summary>
-    public Task<IReadOnlyList<RankedCandidate>?> RankedCandidates(
+    public Task<IReadOnlyList<RankedCandidate>?> GetRanking(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<RankedCandidate>?>(user, organization, TeamRight.Read, async work =>
             await LoadScoreboard(work, assessment, cancel) is { } board ? [.. board.Ranking] : null, cancel);
 
     /// <summary>Returns an assessment's ranking, with its statistics, passing score, and trial results.</summary>
-    public Task<AssessmentStanding?> Standing(
+    public Task<AssessmentStanding?> GetStanding(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
             await LoadScoreboard(work, assessment, cancel) is { } board
@@ -37,7 +37,7 @@ public sealed class AssessmentReports
     /// <remarks>
     /// A member who still has answers to grade must not be able to infer others' grades from the averages.
     /// </remarks>
-    public Task<AssessmentStatistics?> Statistics(
+    public Task<AssessmentStatistics?> GetStatistics(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
             (await LoadScoreboard(work, assessment, cancel))?.Statistics, cancel);
@@ -45,7 +45,7 @@ public sealed class AssessmentReports
     /// <summary>
     /// Returns the full report on a candidate's attempt, or null if it's unfinished or a colleague's trial.
     /// </summary>
-    public Task<CandidateReport?> Report(
+    public Task<CandidateReport?> GetReport(
         Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
         {
@@ -56,8 +56,8 @@ public sealed class AssessmentReports
             }
 
             var assessment = await work.QueryAssessment(row.AssessmentId).SingleAsync(cancel);
-            return await _papers.Load(work.Db, assessment, session, work.Now, cancel) is [var paper]
-                ? await BuildReport(work, await LoadScoreboard(work, assessment, cancel), paper, cancel)
+            return await _attempts.Load(work.Db, assessment, session, work.Now, cancel) is [var attempt]
+                ? await BuildReport(work, await LoadScoreboard(work, assessment, cancel), attempt, cancel)
                 : null;
         }, cancel);
 
@@ -66,9 +66,9 @@ public sealed class AssessmentReports
         Scoreboard.Load(_cohorts, work, assessment, cancel);
 
     private static async Task<CandidateReport> BuildReport(
-        TeamContext work, Scoreboard board, GradedAttempt paper, CancellationToken cancel)
+        TeamContext work, Scoreboard board, GradedAttempt attempt, CancellationToken cancel)
     {
-        var (id, seen, isBlind) = (paper.Candidate!.Id, board.RedactIfBlind(paper), board.IsBlind(paper));
+        var (id, seen, isBlind) = (attempt.Candidate!.Id, board.RedactIfBlind(attempt), board.IsBlind(attempt));
         var reviews = await work.Db.Reviews
             .Where(review => review.CandidateId == id)
             .OrderBy(review => review.At)
@@ -87,7 +87,7 @@ public sealed class AssessmentReports
             .Select(row => new Evidence(row.At, row.Kind, row.Size))
             .ToListAsync(cancel);
         return new CandidateReport(
-            board.Rank(paper),
+            board.Rank(attempt),
             seen.Items,
             AttemptScores.TallyByTopic(seen, topic => topic),
             AttemptScores.TallyByLevel(seen),

@@ -15,16 +15,17 @@ namespace Interview.Data.Teams.Reports;
 /// <param name="Items">The per-question statistics, with the questions that need attention first.</param>
 public sealed record AssessmentStatistics(TestStatistics Test, ImmutableArray<ItemReport> Items)
 {
-    internal static AssessmentStatistics Of(ImmutableArray<SetSlot> slots, List<GradedAttempt> papers)
+    internal static AssessmentStatistics Of(ImmutableArray<SetSlot> slots, List<GradedAttempt> attempts)
     {
-        var items = papers
-            .SelectMany(paper => paper.Items, (paper, item) => (Paper: paper, Item: item))
+        var items = attempts
+            .SelectMany(attempt => attempt.Items, (attempt, item) => (Paper: attempt, Item: item))
             .GroupBy(asked => asked.Item.ContentHash, StringComparer.Ordinal)
             .Select(same => ItemReport.Of([.. same]));
         return new AssessmentStatistics(
             Standings.ComputeStatistics(
                 slots,
-                papers.FindAll(paper => !paper.Items.Any(item => item is { Question: CodeQuestion, Score: null }))),
+                attempts.FindAll(
+                    attempt => !attempt.Items.Any(item => item is { Question: CodeQuestion, Score: null }))),
             [
                 .. items
                     .OrderByDescending(item => item.CommonMistake is not null)

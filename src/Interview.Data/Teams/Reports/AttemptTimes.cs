@@ -14,7 +14,7 @@ public sealed class AttemptTimes
     }
 
     /// <summary>Returns the timing of an assessment's finished attempts, keyed by candidate ID.</summary>
-    public Task<IReadOnlyDictionary<Guid, AttemptTime>?> Of(
+    public Task<IReadOnlyDictionary<Guid, AttemptTime>?> ListForAssessment(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyDictionary<Guid, AttemptTime>?>(user, organization, TeamRight.Read, async work =>
         {

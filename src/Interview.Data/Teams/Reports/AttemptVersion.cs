@@ -18,11 +18,11 @@ internal sealed record AttemptVersion(
     public static AttemptVersion Of(GradedAttempt attempt)
     {
         var row = attempt.Candidate;
-        var reviews = attempt.Sitting.Reviews.Select(review => (review.Reviewer, ReviewMark.Serialize(review.Marks)));
+        var reviews = attempt.Metadata.Reviews.Select(review => (review.Reviewer, ReviewMark.Serialize(review.Marks)));
         return new(attempt.Session, row?.Name, row?.Email, row?.ExternalId, row?.Decision, row?.SentDecision)
         {
             Grades = FormatGrades(reviews),
-            Deadline = attempt.Sitting.Deadline,
+            Deadline = attempt.Metadata.Deadline,
             ReopenedMinutes = row?.ReopenedMinutes,
         };
     }

@@ -10,7 +10,7 @@ namespace Interview.Data.Teams.Reports;
 public sealed class CandidateDecisions
 {
     /// <summary>The maximum length of a decision's reason, in characters.</summary>
-    public const int ReasonMost = 2000;
+    public const int MaxReasonLength = 2000;
 
     private readonly TeamAuthorizer _authorizer;
     private readonly WrittenAnswers _written;
@@ -75,7 +75,7 @@ public sealed class CandidateDecisions
     /// <summary>
     /// Lists a candidate's decisions, newest first. Others' are hidden while the member has grading to do.
     /// </summary>
-    public Task<IReadOnlyList<DecisionEntry>?> Of(
+    public Task<IReadOnlyList<DecisionEntry>?> ListForCandidate(
         Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<DecisionEntry>?>(user, organization, TeamRight.Read, async work =>
         {
@@ -124,7 +124,7 @@ public sealed class CandidateDecisions
     }
 
     private static bool IsValid(Decision decision, string reason) =>
-        Enum.IsDefined(decision) && !string.IsNullOrWhiteSpace(reason) && reason.Length <= ReasonMost;
+        Enum.IsDefined(decision) && !string.IsNullOrWhiteSpace(reason) && reason.Length <= MaxReasonLength;
 }
 
 /// <summary>A decision about a candidate.</summary>

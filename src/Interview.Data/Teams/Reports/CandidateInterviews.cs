@@ -11,7 +11,7 @@ namespace Interview.Data.Teams.Reports;
 public sealed class CandidateInterviews
 {
     /// <summary>The maximum length of an interviewer's notes, in characters.</summary>
-    public const int NotesMost = 4000;
+    public const int MaxNotesLength = 4000;
 
     private readonly TeamAuthorizer _authorizer;
     private readonly WrittenAnswers _written;
@@ -97,7 +97,7 @@ public sealed class CandidateInterviews
         string notes,
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
-            notes.Length <= NotesMost
+            notes.Length <= MaxNotesLength
             && await work.QueryCandidate(candidate).AnyAsync()
             && await work.Db.CandidateInterviews
                 .Where(row => row.CandidateId == candidate && row.SessionId == session && row.InterviewerId == user)
@@ -106,7 +106,7 @@ public sealed class CandidateInterviews
     /// <summary>
     /// Lists a candidate's interviews, oldest first. Others' are hidden while the member has grading to do.
     /// </summary>
-    public Task<IReadOnlyList<CandidateInterview>?> Of(
+    public Task<IReadOnlyList<CandidateInterview>?> ListForCandidate(
         Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<CandidateInterview>?>(user, organization, TeamRight.Read, async work =>
         {
@@ -118,7 +118,7 @@ public sealed class CandidateInterviews
     /// Lists the interviews of an assessment's candidates, hiding other members' interviews with candidates whom the
     /// member still has to grade.
     /// </summary>
-    public Task<IReadOnlyList<CandidateInterview>?> OfAssessment(
+    public Task<IReadOnlyList<CandidateInterview>?> ListForAssessment(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<CandidateInterview>?>(user, organization, TeamRight.Read, async work =>
             await work.QueryAssessment(assessment).AnyAsync(cancel)

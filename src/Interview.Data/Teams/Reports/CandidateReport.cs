@@ -15,7 +15,7 @@ namespace Interview.Data.Teams.Reports;
 /// <param name="Reviews">The members' reviews; empty while the current user still has answers to grade.</param>
 public sealed record CandidateReport(
     RankedCandidate Candidate,
-    ImmutableArray<PaperItem> Items,
+    ImmutableArray<AttemptItem> Items,
     ImmutableArray<(string Topic, Tally Tally)> Topics,
     ImmutableArray<(int Level, Tally Tally)> Levels,
     ImmutableArray<Evidence> Evidence,

@@ -20,7 +20,7 @@ public sealed class CandidateResults
     /// <summary>Returns a page of finished candidates' results, ordered by candidate number.</summary>
     /// <param name="after">The last candidate number on the previous page, or 0.</param>
     /// <param name="size">The maximum number of results.</param>
-    public Task<IReadOnlyList<CandidateResult>?> Page(
+    public Task<IReadOnlyList<CandidateResult>?> ListPage(
         Guid user, Guid organization, Guid assessment, int after, int size, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, work =>
             LoadResults(work, assessment, work.Db.Candidates.Where(row => row.Number > after), size, cancel), cancel);

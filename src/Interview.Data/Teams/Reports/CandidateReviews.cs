@@ -4,18 +4,18 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>Grades a whole attempt in one step, unlike <see cref="BlindMarking"/>, which goes by question.</summary>
+/// <summary>Grades a whole attempt in one step, unlike <see cref="BlindGrading"/>, which goes by question.</summary>
 public sealed class CandidateReviews
 {
     /// <summary>The maximum length of a comment, in characters.</summary>
-    public const int CommentMost = 4000;
+    public const int MaxCommentLength = 4000;
 
     private readonly TeamAuthorizer _authorizer;
-    private readonly GradedAttempts _papers;
+    private readonly GradedAttempts _attempts;
 
-    internal CandidateReviews(TeamAuthorizer authorizer, GradedAttempts papers)
+    internal CandidateReviews(TeamAuthorizer authorizer, GradedAttempts attempts)
     {
-        (_authorizer, _papers) = (authorizer, papers);
+        (_authorizer, _attempts) = (authorizer, attempts);
     }
 
     /// <summary>
@@ -26,7 +26,7 @@ public sealed class CandidateReviews
     /// <param name="marks">One grade per manually graded answer, or none.</param>
     /// <param name="comment">A comment on the whole attempt; may be empty.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Mark(
+    public Task<bool> Submit(
         Guid user,
         Guid organization,
         Guid candidate,
@@ -35,7 +35,7 @@ public sealed class CandidateReviews
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
-            if (comment.Length > CommentMost
+            if (comment.Length > MaxCommentLength
                 || await work.QueryCandidate(candidate).SingleOrDefaultAsync() is not { SessionId: { } session } row)
             {
                 return false;
@@ -43,17 +43,17 @@ public sealed class CandidateReviews
 
             await work.Db.LockSession(session);
             var assessment = await work.QueryAssessment(row.AssessmentId).SingleAsync();
-            return await _papers.Load(work.Db, assessment, session, work.Now, CancellationToken.None) is [var paper]
-                && !paper.Sitting.Reviews.Any(review => review.Reviewer == user)
-                && !paper.Items.Any(item => item.IsBeingJudged)
-                && (marks.Count == 0 || AreComplete(paper, marks))
-                && await GradeStore.Save(work, paper, marks, comment);
+            return await _attempts.Load(work.Db, assessment, session, work.Now, CancellationToken.None) is [var attempt]
+                && !attempt.Metadata.Reviews.Any(review => review.Reviewer == user)
+                && !attempt.Items.Any(item => item.IsBeingJudged)
+                && (marks.Count == 0 || AreComplete(attempt, marks))
+                && await GradeStore.Save(work, attempt, marks, comment);
         }, cancel);
 
     /// <summary>Determines whether every manually graded answer has a valid grade.</summary>
-    private static bool AreComplete(GradedAttempt paper, IReadOnlyList<ReviewMark> marks)
+    private static bool AreComplete(GradedAttempt attempt, IReadOnlyList<ReviewMark> marks)
     {
-        var open = paper.Items.Where(item => item.TakesMarks).ToDictionary(item => item.Place);
+        var open = attempt.Items.Where(item => item.TakesMarks).ToDictionary(item => item.Place);
         return marks.Select(mark => mark.Place).Order().SequenceEqual(open.Keys.Order())
             && marks.All(mark => mark.IsValidFor(open[mark.Place]));
     }

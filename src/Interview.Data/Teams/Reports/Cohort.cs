@@ -25,7 +25,7 @@ internal sealed class Cohort
         AwaitingGrades = attempts.FindAll(attempt => attempt.Items.Any(item => item.MarksMissing > 0));
         Contributors =
         [
-            .. attempts.SelectMany(attempt => attempt.Sitting.Reviews, (_, review) => review.Reviewer)
+            .. attempts.SelectMany(attempt => attempt.Metadata.Reviews, (_, review) => review.Reviewer)
                 .Union(estimates.Judges.Select(judge => judge.Member)),
         ];
         EstimatedBytes = 10_000 + attempts.Sum(EstimateBytes);

@@ -12,15 +12,15 @@ namespace Interview.Data.Teams.Reports;
 /// Holds all attempts at an assessment and previews how corrections to one question would affect them.
 /// </summary>
 /// <param name="Asked">The question as candidates were asked it.</param>
-/// <param name="Sheets">The attempts.</param>
+/// <param name="Stored">The attempts.</param>
 /// <param name="Estimates">The estimates that determine the passing score.</param>
-internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Sheets, StoredEstimates Estimates)
+internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, StoredEstimates Estimates)
 {
     /// <summary>The question's corrections so far, the oldest first.</summary>
-    public ImmutableArray<Correction> Corrections => Sheets.GetCorrections(Asked.ContentHash);
+    public ImmutableArray<Correction> Corrections => Stored.GetCorrections(Asked.ContentHash);
 
     /// <summary>The version of the question currently used for grading.</summary>
-    public Question Marking => Corrections is [.., var last] ? last.Text : Asked;
+    public Question GradingVersion => Corrections is [.., var last] ? last.Text : Asked;
 
     /// <summary>For an undo, the candidates whose decision is older than the correction.</summary>
     public HashSet<Guid> DecidedEarlier { get; init; } = [];
@@ -30,7 +30,7 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Sheets, 
     {
         _ when Corrections is [.., { IsLeftOut: true }] => null,
         { LeavesOut: true } =>
-            Sheets.Slots.Length > 1 ? Correction.CreateExclusion(Corrections.Length + 1, Marking) : null,
+            Stored.Slots.Length > 1 ? Correction.CreateExclusion(Corrections.Length + 1, GradingVersion) : null,
         { Key: { } key } => PlanKeyChange(key),
         _ => PlanTextChange(request, today),
     };
@@ -41,35 +41,35 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Sheets, 
 
     private Correction? PlanKeyChange(IReadOnlySet<int> key)
     {
-        var now = Correction.FindAnswerKey(Marking, Corrections);
+        var now = Correction.FindAnswerKey(GradingVersion, Corrections);
         return now is not null
             && key.Count > 0
-            && key.All(place => place >= 0 && place < Marking.OptionCount)
+            && key.All(place => place >= 0 && place < GradingVersion.OptionCount)
             && !key.SetEquals(now)
-            ? Correction.CreateKeyChange(Corrections.Length + 1, (ChoiceQuestion)Marking, key)
+            ? Correction.CreateKeyChange(Corrections.Length + 1, (ChoiceQuestion)GradingVersion, key)
             : null;
     }
 
     private Correction? PlanTextChange(CorrectionRequest request, Question? today)
     {
-        var text = request.CorrectedHash != Marking.ContentHash
+        var text = request.CorrectedHash != GradingVersion.ContentHash
             ? request.CorrectedHash == today?.ContentHash ? today : null
-            : Sheets.Grade(drawsVariants: false).Exists(paper => FindAnswer(paper)?.Scoring.IsMisscored == true)
-                ? Marking
+            : Stored.Grade(drawsVariants: false).Exists(attempt => FindAnswer(attempt)?.Scoring.IsMisscored == true)
+                ? GradingVersion
                 : null;
         return text is not (null or OpenQuestion or CodeQuestion) && text.Kind == Asked.Kind
             ? Correction.CreatePending(Corrections.Length + 1, text, request.Same)
             : null;
     }
 
-    private PaperItem? FindAnswer(GradedAttempt paper) =>
-        paper.Items.FirstOrDefault(item => item.ContentHash == Asked.ContentHash);
+    private AttemptItem? FindAnswer(GradedAttempt attempt) =>
+        attempt.Items.FirstOrDefault(item => item.ContentHash == Asked.ContentHash);
 
     private CorrectionPreview BuildPreview(ImmutableArray<Correction> corrections, Correction? added)
     {
-        var changed = Sheets with { Corrections = Sheets.Corrections.SetItem(Asked.ContentHash, corrections) };
-        var (before, after) = (Sheets.Grade(drawsVariants: true), changed.Grade(drawsVariants: true));
-        var was = new Standings(Sheets, before, Estimates);
+        var changed = Stored with { Corrections = Stored.Corrections.SetItem(Asked.ContentHash, corrections) };
+        var (before, after) = (Stored.Grade(drawsVariants: true), changed.Grade(drawsVariants: true));
+        var was = new Standings(Stored, before, Estimates);
         var will = new Standings(changed, after, Estimates);
         var all = before.Zip(after)
             .Where(pair => pair.First is { Candidate: not null, IsTrial: false })
@@ -97,7 +97,7 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Sheets, 
                     .Select(entry => entry.Change),
             ])
         {
-            Scales = (ScoreScale.Of(Sheets.Slots, was, Estimates), ScoreScale.Of(changed.Slots, will, Estimates)),
+            Scales = (ScoreScale.Of(Stored.Slots, was, Estimates), ScoreScale.Of(changed.Slots, will, Estimates)),
         };
     }
 

@@ -18,7 +18,7 @@ namespace Interview.Data.Teams.Reports;
 public sealed class Corrections
 {
     /// <summary>The maximum length of a correction's reason, in characters.</summary>
-    public const int ReasonMost = 500;
+    public const int MaxReasonLength = 500;
 
     private const int MaxAttempts = 10;
 
@@ -26,7 +26,7 @@ public sealed class Corrections
     private readonly TeamItems _items;
     private readonly IQuestionSource _bank;
     private readonly QuestionSnapshots _questions;
-    private readonly GradedAttempts _papers;
+    private readonly GradedAttempts _attempts;
 
     internal Corrections(TeamAuthorizer authorizer, TeamItems items, IQuestionSource bank, QuestionSnapshots questions)
     {
@@ -34,7 +34,7 @@ public sealed class Corrections
         _items = items;
         _bank = bank;
         _questions = questions;
-        _papers = new GradedAttempts(questions);
+        _attempts = new GradedAttempts(questions);
     }
 
     private delegate Task<bool> Commit(TeamContext work);
@@ -65,7 +65,7 @@ public sealed class Corrections
         PlanAndCommit(user, organization, assessment, async reader =>
         {
             if (string.IsNullOrWhiteSpace(reason)
-                || reason.Length > ReasonMost
+                || reason.Length > MaxReasonLength
                 || await Plan(reader, assessment, correction, cancel) is not var (answers, next))
             {
                 return null;
@@ -115,7 +115,7 @@ public sealed class Corrections
         ImmutableArray<ScoreChange> changes,
         string reason)
     {
-        var assessment = answers.Sheets.Assessment.Id;
+        var assessment = answers.Stored.Assessment.Id;
         var entry = next.Entry with { Reason = reason, DecisionId = Guid.CreateVersion7(work.Now) };
         await QuestionSnapshots.Save(work.Db, next.Text);
         await ReplaceCorrections(work, assessment, answers.Asked, answers.Corrections.Add(next with { Entry = entry }));
@@ -131,7 +131,7 @@ public sealed class Corrections
     private static async Task<bool> SaveUndo(
         TeamContext work, CorrectionPlanner answers, ImmutableArray<ScoreChange> changes)
     {
-        var assessment = answers.Sheets.Assessment.Id;
+        var assessment = answers.Stored.Assessment.Id;
         var last = answers.Corrections[^1];
         var reason = $"{(last.IsLeftOut ? "Leaving out" : "Re-scoring")} “{answers.Asked.Title}” was undone.";
         await ReopenedDecisions.Restore(work, assessment, last.Entry.DecisionId, reason);
@@ -229,7 +229,7 @@ public sealed class Corrections
 
         return new CorrectionPlanner(
             await _questions.Load(work.Db, id, hash, cancel),
-            await _papers.LoadStored(
+            await _attempts.LoadStored(
                 work.Db, row, GradedAttempts.QueryFinishedIds(work.Db, assessment, work.Now), only: null, cancel),
             await StoredEstimates.Load(work.Db, assessment, cancel));
     }

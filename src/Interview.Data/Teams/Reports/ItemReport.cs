@@ -45,7 +45,7 @@ public sealed record ItemReport(
     /// <summary>Whether the team can override which options count as correct.</summary>
     public bool HasKey { get; init; }
 
-    internal static ItemReport Of(List<(GradedAttempt Paper, PaperItem Item)> asked)
+    internal static ItemReport Of(List<(GradedAttempt Paper, AttemptItem Item)> asked)
     {
         var item = asked[0].Item;
         var question = asked.Select(answer => answer.Item.Question).FirstOrDefault(
@@ -75,7 +75,8 @@ public sealed record ItemReport(
     /// <summary>
     /// Compares the question with all others combined, which works even if each candidate got different ones.
     /// </summary>
-    private static ItemStatistics ComputeStatistics(List<(PaperItem Item, double Others)> answers) => TestStatistics.Of(
+    private static ItemStatistics ComputeStatistics(
+        List<(AttemptItem Item, double Others)> answers) => TestStatistics.Of(
         MaxScores,
         [
             .. answers.Where(answer => answer.Item.Score is not null)
@@ -83,7 +84,7 @@ public sealed record ItemReport(
         ]).Items[0];
 
     /// <summary>Returns the fraction of points that a candidate earned on all other graded questions.</summary>
-    private static double ComputeRestScore(GradedAttempt paper, PaperItem item)
+    private static double ComputeRestScore(GradedAttempt paper, AttemptItem item)
     {
         var (points, highest) = (0.0, 0.0);
         foreach (var other in paper.Items)
@@ -116,7 +117,7 @@ public sealed record ItemReport(
     /// <summary>
     /// Identifies options by text, because an answer that a correction couldn't migrate has different indexes.
     /// </summary>
-    private static IEnumerable<RichText> GetChosenOptions(PaperItem item) =>
+    private static IEnumerable<RichText> GetChosenOptions(AttemptItem item) =>
         item is { Question: ChoiceQuestion choice, Response: { } response }
             ? response.Split(',').Select(place => int.Parse(place, CultureInfo.InvariantCulture))
                 .Where(place => place < choice.Options.Length).Select(place => choice.Options[place].Text)

@@ -8,7 +8,7 @@ namespace Interview.Data.Teams.Reports;
 /// </summary>
 /// <param name="Answers">All of the candidate's answers, in order.</param>
 /// <param name="Chosen">The answers to discuss: the team's selection, or else the suggested ones.</param>
-public sealed record OpenerList(ImmutableArray<PaperItem> Answers, ImmutableArray<PaperItem> Chosen);
+public sealed record OpenerList(ImmutableArray<AttemptItem> Answers, ImmutableArray<AttemptItem> Chosen);
 
 /// <summary>The candidate's answers to discuss first, as shown to the interviewer in the interview room.</summary>
 /// <param name="Organization">The hosting team.</param>
@@ -16,4 +16,4 @@ public sealed record OpenerList(ImmutableArray<PaperItem> Answers, ImmutableArra
 /// <param name="Chosen">The selected answers, plus any that were graded before the selection changed.</param>
 /// <param name="Marks">The interviewer's grades, keyed by answer position.</param>
 public sealed record RoomOpeners(
-    Guid Organization, Guid Candidate, ImmutableArray<PaperItem> Chosen, ImmutableDictionary<int, OpenerMark> Marks);
+    Guid Organization, Guid Candidate, ImmutableArray<AttemptItem> Chosen, ImmutableDictionary<int, OpenerMark> Marks);

@@ -18,14 +18,14 @@ internal static class OpenerSelector
     /// Correct answers come first, hardest and fastest first, because they most need verifying. Reviewers' grades are
     /// ignored, so the selection neither reveals them nor changes when they arrive.
     /// </remarks>
-    public static ImmutableArray<PaperItem> Suggest(ImmutableArray<PaperItem> answers)
+    public static ImmutableArray<AttemptItem> Suggest(ImmutableArray<AttemptItem> answers)
     {
         var ranked = answers
             .OrderByDescending(item => item.Rubric.IsEmpty ? item.Score ?? 0 : 1)
             .ThenByDescending(item => item.Question.Level)
             .ThenBy(item => item.Took)
             .ToList();
-        PaperItem?[] kinds =
+        AttemptItem?[] kinds =
         [
             ranked.Find(item => item.Question is DrillQuestion),
             ranked.Find(item => item.Question is CodeQuestion)
@@ -33,6 +33,6 @@ internal static class OpenerSelector
                 ?? ranked.Find(item => item.Question is ChoiceQuestion { Family: not null }),
             ranked.Where(item => item.Question is OpenQuestion).MaxBy(item => item.Response!.Length),
         ];
-        return [.. kinds.OfType<PaperItem>().Concat(ranked).DistinctBy(item => item.Place).Take(Openers.Most)];
+        return [.. kinds.OfType<AttemptItem>().Concat(ranked).DistinctBy(item => item.Place).Take(Openers.MaxCount)];
     }
 }

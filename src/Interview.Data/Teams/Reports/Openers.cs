@@ -13,34 +13,35 @@ namespace Interview.Data.Teams.Reports;
 public sealed class Openers
 {
     /// <summary>The maximum number of answers that an interview opens with.</summary>
-    public const int Most = 3;
+    public const int MaxCount = 3;
 
     private static readonly JsonSerializerOptions Json = new() { Converters = { new JsonStringEnumConverter() } };
 
     private readonly TeamAuthorizer _authorizer;
-    private readonly GradedAttempts _papers;
+    private readonly GradedAttempts _attempts;
     private readonly IDbContextFactory<InterviewDb> _contexts;
 
-    internal Openers(TeamAuthorizer authorizer, GradedAttempts papers, IDbContextFactory<InterviewDb> contexts)
+    internal Openers(TeamAuthorizer authorizer, GradedAttempts attempts, IDbContextFactory<InterviewDb> contexts)
     {
-        (_authorizer, _papers, _contexts) = (authorizer, papers, contexts);
+        (_authorizer, _attempts, _contexts) = (authorizer, attempts, contexts);
     }
 
     /// <summary>
     /// Returns the answers to open an interview with, without reviewers' scores; null until the attempt ends.
     /// </summary>
-    public Task<OpenerList?> Of(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
+    public Task<OpenerList?> GetForCandidate(
+        Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, work => Load(work, candidate, cancel), cancel);
 
     /// <summary>
-    /// Selects up to <see cref="Most"/> opening answers by position. An empty list restores the suggestions.
+    /// Selects up to <see cref="MaxCount"/> opening answers by position. An empty list restores the suggestions.
     /// </summary>
     public Task<bool> Choose(
         Guid user, Guid organization, Guid candidate, IReadOnlyList<int> places, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
             var json = places.Count == 0 ? null : JsonSerializer.Serialize(places.Distinct());
-            if (places.Count > Most
+            if (places.Count > MaxCount
                 || await Load(work, candidate, CancellationToken.None) is not { } list
                 || !places.All(place => list.Answers.Any(item => item.Place == place)))
             {
@@ -53,7 +54,7 @@ public sealed class Openers
     /// <summary>
     /// Returns an interview's opening answers and their grades, or null unless the user is its interviewer.
     /// </summary>
-    public async Task<RoomOpeners?> InRoom(Guid interviewer, Guid session, CancellationToken cancel = default)
+    public async Task<RoomOpeners?> GetForInterview(Guid interviewer, Guid session, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var held = await (
@@ -63,7 +64,8 @@ public sealed class Openers
             join assessment in db.Assessments on candidate.AssessmentId equals assessment.Id
             select new { assessment.OrganizationId, interview.CandidateId, interview.OpenerMarks })
             .SingleOrDefaultAsync(cancel);
-        if (held is null || await Of(interviewer, held.OrganizationId, held.CandidateId, cancel) is not { } list)
+        if (held is null
+            || await GetForCandidate(interviewer, held.OrganizationId, held.CandidateId, cancel) is not { } list)
         {
             return null;
         }
@@ -80,7 +82,7 @@ public sealed class Openers
     /// <param name="place">The answer's position in the attempt.</param>
     /// <param name="mark">The grade, or null to clear it.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Mark(
+    public Task<bool> SaveGrade(
         Guid user,
         Guid organization,
         Guid candidate,
@@ -116,12 +118,12 @@ public sealed class Openers
     {
         if (await work.QueryCandidate(candidate).SingleOrDefaultAsync(cancel) is not { SessionId: { } session } row
             || await work.QueryAssessment(row.AssessmentId).SingleOrDefaultAsync(cancel) is not { } assessment
-            || await _papers.Load(work.Db, assessment, session, work.Now, cancel) is not [var paper])
+            || await _attempts.Load(work.Db, assessment, session, work.Now, cancel) is not [var attempt])
         {
             return null;
         }
 
-        var answers = paper.Unreviewed.Items.RemoveAll(item => item.Response is null);
+        var answers = attempt.Unreviewed.Items.RemoveAll(item => item.Response is null);
         var places = JsonSerializer.Deserialize<int[]>(row.Openers ?? "[]")!;
         var chosen = answers.RemoveAll(item => !places.Contains(item.Place));
         return new OpenerList(answers, chosen.IsEmpty ? OpenerSelector.Suggest(answers) : chosen);

@@ -8,7 +8,7 @@ namespace Interview.Data.Teams.Reports;
 public sealed class ReportLinks
 {
     /// <summary>The maximum lifetime of a link, in days.</summary>
-    public const int DaysMost = 90;
+    public const int MaxDays = 90;
 
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly TimeProvider _time;
@@ -27,14 +27,14 @@ public sealed class ReportLinks
     }
 
     /// <summary>Creates a link that shares an assessment's results.</summary>
-    /// <param name="days">The link's lifetime, from 1 to <see cref="DaysMost"/>.</param>
+    /// <param name="days">The link's lifetime, from 1 to <see cref="MaxDays"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The link's secret key, which is returned only once.</returns>
     public Task<string?> Share(
         Guid user, Guid organization, Guid assessment, int days, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
-            if (days is < 1 or > DaysMost || !await work.QueryAssessment(assessment).AnyAsync())
+            if (days is < 1 or > MaxDays || !await work.QueryAssessment(assessment).AnyAsync())
             {
                 return null;
             }
@@ -52,7 +52,7 @@ public sealed class ReportLinks
         }, cancel);
 
     /// <summary>Lists an assessment's unexpired share links, oldest first.</summary>
-    public Task<IReadOnlyList<ReportLink>?> Of(
+    public Task<IReadOnlyList<ReportLink>?> ListForAssessment(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<ReportLink>?>(user, organization, TeamRight.Curate, async work =>
         {

@@ -21,9 +21,9 @@ public sealed record ReviewMark(int Place, ImmutableArray<int> Found)
     /// <summary>
     /// Determines whether the grade has only valid, distinct rubric points and its comment isn't too long.
     /// </summary>
-    internal bool IsValidFor(PaperItem item) => Found.Distinct().Count() == Found.Length
+    internal bool IsValidFor(AttemptItem item) => Found.Distinct().Count() == Found.Length
         && Found.All(point => point >= 0 && point < item.Rubric.Length)
-        && (Comment?.Length ?? 0) <= CandidateReviews.CommentMost;
+        && (Comment?.Length ?? 0) <= CandidateReviews.MaxCommentLength;
 
     internal static ImmutableArray<ReviewMark> Deserialize(string json) =>
         JsonSerializer.Deserialize<ImmutableArray<ReviewMark>>(json);

@@ -14,17 +14,17 @@ namespace Interview.Data.Teams.Reports;
 internal sealed class Scoreboard
 {
     private readonly TeamContext _reader;
-    private readonly bool _marks;
+    private readonly bool _isBlindGrader;
     private readonly TimeSpan _limit;
     private readonly CohortView _view;
 
-    private Scoreboard(TeamContext reader, bool marks, int minutes, Cohort cohort)
+    private Scoreboard(TeamContext reader, bool isBlindGrader, int minutes, Cohort cohort)
     {
         _reader = reader;
-        _marks = marks;
+        _isBlindGrader = isBlindGrader;
         _limit = TimeSpan.FromMinutes(minutes);
         Cohort = cohort;
-        _view = cohort.GetView(marks && cohort.AwaitingGrades.Any(IsBlind)
+        _view = cohort.GetView(isBlindGrader && cohort.AwaitingGrades.Any(IsBlind)
             ? new CohortViewKey(reader.User, HidesNames: !reader.Role.Allows(TeamRight.Curate), minutes)
             : new CohortViewKey(BlindGrader: null, HidesNames: false, minutes));
     }
@@ -35,7 +35,7 @@ internal sealed class Scoreboard
 
     /// <summary>The candidates' attempts, unordered and with all grades.</summary>
     public IEnumerable<GradedAttempt> Attempts =>
-        Cohort.Attempts.Where(paper => paper is { Candidate: not null, IsTrial: false });
+        Cohort.Attempts.Where(attempt => attempt is { Candidate: not null, IsTrial: false });
 
     /// <summary>The candidates, highest score first.</summary>
     public IReadOnlyList<RankedCandidate> Ranking => _view.Ranking ??=
@@ -47,33 +47,33 @@ internal sealed class Scoreboard
     ];
 
     public AssessmentStatistics Statistics => _view.Statistics ??= AssessmentStatistics.Of(
-        Cohort.Slots, [.. Cohort.Attempts.Where(paper => !paper.IsTrial).Select(RedactIfBlind)]);
+        Cohort.Slots, [.. Cohort.Attempts.Where(attempt => !attempt.IsTrial).Select(RedactIfBlind)]);
 
     public AssessmentStanding Standing => new([.. Ranking], Statistics, Scale, Cohort.Trial)
     {
-        Marks = _marks,
+        Marks = _isBlindGrader,
         Waiting = _reader.Role.Allows(TeamRight.Review) ? Cohort.CountAwaitingGrade(_reader.User) : 0,
-        Unfinished = Cohort.AwaitingGrades.Sum(paper => paper.Items.Count(item => item.MarksMissing > 0)),
-        Disputed = Cohort.AwaitingGrades.Sum(paper => paper.Items.Count(item => item.NeedsThird)),
+        Unfinished = Cohort.AwaitingGrades.Sum(attempt => attempt.Items.Count(item => item.MarksMissing > 0)),
+        Disputed = Cohort.AwaitingGrades.Sum(attempt => attempt.Items.Count(item => item.NeedsThird)),
     };
 
     public static async Task<Scoreboard> Load(
         CohortCache cohorts, TeamContext work, AssessmentRow assessment, CancellationToken cancel)
     {
         var cohort = await cohorts.Load(work, assessment, cancel);
-        var marks = await Graders.IsBlindGrader(work, assessment.Id, cancel);
-        return new Scoreboard(work, marks, assessment.Terms.Minutes, cohort);
+        var isBlindGrader = await Graders.IsBlindGrader(work, assessment.Id, cancel);
+        return new Scoreboard(work, isBlindGrader, assessment.Terms.Minutes, cohort);
     }
 
     /// <summary>Determines whether the current user must grade an attempt before seeing others' grades.</summary>
-    public bool IsBlind(GradedAttempt paper) => _marks && paper.ListAwaitingGrade(_reader.User).Any();
+    public bool IsBlind(GradedAttempt attempt) => _isBlindGrader && attempt.ListAwaitingGrade(_reader.User).Any();
 
-    public GradedAttempt RedactIfBlind(GradedAttempt paper) => IsBlind(paper) ? paper.Unreviewed : paper;
+    public GradedAttempt RedactIfBlind(GradedAttempt attempt) => IsBlind(attempt) ? attempt.Unreviewed : attempt;
 
-    public RankedCandidate Rank(GradedAttempt paper)
+    public RankedCandidate Rank(GradedAttempt attempt)
     {
-        var (seen, isBlind) = (RedactIfBlind(paper), IsBlind(paper));
-        var answers = paper.Items.Count(item => item.Response is not null);
+        var (seen, isBlind) = (RedactIfBlind(attempt), IsBlind(attempt));
+        var answers = attempt.Items.Count(item => item.Response is not null);
         var ranked = Reports.AttemptScores.Summarize(seen, isNamed: !isBlind || _reader.Role.Allows(TeamRight.Curate));
         var total = ranked.Points + Cohort.Standings.ComputeAdjustment(seen);
         return ranked with
@@ -84,11 +84,12 @@ internal sealed class Scoreboard
                 : ranked.LikelyPoints,
             Adjustment = total - ranked.Points,
             Group = Cohort.Standings.FindGroup(seen),
-            IsFinal = paper.IsFinal,
+            IsFinal = attempt.IsFinal,
             IsForReader = isBlind,
-            SentDecision = isBlind ? null : paper.Candidate!.SentDecision,
+            SentDecision = isBlind ? null : attempt.Candidate!.SentDecision,
             Answers = answers,
-            IsHasty = !ranked.HasWithdrawn && Haste.StandsOut(answers, paper.Items.Length, paper.Sitting.Took, _limit),
+            IsHasty = !ranked.HasWithdrawn
+                && Haste.StandsOut(answers, attempt.Items.Length, attempt.Metadata.Took, _limit),
         };
     }
 }

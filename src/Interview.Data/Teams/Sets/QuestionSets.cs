@@ -11,7 +11,7 @@ namespace Interview.Data.Teams.Sets;
 public sealed class QuestionSets
 {
     /// <summary>The maximum length of a title, in characters.</summary>
-    public const int TitleMost = 200;
+    public const int MaxTitleLength = 200;
 
     private readonly TeamAuthorizer _authorizer;
     private readonly TeamItems _items;
@@ -23,7 +23,8 @@ public sealed class QuestionSets
     }
 
     /// <summary>Lists an organization's question sets, newest first.</summary>
-    public Task<IReadOnlyList<SetSummary>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
+    public Task<IReadOnlyList<SetSummary>?> ListForTeam(
+        Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<SetSummary>>(user, organization, TeamRight.Read, async work =>
             await SelectSummaries(work.Db, work.QuerySets().OrderByDescending(row => row.Id))
                 .ToListAsync(cancel), cancel);
@@ -31,7 +32,7 @@ public sealed class QuestionSets
     /// <summary>Returns a page of an organization's question sets, oldest first.</summary>
     /// <param name="after">The ID of the last set on the previous page, or an empty ID for the first page.</param>
     /// <param name="size">The maximum number of results.</param>
-    public Task<IReadOnlyList<SetSummary>?> Page(
+    public Task<IReadOnlyList<SetSummary>?> ListPage(
         Guid user, Guid organization, Guid after, int size, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<SetSummary>>(user, organization, TeamRight.Read, async work =>
             await SelectSummaries(
@@ -83,7 +84,7 @@ public sealed class QuestionSets
     /// Merges an editor's changes with any made since their base draft, and saves unless they conflict.
     /// </summary>
     /// <returns>The result, or null if the title is invalid or the user can't edit the set.</returns>
-    public Task<SetSaving?> Merge(
+    public Task<SetSaveResult?> Merge(
         Guid user, Guid organization, Guid set, SetDraft basis, SetDraft changed, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
@@ -99,11 +100,11 @@ public sealed class QuestionSets
             var merge = SetMerge.Of(basis, changed with { Title = changed.Title.Trim() }, stored);
             if (merge.HasConflict)
             {
-                return new SetSaving(stored, merge.Draft);
+                return new SetSaveResult(stored, merge.Draft);
             }
 
             await Update(work, set, merge.Draft.Title, merge.Draft.Definition);
-            return new SetSaving(merge.Draft, Refused: null);
+            return new SetSaveResult(merge.Draft, Refused: null);
         }, cancel);
 
     /// <summary>Validates a set's draft, and returns its question counts and errors.</summary>
@@ -145,7 +146,7 @@ public sealed class QuestionSets
     }
 
     /// <summary>Returns the contents of a set's published version, or null if not found.</summary>
-    public Task<FrozenSet?> Version(
+    public Task<FrozenSet?> GetVersion(
         Guid user, Guid organization, Guid set, int number, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, work => FindVersion(work, set, number, cancel), cancel);
 
@@ -175,7 +176,8 @@ public sealed class QuestionSets
     }
 
     /// <summary>Determines whether the title is valid for a set.</summary>
-    internal static bool IsValidTitle(string title) => !string.IsNullOrWhiteSpace(title) && title.Length <= TitleMost;
+    internal static bool IsValidTitle(string title) =>
+        !string.IsNullOrWhiteSpace(title) && title.Length <= MaxTitleLength;
 
     /// <summary>Adds a set whose title is already validated, and returns its ID.</summary>
     internal static async Task<Guid> Add(TeamContext work, string title, SetDefinition draft)
@@ -242,7 +244,7 @@ public sealed class QuestionSets
     /// </summary>
     internal async Task<Guid?> PublishNew(TeamContext work, SetDraft draft)
     {
-        var stages = _bank.MockQuestions.Where(draft.Definition.Names);
+        var stages = _bank.MockQuestions.Where(draft.Definition.HasFixedQuestion);
         if (!IsValidTitle(draft.Title)
             || await SetReviews.AreRequired(work)
             || !SetFreezer.Freeze(draft.Definition, [.. stages, .. _bank.ListForTeams()]).Faults.IsEmpty)
@@ -299,7 +301,7 @@ public sealed class QuestionSets
 
         // A draw never takes a stage of a mock interview, which needs more time than other questions.
         var draft = ParseDraft(row);
-        var stages = _bank.MockQuestions.Where(draft.Names);
+        var stages = _bank.MockQuestions.Where(draft.HasFixedQuestion);
         return SetFreezer.Freeze(
             draft, [.. await _items.ListPublished(work, cancel), .. stages, .. _bank.ListForTeams()]);
     }

@@ -31,11 +31,11 @@ public sealed record SetDefinition(
     });
 
     /// <summary>Determines whether a question is fixed in the set, so that every candidate gets it.</summary>
-    public bool Names(Question question) =>
+    public bool HasFixedQuestion(Question question) =>
         Sections.SelectMany(section => section.Parts).OfType<FixedPart>().Any(part => part.Question == question.Id);
 
     /// <summary>Returns a copy with one fixed question replaced by another.</summary>
-    public SetDefinition With(string question, string successor) => this with
+    public SetDefinition ReplaceQuestion(string question, string successor) => this with
     {
         Sections =
         [
@@ -101,7 +101,7 @@ public sealed record DrawnPart(int Count, string Topic, int From, int To, string
     /// <summary>
     /// Returns the matching questions eligible for the draw, excluding public ones unless allowed or needed.
     /// </summary>
-    public IReadOnlyList<T> Pool<T>(IEnumerable<T> matching, Func<T, bool> isPublic)
+    public IReadOnlyList<T> GetPool<T>(IEnumerable<T> matching, Func<T, bool> isPublic)
     {
         var all = matching.ToList();
         return !TakesPublic && all.FindAll(item => !isPublic(item)) is var others && others.Count >= Count

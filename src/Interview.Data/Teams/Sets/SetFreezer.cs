@@ -94,11 +94,11 @@ internal sealed class SetFreezer
                 return ListMatching(entry.Draw).Where(item => mayDrawPublic || !item.IsPublic);
             })
             .Select(item => item.Question).ToHashSet(StringComparer.Ordinal);
-        return [.. Questions.Where(question => drawn.Contains(question.Id) || _definition.Names(question))];
+        return [.. Questions.Where(question => drawn.Contains(question.Id) || _definition.HasFixedQuestion(question))];
     }
 
     private int ComputeMaxPublicQuestions() =>
-        Questions.Count(question => FrozenItem.IsAnswerPublic(question) && _definition.Names(question))
+        Questions.Count(question => FrozenItem.IsAnswerPublic(question) && _definition.HasFixedQuestion(question))
         + Enumerable.Range(0, _draws.Count).Sum(ComputeMaxPublicDrawn);
 
     /// <summary>

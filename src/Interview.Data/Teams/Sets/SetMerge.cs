@@ -115,4 +115,4 @@ public sealed record SetDraft(string Title, SetDefinition Definition);
 /// <param name="Refused">
 /// After a conflict, the draft that overriding the other change would produce; null if saved.
 /// </param>
-public sealed record SetSaving(SetDraft Stored, SetDraft? Refused);
+public sealed record SetSaveResult(SetDraft Stored, SetDraft? Refused);

@@ -38,7 +38,7 @@ public sealed class SetReviews
     /// </param>
     /// <param name="comment">The comment. Required only for <see cref="ItemStep.Commented"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public async Task<bool> Take(
+    public async Task<bool> ApplyStep(
         Guid user,
         Guid organization,
         Guid set,
@@ -57,7 +57,7 @@ public sealed class SetReviews
             // Lock the set, so that no other draft is saved before this one is published.
             await QuestionSets.QuerySet(work, set)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Title, row => row.Title));
-            if (comment.Length > TeamItems.CommentMost
+            if (comment.Length > TeamItems.MaxCommentLength
                 || (step == ItemStep.Commented && string.IsNullOrWhiteSpace(comment))
                 || await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync() is not { } row
                 || LinkKey.Hash(row.Draft) != contentHash

@@ -41,7 +41,7 @@ internal static class SetSampler
     public static IReadOnlyList<FrozenItem> GetPool(FrozenSet set, DrawnPart draw)
     {
         var taken = GetFixedGroups(set.Definition);
-        return draw.Pool(
+        return draw.GetPool(
             set.Items.Where(item => draw.Matches(item)
                 && !taken.Contains(set.Definition.GetExclusionGroup(item.Question))),
             item => item.IsPublic);

@@ -11,7 +11,7 @@ public static class TrialRuns
     public const string Slug = "set";
 
     /// <summary>Returns the quiz slug for trial runs of a question set.</summary>
-    public static string QuizOf(Guid organization, Guid set) => $"{GetSlugPrefix(organization)}{set:n}";
+    public static string GetQuizSlug(Guid organization, Guid set) => $"{GetSlugPrefix(organization)}{set:n}";
 
     /// <summary>Determines whether a quiz slug identifies a trial run of a question set.</summary>
     public static bool IsTrial(string quiz) => quiz.StartsWith($"{Slug}-", StringComparison.Ordinal);

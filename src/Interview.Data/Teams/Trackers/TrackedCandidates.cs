@@ -17,7 +17,7 @@ public sealed class TrackedCandidates
 
     /// <summary>Finds an application's invitation, and subscribes the tracking system to its updates.</summary>
     /// <remarks>Manually sent invitations also match, so that no one gets a second attempt by accident.</remarks>
-    public Task<Tracking?> Follow(
+    public Task<Tracking?> Link(
         Guid user, Guid organization, Guid assessment, Application application, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
@@ -46,14 +46,15 @@ public sealed class TrackedCandidates
         }, cancel);
 
     /// <summary>Returns a candidate's assessment ID, or null if they aren't found or are a colleague.</summary>
-    public Task<Guid?> AssessmentOf(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
+    public Task<Guid?> FindAssessment(
+        Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Curate, work => work.QueryCandidate(candidate)
             .Where(row => !row.IsColleague)
             .Select(row => (Guid?)row.AssessmentId)
             .SingleOrDefaultAsync(cancel), cancel);
 
     /// <summary>Stops sending a candidate's updates to the applicant tracking system.</summary>
-    public Task<bool> Release(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
+    public Task<bool> Unlink(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
             await InvitationStore.ClearTracker(work.QueryCandidate(candidate)) == 1, cancel);
 

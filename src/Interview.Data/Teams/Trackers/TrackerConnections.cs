@@ -41,7 +41,7 @@ public sealed class TrackerConnections
         CancellationToken cancel = default)
     {
         var key = ApiKeys.Generate();
-        var locked = _protector.Protect(secret ?? key);
+        var encrypted = _protector.Protect(secret ?? key);
         return _authorizer.Write(user, organization, TeamRight.Manage, async work =>
         {
             await work.Lock();
@@ -57,7 +57,7 @@ public sealed class TrackerConnections
                 Id = id,
                 OrganizationId = organization,
                 Address = address,
-                Secret = locked,
+                Secret = encrypted,
                 Tracker = tracker,
                 CreatedAt = work.Now,
             });
@@ -74,7 +74,7 @@ public sealed class TrackerConnections
     }
 
     /// <summary>Lists an organization's connected applicant tracking systems.</summary>
-    public Task<IReadOnlyList<TrackerConnection>?> Of(
+    public Task<IReadOnlyList<TrackerConnection>?> ListForTeam(
         Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<TrackerConnection>>(user, organization, TeamRight.Manage, async work =>
             await WebhookEndpoints.QueryWithTrackers(work)
@@ -83,7 +83,7 @@ public sealed class TrackerConnections
                 .ToListAsync(cancel), cancel);
 
     /// <summary>Determines whether an API key was issued to the given applicant tracking system.</summary>
-    public async Task<bool> IsKeyOf(Tracker tracker, Guid key, CancellationToken cancel = default)
+    public async Task<bool> IsTrackerKey(Tracker tracker, Guid key, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await db.Webhooks.AnyAsync(row => row.Id == key && row.Tracker == tracker, cancel);
@@ -93,7 +93,7 @@ public sealed class TrackerConnections
     /// Returns the details for sending a delivery to a tracking system, or null if the candidate was deleted or the
     /// secret can't be decrypted.
     /// </summary>
-    public async Task<TrackerCall?> CallFor(DueDelivery delivery, CancellationToken cancel = default)
+    public async Task<TrackerCall?> PrepareCall(DueDelivery delivery, CancellationToken cancel = default)
     {
         var id = WebhookEvents.ParseData(delivery.Body).CandidateId;
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -113,11 +113,11 @@ public sealed class TrackerConnections
             : null;
     }
 
-    private string? Unprotect(string locked)
+    private string? Unprotect(string encrypted)
     {
         try
         {
-            return _protector.Unprotect(locked);
+            return _protector.Unprotect(encrypted);
         }
         catch (CryptographicException)
         {

@@ -34,15 +34,15 @@ public sealed class DeliveryQueue
     }
 
     /// <summary>Leases the deliveries that are due, so that no other sender gets them.</summary>
-    /// <param name="most">The maximum number to return, most overdue first.</param>
-    public async Task<IReadOnlyList<DueDelivery>> Take(int most, CancellationToken cancel = default)
+    /// <param name="maxCount">The maximum number to return, most overdue first.</param>
+    public async Task<IReadOnlyList<DueDelivery>> Take(int maxCount, CancellationToken cancel = default)
     {
         var now = _time.GetNow();
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var due = await db.Deliveries
             .Where(row => row.DueAt <= now)
             .OrderBy(row => row.DueAt)
-            .Take(most)
+            .Take(maxCount)
             .Join(db.Webhooks, row => row.WebhookId, webhook => webhook.Id, (row, webhook) => new
             {
                 row.DueAt,
@@ -74,7 +74,7 @@ public sealed class DeliveryQueue
     /// <summary>Records a delivery attempt's outcome, and schedules a retry if it failed and retries remain.</summary>
     /// <param name="delivery">The id of the delivery.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Note(Guid delivery, DeliveryOutcome outcome, CancellationToken cancel = default) =>
+    public Task<bool> RecordOutcome(Guid delivery, DeliveryOutcome outcome, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
             var now = _time.GetNow();

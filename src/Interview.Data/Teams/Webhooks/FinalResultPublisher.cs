@@ -16,7 +16,7 @@ namespace Interview.Data.Teams.Webhooks;
 internal sealed class FinalResultPublisher(
     ITransactionRunner transactions,
     IDbContextFactory<InterviewDb> contexts,
-    GradedAttempts papers,
+    GradedAttempts attempts,
     TimeProvider time,
     ILogger<FinalResultPublisher> log)
 {
@@ -64,13 +64,14 @@ internal sealed class FinalResultPublisher(
         var candidate = await query.SingleAsync();
         var assessment = await db.Assessments.SingleAsync(row => row.Id == candidate.AssessmentId);
         var session = query.Select(row => row.SessionId!.Value);
-        var sheets = await papers.LoadStored(db, assessment, session, only: null, CancellationToken.None);
-        if (sheets.Grade(drawsVariants: false) is not [{ IsFinal: true } paper])
+        var stored = await attempts.LoadStored(db, assessment, session, only: null, CancellationToken.None);
+        if (stored.Grade(drawsVariants: false) is not [{ IsFinal: true } attempt])
         {
             return false;
         }
 
-        var result = string.Create(CultureInfo.InvariantCulture, $"{paper.Points:0.####} of {paper.Highest:0.####}");
+        var result =
+            string.Create(CultureInfo.InvariantCulture, $"{attempt.Points:0.####} of {attempt.MaxPoints:0.####}");
         if (result == candidate.ToldResult)
         {
             return false;

@@ -8,10 +8,10 @@ namespace Interview.Data.Teams.Webhooks;
 public sealed class WebhookEndpoints
 {
     /// <summary>The maximum number of webhook endpoints per organization.</summary>
-    public const int Most = 10;
+    public const int MaxEndpoints = 10;
 
     /// <summary>The maximum length of an endpoint's URL, in characters.</summary>
-    public const int AddressMost = 500;
+    public const int MaxUrlLength = 500;
 
     private const int MaxDeliveriesShown = 50;
 
@@ -31,9 +31,9 @@ public sealed class WebhookEndpoints
         Guid user, Guid organization, string address, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
         {
-            if (address.Length > AddressMost
+            if (address.Length > MaxUrlLength
                 || !Uri.IsWellFormedUriString(address, UriKind.Absolute)
-                || await QueryWebhooks(work).CountAsync() >= Most)
+                || await QueryWebhooks(work).CountAsync() >= MaxEndpoints)
             {
                 return null;
             }
@@ -53,7 +53,8 @@ public sealed class WebhookEndpoints
         }, cancel);
 
     /// <summary>Lists an organization's webhook endpoints, oldest first.</summary>
-    public Task<IReadOnlyList<Webhook>?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
+    public Task<IReadOnlyList<Webhook>?> ListForTeam(
+        Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<Webhook>>(user, organization, TeamRight.Manage, async work =>
             await QueryWebhooks(work)
                 .OrderBy(row => row.Id)
@@ -65,7 +66,7 @@ public sealed class WebhookEndpoints
         _authorizer.Write(user, organization, TeamRight.Manage, work => Remove(work, webhook), cancel);
 
     /// <summary>Lists the most recent deliveries across an organization's endpoints, newest first.</summary>
-    public Task<IReadOnlyList<Delivery>?> Deliveries(
+    public Task<IReadOnlyList<Delivery>?> ListDeliveries(
         Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<Delivery>>(user, organization, TeamRight.Manage, async work =>
             await work.Db.Deliveries

@@ -25,7 +25,7 @@ internal static class Comparisons
         }
 
         using var nested = m.Nest();
-        if (m.Overloaded(left, "__eq__", right, "__eq__") is { IsSet: true } answer)
+        if (m.CallOverload(left, "__eq__", right, "__eq__") is { IsSet: true } answer)
         {
             return m.IsTrue(answer);
         }
@@ -70,7 +70,7 @@ internal static class Comparisons
 
         using var nested = m.Nest();
         var (mirrored, kind) = (Operator.Less + ((op - Operator.Less) ^ 2), m.Heap.KindOf(left));
-        if (m.Overloaded(left, Operators.MethodOf(op), right, Operators.MethodOf(mirrored)) is { IsSet: true } answer)
+        if (m.CallOverload(left, Operators.MethodOf(op), right, Operators.MethodOf(mirrored)) is { IsSet: true } answer)
         {
             return m.IsTrue(answer);
         }

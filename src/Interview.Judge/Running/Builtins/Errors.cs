@@ -26,7 +26,7 @@ internal static class Errors
     /// <summary>Records the current line in an exception. Returns false if it was raised before.</summary>
     public static bool NotePlace(this Machine m, Value error)
     {
-        if (m.Own(error, m.Names.Place).IsSet)
+        if (m.GetOwn(error, m.Names.Place).IsSet)
         {
             return false;
         }
@@ -39,7 +39,7 @@ internal static class Errors
 
     public static Failure FailureOf(this Machine m, Value error)
     {
-        var line = m.Own(error, m.Names.Place).Payload;
+        var line = m.GetOwn(error, m.Names.Place).Payload;
         Place? place = line == 0 ? null : new(line < 0 ? Source.Check : Source.Code, Math.Abs(line));
         return new(m.ClassOf(error).Name, m.MessageOf(error, Printing.Describe), place);
     }
@@ -47,7 +47,7 @@ internal static class Errors
     /// <summary>Returns an exception's <c>str</c>, using a callback to format non-string values.</summary>
     public static string MessageOf(this Machine m, Value error, Func<Machine, Value, string> write)
     {
-        var args = m.Own(error, m.Names.Args).Or(Value.None);
+        var args = m.GetOwn(error, m.Names.Args).Or(Value.None);
         return (m.Heap.KindOf(args) == Kind.Tuple ? m.Elements(args) : []) switch
         {
             [] => "",

@@ -30,7 +30,7 @@ internal static partial class Formatting
 
     public static string Format(this Machine m, Value value, string spec)
     {
-        if (m.Hook(value, "__format__") is { IsSet: true } hook)
+        if (m.FindHook(value, "__format__") is { IsSet: true } hook)
         {
             return m.TextOf(m.CallQuietly(hook, value, m.Pool.Text(spec)));
         }

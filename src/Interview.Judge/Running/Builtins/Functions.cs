@@ -36,7 +36,7 @@ internal static class Functions
             .Quiet("isinstance(value, classes)", (m, a) => m.IsSubclass(m.ClassOf(a[0]), a[1]))
             .Quiet("issubclass(child, classes)", (m, a) => m.IsSubclass(m.AsClass(a[0]), a[1]))
             .Quiet("callable(value)", (m, a) => m.ClassOf(a[0]) is var of
-                && (of == m.Types.Function || of == m.Types.Type || m.Hook(a[0], "__call__").IsSet))
+                && (of == m.Types.Function || of == m.Types.Type || m.FindHook(a[0], "__call__").IsSet))
             .Quiet("staticmethod(function)", (m, a) => m.Heap.New(Kind.StaticMethod, a))
             .Quiet("classmethod(function)", (m, a) => m.Heap.New(Kind.ClassMethod, a))
             .Quiet("super(owner, instance)", (m, a) => m.Heap.New(Kind.Super, m.AsClass(a[0]).Value, a[1]));
@@ -106,12 +106,12 @@ internal static class Functions
             throw new UnsupportedException("The judge has no `id` or `hash` for this value. Assign your own IDs.");
         }
 
-        if (!m.Own(value, m.Names.Id).IsSet)
+        if (!m.GetOwn(value, m.Names.Id).IsSet)
         {
             m.SetOwn(value, m.Names.Id, m.Count(Fields.World.LastId));
         }
 
-        return m.Own(value, m.Names.Id).Payload;
+        return m.GetOwn(value, m.Names.Id).Payload;
     }
 
     private static long Hash(Machine m, Value value)
@@ -122,7 +122,7 @@ internal static class Functions
         return value.IsInt ? m.IndexOf(value)
             : value.Tag == Tag.Float ? (long)m.RealOf(value)
             : value.Tag == Tag.Text ? (long)(Fingerprint.Of(m.TextOf(value) + GetHashSalt(m)) >> 40)
-            : m.Hook(value, "__hash__") is { IsSet: true } hook ? m.IndexOf(m.CallQuietly(hook, value))
+            : m.FindHook(value, "__hash__") is { IsSet: true } hook ? m.IndexOf(m.CallQuietly(hook, value))
             : m.HasLength(value)
                 ? (long)(m.Elements(value)
                     .Aggregate(new Fingerprint(), (all, item) => all.Add(Hash(m, item))).Value >> 40)

@@ -13,7 +13,7 @@ internal sealed class Natives(Machine machine, params Namespace[] homes)
         SequenceMethods.Define(machine);
         TableMethods.Define(machine);
         TextMethods.Define(machine);
-        Words.Define(machine);
+        Intrinsics.Define(machine);
     }
 
     /// <summary>Adds a function to a module, or a method to a class.</summary>

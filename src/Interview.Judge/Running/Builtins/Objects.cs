@@ -50,7 +50,7 @@ internal static class Objects
         m.HasAttributes(of) ? m.Heap.FieldsOf(m.Heap[of, Fields.Attributes]) : [];
 
     /// <summary>An attribute of the object itself, or unset.</summary>
-    public static Value Own(this Machine m, Value of, Value name) =>
+    public static Value GetOwn(this Machine m, Value of, Value name) =>
         m.IndexOfOwn(of, name) is >= 0 and var at ? m.Attributes(of)[at + 1] : Value.Unset;
 
     /// <summary>Sets an attribute of the object itself; an unset value deletes it.</summary>
@@ -81,7 +81,7 @@ internal static class Objects
 
     /// <summary>A special method that is written in Python, such as <c>__len__</c>, or unset.</summary>
     /// <remarks>For a class itself, such as an enum, the library writes <c>_class__len__</c>.</remarks>
-    public static Value Hook(this Machine m, Value of, string name)
+    public static Value FindHook(this Machine m, Value of, string name)
     {
         m.RequireAvailable(of);
         var hook = m.HasAttributes(of) && m.ClassOf(of) is { Body: not null } owner ? m.Find(owner, m.Pool.Text(name))
@@ -108,7 +108,7 @@ internal static class Objects
     {
         m.RequireAvailable(value);
         m.RequireOperator(value, method);
-        if (method == "__iter__" && m.Hook(value, "__getitem__").IsSet)
+        if (method == "__iter__" && m.FindHook(value, "__getitem__").IsSet)
         {
             throw new UnsupportedException("The judge can't loop through `__getitem__`. Define `__iter__`.");
         }
@@ -120,7 +120,7 @@ internal static class Objects
     public static bool IsLazy(this Machine m, Value value) => m.Heap.KindOf(value) switch
     {
         Kind.Generator => true,
-        Kind.Immediate or Kind.Instance or Kind.List or Kind.Deque => m.Hook(value, "__iter__").IsSet,
+        Kind.Immediate or Kind.Instance or Kind.List or Kind.Deque => m.FindHook(value, "__iter__").IsSet,
         _ => false,
     };
 
@@ -129,7 +129,7 @@ internal static class Objects
         Tag.Special => value == Value.True || value == Value.NotImplemented,
         Tag.SmallInt => value.Payload != 0,
         Tag.Float => m.RealOf(value) != 0,
-        _ => m.Hook(value, "__bool__").Or(m.Hook(value, "__len__")) is { IsSet: true } hook
+        _ => m.FindHook(value, "__bool__").Or(m.FindHook(value, "__len__")) is { IsSet: true } hook
             ? m.CallQuietly(hook, value) is var truth && truth != Value.False && truth != Value.Small(0)
             : !m.HasLength(value) || m.Length(value) > 0,
     };
@@ -145,7 +145,7 @@ internal static class Objects
 
         return child.Is(m.AsClass(parent))
             || (child.Body is not null && m.Find(child, m.Pool.Text("_primitive_type")) == parent)
-            || (m.Hook(parent, "__subclasscheck__") is { IsSet: true } hook
+            || (m.FindHook(parent, "__subclasscheck__") is { IsSet: true } hook
                 && m.IsTrue(m.CallQuietly(hook, parent, child.Value)));
     }
 
@@ -153,7 +153,7 @@ internal static class Objects
     public static Class BaseClass(this Machine m, Value value) => m.AsClass(value) is var parent
         && parent.Layout != Kind.Immediate
         ? parent
-        : throw new UnsupportedException(Lacking.Subclass(parent.Name));
+        : throw new UnsupportedException(UnsupportedMessages.Subclass(parent.Name));
 
     public static Class AsClass(this Machine m, Value value) => m.Pool.DefinitionOf(value) switch
     {
@@ -197,7 +197,7 @@ internal static class Objects
     };
 
     private static Value Convert(this Machine m, Value value, string method) =>
-        m.Hook(value, method) is { IsSet: true } hook ? m.CallQuietly(hook, value) : value;
+        m.FindHook(value, method) is { IsSet: true } hook ? m.CallQuietly(hook, value) : value;
 
     private static int IndexOfOwn(this Machine m, Value of, Value name)
     {

@@ -18,7 +18,7 @@ internal static class Operators
     public static Value Operate(this Machine m, Operator op, Value left, Value right, bool inPlace = false) => op switch
     {
         Operator.Equal => m.Equal(left, right),
-        Operator.NotEqual => m.Overloaded(left, "__ne__", right, "__ne__") is { IsSet: true } answer
+        Operator.NotEqual => m.CallOverload(left, "__ne__", right, "__ne__") is { IsSet: true } answer
             ? answer
             : !m.Equal(left, right),
         Operator.In or Operator.NotIn => m.Contains(right, left) == (op == Operator.In),
@@ -30,7 +30,7 @@ internal static class Operators
     /// <summary>
     /// Calls the left operand's special method, or else the right's reflected one. Returns unset if neither applies.
     /// </summary>
-    public static Value Overloaded(this Machine m, Value left, string method, Value right, string reflected) =>
+    public static Value CallOverload(this Machine m, Value left, string method, Value right, string reflected) =>
         m.Ask(left, method, right) is { IsSet: true } answer ? answer : m.Ask(right, reflected, left);
 
     public static PythonException Unsupported(this Machine m, Operator op, Value left, Value right)
@@ -50,7 +50,7 @@ internal static class Operators
     }
 
     /// <summary>The items of a union, an intersection, or a difference of a set and any iterable.</summary>
-    public static Value[] Mixed(this Machine m, Operator op, Value left, Value right)
+    public static Value[] ApplySetOperator(this Machine m, Operator op, Value left, Value right)
     {
         var other = m.NewSet(m.Types.Set, m.Elements(right));
         var kept = m.Elements(left).Where(item => op == Operator.Or || m.Has(other, item) == (op == Operator.And));
@@ -66,7 +66,7 @@ internal static class Operators
     }
 
     private static Value Ask(this Machine m, Value of, string method, Value other) =>
-        m.Hook(of, method) is { IsSet: true } hook && m.CallQuietly(hook, of, other) is var answer
+        m.FindHook(of, method) is { IsSet: true } hook && m.CallQuietly(hook, of, other) is var answer
         && answer != Value.NotImplemented ? answer : Value.Unset;
 
     private static Value Combine(this Machine m, Operator op, Value left, Value right, bool inPlace)
@@ -75,7 +75,9 @@ internal static class Operators
         if (m.HasAttributes(left) || m.HasAttributes(right))
         {
             var answer = inPlace ? m.Ask(left, "__i" + method[2..], right) : Value.Unset;
-            if ((answer.IsSet ? answer : m.Overloaded(left, method, right, "__r" + method[2..])) is { IsSet: true } own)
+            if ((answer.IsSet
+                ? answer
+                : m.CallOverload(left, method, right, "__r" + method[2..])) is { IsSet: true } own)
             {
                 return own;
             }
@@ -89,12 +91,12 @@ internal static class Operators
                 m.Pool.Text(m.TextOf(left) + m.TextOf(right)),
             Operator.Add when changes && kind <= Kind.Deque => m.Extend(left, m.Elements(right)),
             Operator.Add when m.IsSequence(left) && kind == m.Heap.KindOf(right) && right.Tag == Tag.Object =>
-                m.Like(m.ClassOf(left), [.. m.Items(left), .. m.Items(right)]),
+                m.NewSequence(m.ClassOf(left), [.. m.Items(left), .. m.Items(right)]),
             Operator.Multiply when right.IsInt && m.IsSequence(left) => m.Repeat(left, right, changes),
             Operator.Multiply when left.IsInt && m.IsSequence(right) => m.Repeat(right, left, inPlace: false),
             Operator.Subtract or (>= Operator.And and <= Operator.Xor)
                 when m.IsSetLike(left) && (kind == Kind.View || m.IsSetLike(right)) =>
-                m.Refill(changes ? left : m.NewSet(m.ClassOf(left), []), m.Mixed(op, left, right)),
+                m.Refill(changes ? left : m.NewSet(m.ClassOf(left), []), m.ApplySetOperator(op, left, right)),
             Operator.Or when kind == Kind.Dict && (changes || m.Heap.KindOf(right) == Kind.Dict) =>
                 m.Merge(changes ? left : m.NewDict(m.Items(left).ToArray()), right),
 
@@ -127,7 +129,7 @@ internal static class Operators
         Value[] items = [.. Enumerable.Repeat(m.Elements(sequence), times).SelectMany(each => each)];
         if (!inPlace)
         {
-            return m.Like(m.ClassOf(sequence), items);
+            return m.NewSequence(m.ClassOf(sequence), items);
         }
 
         m.Splice(sequence, 0, m.Items(sequence).Length);

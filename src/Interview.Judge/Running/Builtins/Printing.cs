@@ -10,7 +10,7 @@ internal static class Printing
     private static readonly string[] Views = ["keys", "values", "items"];
 
     public static string Str(this Machine m, Value value) => value.Tag == Tag.Text ? m.TextOf(value)
-        : m.Hook(value, "__str__") is { IsSet: true } hook ? m.TextOf(m.CallQuietly(hook, value))
+        : m.FindHook(value, "__str__") is { IsSet: true } hook ? m.TextOf(m.CallQuietly(hook, value))
         : m.ClassOf(value).IsError ? m.MessageOf(value, Repr)
         : m.Repr(value);
 
@@ -47,7 +47,7 @@ internal static class Printing
     private static string Repr(this Machine m, Value value, HashSet<Value> open)
     {
         using var nested = m.Nest();
-        if (m.Hook(value, "__repr__") is { IsSet: true } hook)
+        if (m.FindHook(value, "__repr__") is { IsSet: true } hook)
         {
             return m.TextOf(m.CallQuietly(hook, value));
         }
@@ -57,7 +57,7 @@ internal static class Printing
             return m.Heap.KindOf(value) == Kind.Dict ? "{...}" : "[...]";
         }
 
-        var text = m.Written(value, item => m.Repr(item, open), Budget.MostItems);
+        var text = m.Written(value, item => m.Repr(item, open), Budget.MaxItems);
         open.Remove(value);
         m.Budget.Spend(20 + (Budget.Limited(text.Length) / 4));
         return text;
@@ -112,13 +112,13 @@ internal static class Printing
                 $"{{{Listed(m.Items(value).ToArray().Chunk(2).Select(e => $"{write(e[0])}: {write(e[1])}"))}}}",
             Kind.Set when m.Length(value) == 0 => $"{owner.Name}()",
             Kind.Set => owner == m.Types.Set ? $"{{{Items(value)}}}" : $"{owner.Name}({{{Items(value)}}})",
-            Kind.Deque when m.Own(value, m.Names.MaxLen) is { IsGiven: true } limit =>
+            Kind.Deque when m.GetOwn(value, m.Names.MaxLen) is { IsGiven: true } limit =>
                 $"deque([{Items(value)}], maxlen={write(limit)})",
             Kind.Deque => $"deque([{Items(value)}])",
             Kind.View => $"dict_{Views[m.Heap[value, 1].Payload]}([{Items(value)}])",
             Kind.Range => $"range({write(m.Heap[value, 0])}, {write(m.Heap[value, 1])}"
                 + (m.Heap[value, 2] == Value.Small(1) ? ")" : $", {write(m.Heap[value, 2])})"),
-            _ when owner.IsError && m.Own(value, m.Names.Args) is var args && m.Heap.KindOf(args) == Kind.Tuple =>
+            _ when owner.IsError && m.GetOwn(value, m.Names.Args) is var args && m.Heap.KindOf(args) == Kind.Tuple =>
                 $"{owner.Name}({Items(args)})",
             _ => m.CodeOfFunction(value) is { } code ? $"<function {code.Name}>" : $"<{owner.Name} object>",
         };

@@ -46,7 +46,7 @@ internal static class SequenceMethods
 
     private static void Insert(Machine m, Value[] a)
     {
-        if (m.Heap.KindOf(a[0]) == Kind.Deque && m.Own(a[0], m.Names.MaxLen) == m.Pool.Int(m.Length(a[0])))
+        if (m.Heap.KindOf(a[0]) == Kind.Deque && m.GetOwn(a[0], m.Names.MaxLen) == m.Pool.Int(m.Length(a[0])))
         {
             throw m.Error("IndexError", "deque already at its maximum size");
         }
@@ -61,7 +61,7 @@ internal static class SequenceMethods
     }
 
     private static int Surplus(Machine m, Value of) =>
-        m.Heap.KindOf(of) == Kind.Deque && m.Own(of, m.Names.MaxLen) is { IsGiven: true } limit
+        m.Heap.KindOf(of) == Kind.Deque && m.GetOwn(of, m.Names.MaxLen) is { IsGiven: true } limit
             ? (int)Math.Clamp(m.Length(of) - m.IndexOf(limit), 0, m.Length(of))
             : 0;
 

@@ -22,10 +22,10 @@ internal static class Sequences
     public static Value NewTuple(this Machine m, params ReadOnlySpan<Value> items) =>
         m.Heap.New(Kind.Tuple, items[..Budget.Limited(items.Length)]);
 
-    public static Value NewList(this Machine m, params ReadOnlySpan<Value> items) => m.Like(m.Types.List, items);
+    public static Value NewList(this Machine m, params ReadOnlySpan<Value> items) => m.NewSequence(m.Types.List, items);
 
     /// <summary>Creates a tuple, list, or deque with the given items.</summary>
-    public static Value Like(this Machine m, Class of, ReadOnlySpan<Value> items)
+    public static Value NewSequence(this Machine m, Class of, ReadOnlySpan<Value> items)
     {
         if (of == m.Types.Tuple)
         {

@@ -46,7 +46,9 @@ internal static class Slices
 
         m.Budget.Spend(3 * count);
         Value[] items = [.. Enumerable.Range(0, (int)count).Select(i => m.ItemAt(of, start + (i * step)))];
-        return of.Tag == Tag.Text ? m.Pool.Text(string.Concat(items.Select(m.TextOf))) : m.Like(m.ClassOf(of), items);
+        return of.Tag == Tag.Text
+            ? m.Pool.Text(string.Concat(items.Select(m.TextOf)))
+            : m.NewSequence(m.ClassOf(of), items);
     }
 
     /// <summary>Sets an item or a slice; an unset value deletes it.</summary>

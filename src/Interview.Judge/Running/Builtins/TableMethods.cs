@@ -46,9 +46,9 @@ internal static class TableMethods
         var set = new Natives(machine, machine.Types.Set);
         var both = new Natives(machine, machine.Types.Set, machine.Types.FrozenSet);
         both.Command("__init__([items]=)", (m, a) => m.Refill(a[0], a[1].IsSet ? m.Elements(a[1]) : []))
-            .Add("issubset([other])", (m, a) => m.Mixed(Operator.Subtract, a[0], a[1]).Length == 0)
+            .Add("issubset([other])", (m, a) => m.ApplySetOperator(Operator.Subtract, a[0], a[1]).Length == 0)
             .Add("issuperset([other])", (m, a) => m.IsSubset(a[1], a[0]))
-            .Add("isdisjoint([other])", (m, a) => m.Mixed(Operator.And, a[0], a[1]).Length == 0);
+            .Add("isdisjoint([other])", (m, a) => m.ApplySetOperator(Operator.And, a[0], a[1]).Length == 0);
         set.Command("add(item)", (m, a) => m.Include(a[0], a[1]))
             .Command("discard(item)", (m, a) => m.Remove(a[0], a[1]))
             .Command("remove(item)", (m, a) => _ = m.Remove(a[0], a[1]).IsSet ? 0 : throw m.KeyError(a[1]))
@@ -74,7 +74,7 @@ internal static class TableMethods
 
     private static Value Mix(Machine m, Operator op, Value set, Value[] a) =>
         a[2..].SelectMany(m.Elements).Prepend(a[1]).Where(other => other.IsSet)
-            .Aggregate(set, (result, other) => m.Refill(result, m.Mixed(op, result, other)));
+            .Aggregate(set, (result, other) => m.Refill(result, m.ApplySetOperator(op, result, other)));
 
     private static void Clear(Machine m, Value[] a) => m.Splice(a[0], 0, m.Items(a[0]).Length);
 

@@ -99,7 +99,7 @@ internal static class Tables
         {
             Array.ForEach(m.Elements(key), m.RequireHashable);
         }
-        else if ((isMutable || m.Hook(key, "__eq__").IsSet) && !m.Hook(key, "__hash__").IsSet)
+        else if ((isMutable || m.FindHook(key, "__eq__").IsSet) && !m.FindHook(key, "__hash__").IsSet)
         {
             throw m.TypeError($"unhashable type: '{owner.Name}'");
         }

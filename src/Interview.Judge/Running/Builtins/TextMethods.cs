@@ -51,7 +51,7 @@ internal static class TextMethods
     private static Value Split(Machine m, Value[] a)
     {
         var (text, separator) = (m.TextOf(a[0]), a[1].IsGiven ? m.TextOf(a[1]) : null);
-        var most = a[2].IsSet && m.IndexOf(a[2]) is >= 0 and < Budget.MostItems and var splits
+        var most = a[2].IsSet && m.IndexOf(a[2]) is >= 0 and < Budget.MaxItems and var splits
             ? (int)splits + 1
             : int.MaxValue;
         m.Budget.Spend(20 + ((long)text.Length * (1 + ((separator?.Length ?? 0) / 512))));

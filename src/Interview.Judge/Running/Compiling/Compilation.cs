@@ -6,7 +6,7 @@ namespace Interview.Judge.Running.Compiling;
 /// <summary>Compiles one module and collects the static facts that the judge needs.</summary>
 internal sealed class Compilation(Module module, Pool pool)
 {
-    private const int MostInstructions = 60_000;
+    private const int MaxInstructions = 60_000;
 
     private int _instructions;
 
@@ -41,7 +41,7 @@ internal sealed class Compilation(Module module, Pool pool)
     /// Counts an instruction against the limit. A <c>finally</c> is copied for each exit path, so nesting multiplies
     /// the size.
     /// </summary>
-    public void Count(int line) => _ = ++_instructions <= MostInstructions
+    public void Count(int line) => _ = ++_instructions <= MaxInstructions
         ? 0
         : throw new UnsupportedException("This code is too complex for the judge. Nest fewer `finally` blocks.", line);
 }

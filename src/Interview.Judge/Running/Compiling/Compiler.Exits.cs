@@ -60,7 +60,7 @@ internal sealed partial class Compiler
             return;
         }
 
-        var result = Keep();
+        var result = StoreTemporary();
         Leave(block => block is null, _ => Apply(Op.Return, 0, [new Name(result)]));
     }
 
@@ -78,7 +78,7 @@ internal sealed partial class Compiler
         Compile(attempt.Otherwise);
         Emit(Op.Jump, end);
         Mark(failed);
-        var error = new Name(Keep());
+        var error = new Name(StoreTemporary());
         foreach (var handler in attempt.Handlers)
         {
             var next = NewLabel();
@@ -116,7 +116,7 @@ internal sealed partial class Compiler
     private void With(With with)
     {
         Compile(with.Manager);
-        var manager = new Name(Keep());
+        var manager = new Name(StoreTemporary());
         Call Method(string name, params List<Expression> arguments) => new(new Member(manager, name), arguments, []);
         Compile([with.Target is { } target ? new Assign([target], Method("__enter__")) : Method("__enter__")]);
         var none = new Literal(null);
@@ -125,7 +125,7 @@ internal sealed partial class Compiler
             var swallowed = NewLabel();
             var type = new Call(new Intrinsic("type"), [error], []);
             var exit = Method("__exit__", type, error, new Intrinsic("_Traceback"));
-            Branch(exit, outcome: true, swallowed, Telling.Silently);
+            Branch(exit, outcome: true, swallowed, TestNarration.Silently);
             Apply(Op.Raise, 0, [error]);
             Mark(swallowed);
         });
@@ -146,7 +146,7 @@ internal sealed partial class Compiler
         cleanup();
         Emit(Op.Jump, end);
         Mark(failed);
-        recover(new Name(Keep()));
+        recover(new Name(StoreTemporary()));
         Mark(end);
     }
 

@@ -31,8 +31,10 @@ internal sealed partial class Compiler
     {
         switch (expression)
         {
-            case Not(var operand): Choose(operand, new Literal(false), new Literal(true), Telling.Silently); break;
-            case Conditional(var test, var then, var otherwise): Choose(test, then, otherwise, Telling.AsItIs); break;
+            case Not(var operand): Choose(
+                operand, new Literal(false), new Literal(true), TestNarration.Silently); break;
+            case Conditional(var test, var then, var otherwise): Choose(
+                test, then, otherwise, TestNarration.AsItIs); break;
             case Logical logical: ShortCircuit(logical); break;
             case Chain chain: Compare(chain); break;
             case Walrus walrus: Name(walrus); break;
@@ -129,13 +131,13 @@ internal sealed partial class Compiler
     }
 
     /// <summary>Emits a jump that's taken if a test has the given outcome. No value is tested twice.</summary>
-    private void Branch(Expression test, bool outcome, int label, Telling telling)
+    private void Branch(Expression test, bool outcome, int label, TestNarration telling)
     {
-        var before = telling == Telling.Negated ? _site : Visit(test);
+        var before = telling == TestNarration.Negated ? _site : Visit(test);
         if (test is Not(var operand))
         {
-            var isSimple = telling == Telling.AsItIs && operand is not (Not or Logical);
-            Branch(operand, !outcome, label, isSimple ? Telling.Negated : telling);
+            var isSimple = telling == TestNarration.AsItIs && operand is not (Not or Logical);
+            Branch(operand, !outcome, label, isSimple ? TestNarration.Negated : telling);
         }
         else if (test is Logical(var isOr, var left, var right))
         {
@@ -152,7 +154,7 @@ internal sealed partial class Compiler
         _site = before;
     }
 
-    private void Choose(Expression test, Expression then, Expression otherwise, Telling telling)
+    private void Choose(Expression test, Expression then, Expression otherwise, TestNarration telling)
     {
         var (second, end) = (NewLabel(), NewLabel());
         Branch(test, outcome: false, second, telling);

@@ -122,7 +122,7 @@ internal sealed partial class Compiler
     private void If(Expression test, List<Node> then, List<Node> otherwise)
     {
         var (second, end) = (NewLabel(), NewLabel());
-        Branch(test, outcome: false, second, Telling.AsItIs);
+        Branch(test, outcome: false, second, TestNarration.AsItIs);
         Compile(then);
         if (otherwise.Count > 0)
         {
@@ -138,7 +138,7 @@ internal sealed partial class Compiler
     {
         var (turn, done) = (NewLabel(), NewLabel());
         Mark(turn);
-        Branch(loop.Test, outcome: false, done, Telling.AsItIs);
+        Branch(loop.Test, outcome: false, done, TestNarration.AsItIs);
         Turns(turn, loop.Body, done, loop.Otherwise);
     }
 
@@ -146,7 +146,7 @@ internal sealed partial class Compiler
     {
         var (turn, done) = (NewLabel(), NewLabel());
         Apply(Op.Iterate, 0, [loop.Items]);
-        var iterator = Keep();
+        var iterator = StoreTemporary();
         Mark(turn);
         Load(iterator);
         Emit(Op.Next, done);
@@ -167,7 +167,7 @@ internal sealed partial class Compiler
     private void Assert(Expression test, Expression message)
     {
         var holds = NewLabel();
-        Branch(test, outcome: true, holds, Telling.Silently);
+        Branch(test, outcome: true, holds, TestNarration.Silently);
         Apply(Op.Fail, 0, [message]);
         Mark(holds);
     }

@@ -69,7 +69,7 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
             KeepHandledErrors();
         }
 
-        _code.FrameLength = Fields.Frame.Count + _code.Variables.Length + Flow.MostOperands(_code.Instructions);
+        _code.FrameLength = Fields.Frame.Count + _code.Variables.Length + Flow.MaxStackDepth(_code.Instructions);
     }
 
     private void KeepHandledErrors()
@@ -152,7 +152,7 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
     }
 
     /// <summary>Moves the top operand into a new variable.</summary>
-    private string Keep()
+    private string StoreTemporary()
     {
         var name = $".{_scope.Variables.Count}";
         Store(name);

@@ -6,7 +6,7 @@ namespace Interview.Judge.Running.Compiling;
 internal static class Flow
 {
     /// <summary>Computes the maximum depth of the operand stack.</summary>
-    public static int MostOperands(Instruction[] instructions)
+    public static int MaxStackDepth(Instruction[] instructions)
     {
         var seen = new bool[instructions.Length];
         var open = new Stack<(int At, int Operands)>([(0, 0)]);
@@ -16,7 +16,7 @@ internal static class Flow
             if (next.At >= 0 && !seen[next.At])
             {
                 var instruction = instructions[next.At];
-                var after = next.Operands + instruction.Growth;
+                var after = next.Operands + instruction.StackEffect;
                 (seen[next.At], most) = (true, Math.Max(most, Math.Max(next.Operands, after)));
                 open.Push((instruction.Handler, 1));
                 open.Push((instruction.Jumps ? instruction.Argument : -1, after - (instruction.Op == Op.Next ? 1 : 0)));

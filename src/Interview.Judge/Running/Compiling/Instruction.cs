@@ -11,7 +11,7 @@ internal readonly record struct Instruction(Op Op, int Argument, int Extra, int 
     public bool Continues => Op is not (Op.Jump or Op.Return or Op.Raise or Op.Fail);
 
     /// <summary>The instruction's net effect on the depth of the operand stack.</summary>
-    public int Growth => Op switch
+    public int StackEffect => Op switch
     {
         Op.Constant or Op.Copy or Op.LoadLocal or Op.LoadCell or Op.LoadGlobal or Op.LoadIntrinsic => 1,
         Op.MakeClass => 1,
@@ -67,7 +67,7 @@ internal enum Op
     Unpack,
     Jump,
 
-    /// <summary>The extra is a <see cref="Telling"/>.</summary>
+    /// <summary>The extra is a <see cref="TestNarration"/>.</summary>
     JumpIfTrue,
     JumpIfFalse,
     Iterate,
@@ -98,7 +98,7 @@ internal enum Op
 }
 
 /// <summary>How a run's narration describes a conditional jump's test.</summary>
-internal enum Telling
+internal enum TestNarration
 {
     Silently,
     AsItIs,

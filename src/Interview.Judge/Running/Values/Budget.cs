@@ -6,10 +6,10 @@ namespace Interview.Judge.Running.Values;
 internal sealed class Budget(long work, CancellationToken cancel)
 {
     /// <summary>The maximum number of items in a container or characters in a string.</summary>
-    public const int MostItems = 100_000;
+    public const int MaxItems = 100_000;
 
     private const int Portion = 100_000;
-    private const int Telling = 25_000_000;
+    private const int NarrationUnits = 25_000_000;
 
     private long _taken;
     private long _left;
@@ -18,7 +18,7 @@ internal sealed class Budget(long work, CancellationToken cancel)
     public double Used => (double)_taken / work;
 
     public static int Limited(long items) =>
-        items <= MostItems ? (int)Math.Max(items, 0) : throw OverBudgetException.Memory;
+        items <= MaxItems ? (int)Math.Max(items, 0) : throw OverBudgetException.Memory;
 
     public void Spend(long units)
     {
@@ -29,7 +29,7 @@ internal sealed class Budget(long work, CancellationToken cancel)
     }
 
     /// <summary>Grants a new allowance of work, by default enough to narrate the run that a search found.</summary>
-    public void Renew(long units = Telling)
+    public void Renew(long units = NarrationUnits)
     {
         _taken = work - units;
         _left = 0;

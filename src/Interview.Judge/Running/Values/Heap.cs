@@ -16,7 +16,7 @@ internal sealed class Heap(Budget budget) : IDisposable
     /// The maximum cells in a snapshot. Larger arrays would go on the large object heap, which is collected too late
     /// for a search.
     /// </summary>
-    public const int MostInSnapshot = 20_000;
+    public const int MaxSnapshotCells = 20_000;
 
     // A header has the kind in five bits, then these flags, then the length.
     private const int HasRoom = 1 << 5;
@@ -124,7 +124,7 @@ internal sealed class Heap(Budget budget) : IDisposable
         }
 
         budget.Spend(free / 2);
-        return free <= MostInSnapshot ? copy.AsSpan(0, free) : throw OverBudgetException.Memory;
+        return free <= MaxSnapshotCells ? copy.AsSpan(0, free) : throw OverBudgetException.Memory;
     }
 
     /// <summary>Takes a snapshot without invalidating the heap.</summary>

@@ -5,8 +5,8 @@ namespace Interview.Judge.Running.Values;
 /// <summary>Interns immutable values that don't fit in 32 bits. All states of a search share the pool.</summary>
 internal sealed class Pool(Budget budget)
 {
-    private const int MostBytes = 24 << 20;
-    private const int MostBits = 8192;
+    private const int MaxBytes = 24 << 20;
+    private const int MaxBits = 8192;
     private const int BytesPerEntry = 96;
 
     private readonly List<object> _entries = [];
@@ -32,13 +32,13 @@ internal sealed class Pool(Budget budget)
         return _floats.TryGetValue(bits, out var value) ? value : _floats[bits] = Add(Tag.Float, number, 0);
     }
 
-    public Value Int(long number) => number is >= -Value.Largest and <= Value.Largest
+    public Value Int(long number) => number is >= -Value.MaxSmallInt and <= Value.MaxSmallInt
         ? Value.Small((int)number)
         : Int(new BigInteger(number));
 
     public Value Int(BigInteger number)
     {
-        if (BigInteger.Abs(number) <= Value.Largest)
+        if (BigInteger.Abs(number) <= Value.MaxSmallInt)
         {
             return Value.Small((int)number);
         }
@@ -49,7 +49,7 @@ internal sealed class Pool(Budget budget)
     }
 
     /// <summary>Throws if an int would exceed the maximum number of bits.</summary>
-    public static int RequireBits(BigInteger bits) => bits <= MostBits ? (int)bits : throw OverBudgetException.Memory;
+    public static int RequireBits(BigInteger bits) => bits <= MaxBits ? (int)bits : throw OverBudgetException.Memory;
 
     public T Define<T>(T definition)
         where T : Definition
@@ -62,7 +62,7 @@ internal sealed class Pool(Budget budget)
     {
         budget.Spend(20);
         _bytes += BytesPerEntry + bytes;
-        _entries.Add(_bytes <= MostBytes ? entry : throw OverBudgetException.Memory);
+        _entries.Add(_bytes <= MaxBytes ? entry : throw OverBudgetException.Memory);
         return Value.Of(tag, _entries.Count - 1);
     }
 }

@@ -5,7 +5,7 @@ namespace Interview.Judge.Running.Values;
 /// </summary>
 internal readonly record struct Value(int Bits)
 {
-    public const int Largest = (1 << 28) - 1;
+    public const int MaxSmallInt = (1 << 28) - 1;
 
     /// <summary>No value: a local before its first assignment, or an argument that was left out.</summary>
     public static Value Unset => default;
@@ -37,7 +37,7 @@ internal readonly record struct Value(int Bits)
 
     public static Value Of(Tag tag, int payload) => new((payload << 3) | (int)tag);
 
-    /// <summary>Creates an inline int. Its magnitude must not exceed <see cref="Largest"/>.</summary>
+    /// <summary>Creates an inline int. Its magnitude must not exceed <see cref="MaxSmallInt"/>.</summary>
     public static Value Small(int number) => Of(Tag.SmallInt, number);
 
     public Value Or(Value otherwise) => IsSet ? this : otherwise;

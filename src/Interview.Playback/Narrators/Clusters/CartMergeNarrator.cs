@@ -23,7 +23,7 @@ internal sealed class CartMergeNarrator : ClusterSceneNarrator
         },
         Model.Kind switch
         {
-            "union" => $"{CartMergeModel.Shown(Model.Phone)} [merge|∪] {CartMergeModel.Shown(Model.Laptop)}",
+            "union" => $"{CartMergeModel.Format(Model.Phone)} [merge|∪] {CartMergeModel.Format(Model.Laptop)}",
             "or-set" => "A removal only deletes [merge|the additions it has seen]",
             _ => $"[merge|The {Model.Kind[4..]}'s cart] is newer, and replaces the other",
         },

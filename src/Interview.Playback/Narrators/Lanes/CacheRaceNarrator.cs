@@ -37,7 +37,7 @@ internal sealed class CacheRaceNarrator : LanesNarrator
             },
             DescribeCause(times),
             new KeyFigure("Staleness", duration),
-            new KeyFigure("Staleness allowed", Prose.FormatTime(StaleTimes.MostSeconds)),
+            new KeyFigure("Staleness allowed", Prose.FormatTime(StaleTimes.MaxSeconds)),
             times.IsVersionForgotten // The count of interleavings assumes that nothing expires.
                 ? new KeyFigure("Version lifetime", Prose.FormatTime(times.Ttl))
                 : new KeyFigure("Stale interleavings", $"{GetFact("stale")} of {GetFact("schedules")}"));
@@ -171,7 +171,7 @@ internal sealed class CacheRaceNarrator : LanesNarrator
             { IsStored: false } => "Reader's [policy|version 1] < cached [policy|version 2]",
             { IsVersionForgotten: true } => $"{ttl} ≤ {stall}: the newer version is gone",
             { IsDeletedAgain: true } => $"{again} − {stall} = {times.Seconds} s",
-            { Ttl: > 0 } => $"{ttl} {(times.Holds ? "≤" : ">")} {StaleTimes.MostSeconds} s allowed",
+            { Ttl: > 0 } => $"{ttl} {(times.Holds ? "≤" : ">")} {StaleTimes.MaxSeconds} s allowed",
             { Policy: "delete-twice" } => $"{again} ≤ {stall}, and [ttl|no TTL]",
             _ => $"Stored [stall|{times.Stall} s] after the [policy|delete], with [ttl|no TTL]",
         };

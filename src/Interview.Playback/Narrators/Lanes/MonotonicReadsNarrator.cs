@@ -40,10 +40,10 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
                 "max-position" =>
                     $"{Prose.Capitalize(Node.WithArticle)} that's behind your [routing|token] forwards the read",
                 "sticky-failover" when !isBFurtherBehind => $"You fail over to less lag: {lagB} < {lagA}",
-                _ => $"Lag {gap} {(model.CanPairDrop ? ">" : "≤")} [every|{model.Every} s between reads]",
+                _ => $"Lag {gap} {(model.CanPairDrop ? ">" : "≤")} [every|{model.IntervalSeconds} s between reads]",
             },
             new KeyFigure("Drops in this run", $"{model.Drops}"),
-            new KeyFigure("Difference in lag", Prose.FormatTime(model.Apart)),
+            new KeyFigure("Difference in lag", Prose.FormatTime(model.LagDifference)),
             CreateFigure("Forwarded", "passed-on"));
     }
 

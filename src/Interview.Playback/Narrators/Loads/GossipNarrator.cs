@@ -71,7 +71,7 @@ internal sealed class GossipNarrator : Narrator
 
     private IEnumerable<double> ListMissPercents()
     {
-        var distribution = GossipScenario.RumourOf(Settings).Rounds;
+        var distribution = GossipScenario.CreateRumor(Settings).Rounds;
         var percent = 100.0;
         for (var round = 0; round <= Deadline && percent >= MinVisiblePercent; round++)
         {

@@ -30,11 +30,11 @@ internal sealed class HotKeyNarrator : Narrator
         // If there are too many shards to draw, the busiest in each group represents it.
         var (loads, each) = (Model.Loads, (Model.Shards + MaxColumns - 1) / MaxColumns);
         var shards = Enumerable.Range(0, Model.Shards).Chunk(each)
-            .Select(group => group.MaxBy(shard => loads.OfOthers(shard) + loads.OfHotKey(shard)));
+            .Select(group => group.MaxBy(shard => loads.GetOtherKeysLoad(shard) + loads.GetHotKeyLoad(shard)));
         var columns = shards.Select(shard =>
             new Column(
-                new BarSegment(100 * loads.OfOthers(shard)),
-                new BarSegment(100 * loads.OfHotKey(shard)) { From = 1, To = End, Hue = 5 }) with
+                new BarSegment(100 * loads.GetOtherKeysLoad(shard)),
+                new BarSegment(100 * loads.GetHotKeyLoad(shard)) { From = 1, To = End, Hue = 5 }) with
             {
                 Name = shard == loads.Hottest ? [$"{Node.Label} {shard + 1}"] : null,
                 Label = shard == loads.Hottest ? FormatShare("hottest-share") : null,
@@ -53,8 +53,8 @@ internal sealed class HotKeyNarrator : Narrator
         GetOutcome(),
         $"The busiest {Node} gets {FormatShare("hottest-share")} of all {Request.Plural}, "
             + (IsKept ? "and keeps up." : "and is overloaded."),
-        $"[5|{Prose.FormatPercent(Model.Loads.OfHotKey(Model.Loads.Hottest))} hot {Item}] + "
-            + $"[0|{Prose.FormatPercent(Model.Loads.OfOthers(Model.Loads.Hottest))} other {Item.Plural}] "
+        $"[5|{Prose.FormatPercent(Model.Loads.GetHotKeyLoad(Model.Loads.Hottest))} hot {Item}] + "
+            + $"[0|{Prose.FormatPercent(Model.Loads.GetOtherKeysLoad(Model.Loads.Hottest))} other {Item.Plural}] "
             + $"{(IsKept ? '≤' : '>')} [headroom|{Prose.FormatPercent(Math.Min(1, Model.Capacity))} capacity]",
         new("Hot key's traffic", FormatShare("top-share")),
         new("Reading it takes", Prose.FormatCount(GetFact("gathers"), "lookup")),

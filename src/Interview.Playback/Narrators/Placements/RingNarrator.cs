@@ -34,7 +34,7 @@ internal sealed class RingNarrator : Narrator
 
     private bool IsUneven => !Run.Verdicts[^1].Holds;
 
-    private bool EndsUneven => GetFact("imbalance-after") > RingFacts.MostLoad;
+    private bool EndsUneven => GetFact("imbalance-after") > RingFacts.MaxLoad;
 
     private double IdealShare =>
         HashingExpectation.MovedAtLeast(Placement.NodesBefore, Placement.NodesAfter).Value.ToDouble();

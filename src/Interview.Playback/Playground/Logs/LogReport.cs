@@ -69,13 +69,13 @@ public sealed record LogReport(ImmutableArray<ShiVizLog> Runs, int Run, Trace Wh
         return new LogReport(runs, index, log.ToTrace(), Excerpt.From(from, PartSize, log.EventCount));
     }
 
-    private static void EnsureWithinLimit(int count, int most, string what)
+    private static void EnsureWithinLimit(int count, int limit, string what)
     {
-        if (count > most)
+        if (count > limit)
         {
             throw new FormatException(
                 $"The log has {TryPageText.FormatNumber(count)} {what}. "
-                    + $"We draw up to {TryPageText.FormatNumber(most)}.");
+                    + $"We draw up to {TryPageText.FormatNumber(limit)}.");
         }
     }
 }

@@ -10,14 +10,14 @@ internal sealed class SandboxRandom(ulong seed)
     public SandboxRandom Clone() => new(_state);
 
     /// <summary>A number between the two bounds, inclusive.</summary>
-    public int NextInclusive(int least, int most)
+    public int NextInclusive(int min, int max)
     {
         unchecked
         {
             var mixed = _state += 0x9E3779B97F4A7C15;
             mixed = (mixed ^ (mixed >> 30)) * 0xBF58476D1CE4E5B9;
             mixed = (mixed ^ (mixed >> 27)) * 0x94D049BB133111EB;
-            return least + (int)((mixed ^ (mixed >> 31)) % (ulong)(most - least + 1));
+            return min + (int)((mixed ^ (mixed >> 31)) % (ulong)(max - min + 1));
         }
     }
 }

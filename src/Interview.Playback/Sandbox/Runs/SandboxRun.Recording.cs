@@ -3,10 +3,10 @@ namespace Interview.Playback.Sandbox.Runs;
 // Recording for the page. Before the segment starts, only the latest caption and the leader changes are kept.
 internal sealed partial class SandboxRun
 {
-    private readonly List<LeaderChange> _reigns = [];
-    private LeaderChange _reign = new(0, -1, 0);
-    private SandboxCaption? _news;
-    private RunSegment? _stretch;
+    private readonly List<LeaderChange> _leaderChanges = [];
+    private LeaderChange _leader = new(0, -1, 0);
+    private SandboxCaption? _caption;
+    private RunSegment? _segment;
     private List<PendingEvent>? _flights;
     private NodeSnapshot?[] _frames = [];
 
@@ -15,10 +15,10 @@ internal sealed partial class SandboxRun
     {
         RunUntil(fromMs);
         var stretch = new RunSegment(Now, untilMs) { Names = _system.Names, Members = _system.Members };
-        (_stretch, _flights, _frames) = (stretch, [.. ListInFlight()], new NodeSnapshot?[_down.Length]);
-        if (_news is not null)
+        (_segment, _flights, _frames) = (stretch, [.. ListInFlight()], new NodeSnapshot?[_down.Length]);
+        if (_caption is not null)
         {
-            stretch.News.Add(_news);
+            stretch.News.Add(_caption);
         }
 
         for (var node = 0; node < _down.Length; node++)
@@ -44,24 +44,24 @@ internal sealed partial class SandboxRun
             pendingEvent.Held,
             pendingEvent.Delay,
             _system.GetBadge(pendingEvent))));
-        _reigns.ForEach(stretch.Reigns.Add);
+        _leaderChanges.ForEach(stretch.Reigns.Add);
         stretch.Broken = Broken;
         return stretch;
     }
 
     public void Narrate(string happens, string why)
     {
-        _news = new(Now, happens, why);
-        _stretch?.News.Add(_news);
+        _caption = new(Now, happens, why);
+        _segment?.News.Add(_caption);
     }
 
     /// <summary>Records a process as the leader from now on, or -1 for no leader.</summary>
-    public void SetLeader(int node, int hue) => _reigns.Add(_reign = new(Now, node, hue));
+    public void SetLeader(int node, int hue) => _leaderChanges.Add(_leader = new(Now, node, hue));
 
     /// <summary>Records that a process is no longer the leader.</summary>
     public void ClearLeader(int node)
     {
-        if (_reign.Node == node)
+        if (_leader.Node == node)
         {
             SetLeader(-1, 0);
         }
@@ -69,7 +69,7 @@ internal sealed partial class SandboxRun
 
     private void Record(int node)
     {
-        if (_stretch is null)
+        if (_segment is null)
         {
             return;
         }
@@ -80,7 +80,7 @@ internal sealed partial class SandboxRun
         var frame = new NodeSnapshot(Now, node, IsUp(node), _system.GetAppearance(node), timer, _system.Score);
         if (_frames[node] is not { } last || last with { At = Now } != frame)
         {
-            _stretch.Frames.Add(_frames[node] = frame);
+            _segment.Frames.Add(_frames[node] = frame);
         }
     }
 }

@@ -14,7 +14,7 @@ internal sealed partial class SandboxRun
     private readonly SandboxSystem _system;
     private readonly PriorityQueue<PendingEvent, long> _agenda = new();
     private readonly List<PendingEvent>[] _timers;
-    private readonly SandboxRandom[] _dice;
+    private readonly SandboxRandom[] _random;
     private readonly bool[] _down;
     private readonly bool[,] _cut;
     private int _sent;
@@ -26,12 +26,12 @@ internal sealed partial class SandboxRun
         _plan = plan;
         _system = plan.System.Create(plan, this);
         var count = _system.Names.Count;
-        (_timers, _dice) = (new List<PendingEvent>[count], new SandboxRandom[count]);
+        (_timers, _random) = (new List<PendingEvent>[count], new SandboxRandom[count]);
         (_down, _cut) = (new bool[count], new bool[count, count]);
         for (var node = 0; node < count; node++)
         {
             // Each process has its own generator, so removing a fault elsewhere doesn't change its random numbers.
-            (_timers[node], _dice[node]) = ([], new SandboxRandom(((ulong)plan.Seed << 8) + (ulong)node));
+            (_timers[node], _random[node]) = ([], new SandboxRandom(((ulong)plan.Seed << 8) + (ulong)node));
         }
     }
 
@@ -47,7 +47,7 @@ internal sealed partial class SandboxRun
     public void Send(int from, int to, object message, int tag = 0)
     {
         var flight = new PendingEvent(_sent++, to, Now) { From = from, Message = message, Tag = tag };
-        Schedule(flight, Now + _dice[from].NextInclusive(100, 160));
+        Schedule(flight, Now + _random[from].NextInclusive(100, 160));
         _flights?.Add(flight);
     }
 
@@ -56,7 +56,7 @@ internal sealed partial class SandboxRun
         CancelTimer(node, timer);
         var set = new PendingEvent(timer, node, Now);
         _timers[node].Add(set);
-        Schedule(set, Now + _dice[node].NextInclusive(shortestMs, longestMs));
+        Schedule(set, Now + _random[node].NextInclusive(shortestMs, longestMs));
     }
 
     public void CancelTimer(int node, int timer)
@@ -98,11 +98,11 @@ internal sealed partial class SandboxRun
             _sent = _sent,
             _queued = _queued,
             _done = _done,
-            _reign = _reign,
-            _news = _news,
+            _leader = _leader,
+            _caption = _caption,
         };
         fork._system.CopyFrom(_system);
-        fork._reigns.AddRange(_reigns);
+        fork._leaderChanges.AddRange(_leaderChanges);
         _down.CopyTo(fork._down, 0);
         Array.Copy(_cut, fork._cut, _cut.Length);
 
@@ -113,7 +113,7 @@ internal sealed partial class SandboxRun
         for (var node = 0; node < _down.Length; node++)
         {
             fork._timers[node] = _timers[node].ConvertAll(timer => events[timer]);
-            fork._dice[node] = _dice[node].Clone();
+            fork._random[node] = _random[node].Clone();
         }
 
         return fork;

@@ -9,10 +9,10 @@ internal static class ViolationSearch
 
     public static ViolationSearchResult Find(SandboxPlan settings, CancellationToken cancel)
     {
-        var (dice, steps, tried) = (new SandboxRandom(1), 0, 0);
+        var (random, steps, tried) = (new SandboxRandom(1), 0, 0);
         while (steps < MaxSteps && !cancel.IsCancellationRequested)
         {
-            var plan = CreateRandomPlan(settings with { Seed = ++tried }, dice);
+            var plan = CreateRandomPlan(settings with { Seed = ++tried }, random);
             var run = new SandboxRun(plan).RunUntil(RunMs);
             steps += run.Steps + 50;
             if (run.Broken is not null)
@@ -26,16 +26,17 @@ internal static class ViolationSearch
     }
 
     /// <summary>One to four faults at about the same time: most bugs need faults that are close together.</summary>
-    internal static SandboxPlan CreateRandomPlan(SandboxPlan plan, SandboxRandom dice)
+    internal static SandboxPlan CreateRandomPlan(SandboxPlan plan, SandboxRandom random)
     {
         var (acts, members) = (new List<SandboxAction>(), plan.Servers + plan.System.MoreMembers);
-        var (around, spread) = (dice.NextInclusive(800, 4000), dice.NextInclusive(0, 1) == 0 ? 150 : 2500);
-        for (var left = dice.NextInclusive(1, 4); left > 0; left--)
+        var (around, spread) = (random.NextInclusive(800, 4000), random.NextInclusive(0, 1) == 0 ? 150 : 2500);
+        for (var left = random.NextInclusive(1, 4); left > 0; left--)
         {
-            var (at, node) = (around + dice.NextInclusive(0, spread), dice.NextInclusive(0, members - 1));
-            var end = at + (dice.NextInclusive(0, 1) == 0 ? dice.NextInclusive(1, 20) : dice.NextInclusive(300, 5000));
+            var (at, node) = (around + random.NextInclusive(0, spread), random.NextInclusive(0, members - 1));
+            var end = at
+                + (random.NextInclusive(0, 1) == 0 ? random.NextInclusive(1, 20) : random.NextInclusive(300, 5000));
             var others = Enumerable.Range(0, members).Where(other => other != node).ToArray();
-            var kind = dice.NextInclusive(0, 3);
+            var kind = random.NextInclusive(0, 3);
             if (kind < 2)
             {
                 acts.AddRange(
@@ -44,7 +45,7 @@ internal static class ViolationSearch
                 continue;
             }
 
-            foreach (var other in kind == 2 ? others : [others[dice.NextInclusive(0, others.Length - 1)]])
+            foreach (var other in kind == 2 ? others : [others[random.NextInclusive(0, others.Length - 1)]])
             {
                 acts.Add(new(at, SandboxActionKind.Cut, node, other));
                 acts.Add(new(end + 900, SandboxActionKind.Reconnect, node, other));

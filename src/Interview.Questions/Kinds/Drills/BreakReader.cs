@@ -28,7 +28,7 @@ internal static class BreakReader
 
         if (Promise.Find(scenario, settings, name) is not { } promise)
         {
-            var known = Promise.All(scenario, settings).Select(one => one.Name);
+            var known = Promise.All(scenario, settings).Select(promise => promise.Name);
             ScenarioReader.Unknown(file, key, name, $"invariant of {scenario.Id}", known);
             return null;
         }
@@ -62,7 +62,7 @@ internal static class BreakReader
         ImmutableArray<string> maySet,
         DrillLimits limits)
     {
-        var parameters = scenario.Parameters.Select(one => one.Name).ToList();
+        var parameters = scenario.Parameters.Select(parameter => parameter.Name).ToList();
         var isGood = true;
         foreach (var unknown in maySet.Except(parameters, StringComparer.Ordinal))
         {

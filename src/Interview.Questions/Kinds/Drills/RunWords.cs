@@ -51,8 +51,8 @@ internal static class RunWords
     {
         var settings = Settings.Read(drill.Scenario, run.Parameters).Settings;
         var changes = drill.Scenario.Parameters
-            .Where(one => settings.Text(one.Name) != drill.Settings.Text(one.Name))
-            .Select(one => named.Describe(one, settings.Text(one.Name)))
+            .Where(parameter => settings.Text(parameter.Name) != drill.Settings.Text(parameter.Name))
+            .Select(parameter => named.Describe(parameter, settings.Text(parameter.Name)))
             .ToList();
         return changes.Count > 0 ? changes : ["Nothing changed"];
     }

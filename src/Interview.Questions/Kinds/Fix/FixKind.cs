@@ -40,10 +40,10 @@ internal sealed class FixKind : IQuestionKind
             var drill = new FixDrill(
                 scenario,
                 settings,
-                [.. offered.Select(one => one.Mitigation)],
+                [.. offered.Select(item => item.Mitigation)],
                 file.Fields.Names(Keeps),
                 Conditions(file, scenario));
-            return new FixQuestion(head, file.Fields.LineOf(Fixes), drill, [.. offered.Select(one => one.Label)])
+            return new FixQuestion(head, file.Fields.LineOf(Fixes), drill, [.. offered.Select(item => item.Label)])
             {
                 Phrases = file.Registers.GetPhrases(scenario),
             };
@@ -56,7 +56,7 @@ internal sealed class FixKind : IQuestionKind
                 file.Fields.LineOf(isKeeps ? Keeps : Fixes),
                 problem,
                 isKeeps
-                    ? $"Invariants are {string.Join(", ", scenario.Invariants.Select(one => one.Name))}."
+                    ? $"Invariants are {string.Join(", ", scenario.Invariants.Select(invariant => invariant.Name))}."
                     : "Correct the fixes.");
             return null;
         }
@@ -76,7 +76,7 @@ internal sealed class FixKind : IQuestionKind
             var fact = scenario.Facts.FirstOrDefault(known => known.Name == entry.Key);
             if (fact is null)
             {
-                var known = scenario.Facts.Select(one => one.Name);
+                var known = scenario.Facts.Select(fact => fact.Name);
                 ScenarioReader.Unknown(file, Still, entry.Key, $"fact of {scenario.Id}", known);
                 continue;
             }

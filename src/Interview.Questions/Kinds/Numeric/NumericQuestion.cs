@@ -139,7 +139,8 @@ public sealed record NumericQuestion : Question
 
     private bool IsRight(decimal value) => IsNear(value, Answer.Value);
 
-    private bool IsMistake(decimal value) => !IsRight(value) && Mistakes.Any(one => IsNear(value, one.Value.Value));
+    private bool IsMistake(decimal value) =>
+        !IsRight(value) && Mistakes.Any(mistake => IsNear(value, mistake.Value.Value));
 
     private bool IsNear(decimal value, decimal target) => Tolerance.Spans(value, target);
 }

@@ -35,8 +35,9 @@ internal sealed class Classifier
     public Classifier(IReadOnlyList<(Features Question, int Label)> examples, int labels)
     {
         _count = examples.Count;
-        _meanings = [.. examples.SelectMany(one => one.Question.Meaning).Select(one => (sbyte)MathF.Round(one * 127))];
-        var having = examples.SelectMany(one => Terms(one.Question).Keys).CountBy(term => term).ToDictionary();
+        _meanings = [.. examples.SelectMany(example => example.Question.Meaning)
+            .Select(value => (sbyte)MathF.Round(value * 127))];
+        var having = examples.SelectMany(example => Terms(example.Question).Keys).CountBy(term => term).ToDictionary();
         _terms = [.. having.Keys.Order()];
         _starts = new int[_terms.Length + 1];
         for (var i = 0; i < _terms.Length; i++)
@@ -59,7 +60,7 @@ internal sealed class Classifier
     {
         var likeness = Likeness(question, _count);
         return Array.ConvertAll(
-            _coefficients, label => Algebra.Dot(Array.ConvertAll(label, one => (float)one), likeness));
+            _coefficients, label => Algebra.Dot(Array.ConvertAll(label, half => (float)half), likeness));
     }
 
     private Half[][] Learn(IReadOnlyList<(Features Question, int Label)> examples, int labels)
@@ -77,7 +78,7 @@ internal sealed class Classifier
         {
             float[] wanted = [.. examples.Select(example => example.Label == label ? 1f : 0f)];
             Algebra.Solve(kernel, wanted);
-            return Array.ConvertAll(wanted, one => (Half)one);
+            return Array.ConvertAll(wanted, value => (Half)value);
         }
     }
 

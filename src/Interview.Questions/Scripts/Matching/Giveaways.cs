@@ -21,8 +21,8 @@ internal sealed class Giveaways
             intent.Words.SelectMany(phrase => Phrase.Read(phrase, Read)).Select(Share).ToArray(),
             intent.Against.SelectMany(Read).ToArray()))];
         _used = intents.Zip(_intents)
-            .SelectMany(one => one.First.Asked.SelectMany(Read).Union(
-                one.Second.For.SelectMany(phrase => phrase.Words), StringComparer.Ordinal))
+            .SelectMany(item => item.First.Asked.SelectMany(Read).Union(
+                item.Second.For.SelectMany(phrase => phrase.Words), StringComparer.Ordinal))
             .CountBy(stem => stem, StringComparer.Ordinal)
             .ToDictionary(StringComparer.Ordinal);
         _used.TrimExcess();

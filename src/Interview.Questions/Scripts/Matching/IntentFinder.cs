@@ -36,7 +36,7 @@ internal sealed class IntentFinder
         List<string> labels = [.. intents.Select(intent => intent.Id), LabeledQuestion.None];
         var examples = intents
             .SelectMany(intent => intent.Asked.Add(intent.Means).Add(intent.Says).Select(text => (text, intent.Id)))
-            .Concat(labeled.Select(one => (text: one.Question, Id: string.Join('+', one.Ways[0]))))
+            .Concat(labeled.Select(question => (text: question.Question, Id: string.Join('+', question.Ways[0]))))
             .Where(example => labels.Contains(example.Id))
             .Take(MostExamples)
             .ToList();
@@ -44,7 +44,7 @@ internal sealed class IntentFinder
         _vocabulary = new Vocabulary(texts.Concat(same.SelectMany(group => group)), same, vectors);
         _giveaways = new Giveaways(intents, _vocabulary);
         _classifier = new Classifier(
-            examples.ConvertAll(one => (FeaturesOf(one.text.ToLowerInvariant()), labels.IndexOf(one.Id))),
+            examples.ConvertAll(example => (FeaturesOf(example.text.ToLowerInvariant()), labels.IndexOf(example.Id))),
             labels.Count);
     }
 
@@ -62,8 +62,8 @@ internal sealed class IntentFinder
                 Odds: Math.Exp((ForExamples * learned[i]) + (ForPhrases * listed[i]) + (intent.IsFact ? ForFact : 0))))
             .Append((Intent: null, Odds: Math.Exp(NoneAtAll + (ForNone * learned[^1]))))
             .ToList();
-        var sum = odds.Sum(one => one.Odds);
-        return [.. odds.OrderByDescending(one => one.Odds).Select(one => (one.Intent, one.Odds / sum))];
+        var sum = odds.Sum(odd => odd.Odds);
+        return [.. odds.OrderByDescending(odd => odd.Odds).Select(odd => (odd.Intent, odd.Odds / sum))];
     }
 
     private Features FeaturesOf(string text) => new(_vocabulary.Read(text), _vectors.Of(text));

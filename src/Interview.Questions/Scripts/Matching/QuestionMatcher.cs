@@ -41,8 +41,8 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
             before = one.Answer is null ? before : question;
         }
 
-        ImmutableArray<Intent> answers = [.. found.Select(one => one.Answer).OfType<Intent>().Distinct()];
-        var unclear = found.Find(one => one.IsUnclear && !one.Likeliest.Take(MostOffers).Any(answers.Contains));
+        ImmutableArray<Intent> answers = [.. found.Select(found => found.Answer).OfType<Intent>().Distinct()];
+        var unclear = found.Find(found => found.IsUnclear && !found.Likeliest.Take(MostOffers).Any(answers.Contains));
         return new Understanding(
             [.. answers.Take(MostAnswers)], [.. unclear?.Likeliest.Take(MostOffers) ?? []], questions.Count);
     }
@@ -87,7 +87,7 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
     private Found Find(string question)
     {
         var chances = finder.Chances(question[^Math.Min(question.Length, MostLetters)..]);
-        Intent[] likeliest = [.. chances.Select(one => one.Intent).OfType<Intent>().Take(MostAnswers)];
+        Intent[] likeliest = [.. chances.Select(chance => chance.Intent).OfType<Intent>().Take(MostAnswers)];
         return chances[0] is (null, >= Foreign)
             ? new Found([], IsUnclear: false)
             : new Found(likeliest, IsUnclear: chances[0].Chance < Sure);

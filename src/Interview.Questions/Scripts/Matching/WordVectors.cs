@@ -62,7 +62,7 @@ internal sealed partial class WordVectors
         }
 
         var length = MathF.Sqrt(Algebra.Dot(sum, sum));
-        return length > 0 ? Array.ConvertAll(sum, one => one / length) : sum;
+        return length > 0 ? Array.ConvertAll(sum, value => value / length) : sum;
     }
 
     /// <summary>Splits a word into the longest known subwords, as WordPiece does.</summary>

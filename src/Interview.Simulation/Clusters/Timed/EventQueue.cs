@@ -44,7 +44,7 @@ internal sealed class EventQueue<TMessage>
         _entries[slot] = default;
         _count--;
         _free[_count] = slot;
-        SinkFromTop(_heap[_count]);
+        SiftDown(_heap[_count]);
         return taken;
     }
 
@@ -72,10 +72,10 @@ internal sealed class EventQueue<TMessage>
 
         var slot = _free[_count];
         _entries[slot] = entry;
-        Rise(new Key(at, order, slot), _count++);
+        SiftUp(new Key(at, order, slot), _count++);
     }
 
-    private void Rise(in Key key, int place)
+    private void SiftUp(in Key key, int place)
     {
         while (place > 0 && key.IsBefore(_heap[(place - 1) / 4]))
         {
@@ -86,7 +86,7 @@ internal sealed class EventQueue<TMessage>
         _heap[place] = key;
     }
 
-    private void SinkFromTop(in Key key)
+    private void SiftDown(in Key key)
     {
         var place = 0;
         while ((4 * place) + 1 < _count)

@@ -15,21 +15,21 @@ public abstract record Latency
     public abstract long Draw(Xoshiro256 random);
 
     /// <summary>Rounds to whole microseconds, capped at the maximum.</summary>
-    private protected static long Whole(double microseconds) =>
-        microseconds >= MostMicroseconds ? MostMicroseconds : (long)Math.Round(microseconds);
+    private protected static long RoundAndCap(double microseconds) =>
+        microseconds >= MaxMicroseconds ? MaxMicroseconds : (long)Math.Round(microseconds);
 
-    private protected static long AtLeastZero(long number, string name) =>
-        Cluster.InRange(number, 0, MostMicroseconds, name);
+    private protected static long RequireNonNegative(long number, string name) =>
+        Cluster.InRange(number, 0, MaxMicroseconds, name);
 
-    private protected static double AtLeastZero(double number, string name) =>
-        Cluster.InRange(number, 0, MostMicroseconds, name);
+    private protected static double RequireNonNegative(double number, string name) =>
+        Cluster.InRange(number, 0, MaxMicroseconds, name);
 
-    internal static double OverZero(double number, string name) => number is > 0 and < double.PositiveInfinity
+    internal static double RequirePositive(double number, string name) => number is > 0 and < double.PositiveInfinity
         ? number
         : throw new ArgumentOutOfRangeException(name, number, $"{name} must be greater than 0 and finite.");
 
     /// <summary>Longer than any run, yet small enough that adding two can't overflow.</summary>
-    private const long MostMicroseconds = 1_000_000_000_000_000;
+    private const long MaxMicroseconds = 1_000_000_000_000_000;
 }
 
 /// <summary>A fixed message latency.</summary>
@@ -38,7 +38,7 @@ public abstract record Latency
 public sealed record ConstantLatency(long Microseconds) : Latency
 {
     /// <summary>The latency in microseconds; at least 0.</summary>
-    public long Microseconds { get; } = AtLeastZero(Microseconds, nameof(Microseconds));
+    public long Microseconds { get; } = RequireNonNegative(Microseconds, nameof(Microseconds));
 
     /// <inheritdoc/>
     public override long Draw(Xoshiro256 random) => Microseconds;
@@ -53,7 +53,7 @@ public sealed record ConstantLatency(long Microseconds) : Latency
 public sealed record UniformLatency(long ShortestMicroseconds, long LongestMicroseconds) : Latency
 {
     /// <summary>The minimum latency in microseconds; at least 0.</summary>
-    public long ShortestMicroseconds { get; } = AtLeastZero(ShortestMicroseconds, nameof(ShortestMicroseconds));
+    public long ShortestMicroseconds { get; } = RequireNonNegative(ShortestMicroseconds, nameof(ShortestMicroseconds));
 
     /// <summary>The maximum latency in microseconds; at least the minimum, and less than 2^31 above it.</summary>
     public long LongestMicroseconds { get; } = Cluster.InRange(
@@ -73,10 +73,10 @@ public sealed record UniformLatency(long ShortestMicroseconds, long LongestMicro
 public sealed record ExponentialLatency(double MeanMicroseconds) : Latency
 {
     /// <summary>The mean in microseconds; at least 0.</summary>
-    public double MeanMicroseconds { get; } = AtLeastZero(MeanMicroseconds, nameof(MeanMicroseconds));
+    public double MeanMicroseconds { get; } = RequireNonNegative(MeanMicroseconds, nameof(MeanMicroseconds));
 
     /// <inheritdoc/>
-    public override long Draw(Xoshiro256 random) => Whole(-MeanMicroseconds * Math.Log(1 - random.NextDouble()));
+    public override long Draw(Xoshiro256 random) => RoundAndCap(-MeanMicroseconds * Math.Log(1 - random.NextDouble()));
 }
 
 /// <summary>A Pareto-distributed latency, which has a long tail.</summary>
@@ -86,14 +86,14 @@ public sealed record ExponentialLatency(double MeanMicroseconds) : Latency
 public sealed record ParetoLatency(double ShortestMicroseconds, double Shape) : Latency
 {
     /// <summary>The minimum latency (the scale x_m) in microseconds; greater than 0.</summary>
-    public double ShortestMicroseconds { get; } = OverZero(ShortestMicroseconds, nameof(ShortestMicroseconds));
+    public double ShortestMicroseconds { get; } = RequirePositive(ShortestMicroseconds, nameof(ShortestMicroseconds));
 
     /// <summary>The shape alpha; greater than 0. Smaller values give a longer tail.</summary>
-    public double Shape { get; } = OverZero(Shape, nameof(Shape));
+    public double Shape { get; } = RequirePositive(Shape, nameof(Shape));
 
     /// <inheritdoc/>
     public override long Draw(Xoshiro256 random) =>
-        Whole(ShortestMicroseconds * Math.Pow(1 - random.NextDouble(), -1 / Shape));
+        RoundAndCap(ShortestMicroseconds * Math.Pow(1 - random.NextDouble(), -1 / Shape));
 }
 
 /// <summary>A weighted mixture of latency distributions, such as a separately fitted body and tail.</summary>
@@ -144,5 +144,5 @@ public sealed record MixedLatency(ImmutableArray<WeightedLatency> Parts) : Laten
 public sealed record WeightedLatency(double Weight, Latency Latency)
 {
     /// <summary>The relative weight in the mixture; greater than 0.</summary>
-    public double Weight { get; } = Latency.OverZero(Weight, nameof(Weight));
+    public double Weight { get; } = Latency.RequirePositive(Weight, nameof(Weight));
 }

@@ -78,7 +78,7 @@ internal sealed class TimedAgenda<TMessage>
 
         var range = request.LongestMicroseconds - request.ShortestMicroseconds;
         var local = request.ShortestMicroseconds + (range == 0 ? 0 : _random.Below((int)range + 1));
-        var deadline = _surroundings.After(process, now, local);
+        var deadline = _surroundings.GetDeadline(process, now, local);
         var ticket = _timers.Set(process, request.Timer, deadline);
         if (ticket != 0 && deadline != TimedSurroundings.Never)
         {
@@ -131,7 +131,7 @@ internal sealed class TimedAgenda<TMessage>
 
         for (var i = 0; i < _held.Length; i++)
         {
-            foreach (var timer in _timers.SetOf(i))
+            foreach (var timer in _timers.ListPending(i))
             {
                 draft.Set(new SetTimer(i, timer), isSet: true);
             }

@@ -10,9 +10,9 @@ public sealed class TimedCheckpoints<TState, TMessage>
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
 {
-    private readonly List<TimedRun<TState, TMessage>> _kept;
+    private readonly List<TimedRun<TState, TMessage>> _checkpoints;
     private readonly long _start;
-    private readonly int _every;
+    private readonly int _interval;
 
     /// <summary>Creates checkpoints that start from a copy of a run.</summary>
     /// <param name="every">The number of events between checkpoints; at least 1.</param>
@@ -20,7 +20,7 @@ public sealed class TimedCheckpoints<TState, TMessage>
     public TimedCheckpoints(TimedRun<TState, TMessage> run, int every)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(every, 1);
-        (_kept, _start, _every) = ([run.Copy()], run.Events, every);
+        (_checkpoints, _start, _interval) = ([run.Copy()], run.Events, every);
     }
 
     /// <summary>
@@ -31,13 +31,14 @@ public sealed class TimedCheckpoints<TState, TMessage>
     public TimedRun<TState, TMessage> After(long events)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(events, _start);
-        var wanted = (events - _start) / _every;
-        while (_kept.Count <= wanted && StepTo(_kept[^1].Copy(), _start + ((long)_every * _kept.Count)) is { } next)
+        var wanted = (events - _start) / _interval;
+        while (_checkpoints.Count <= wanted
+            && StepTo(_checkpoints[^1].Copy(), _start + ((long)_interval * _checkpoints.Count)) is { } next)
         {
-            _kept.Add(next);
+            _checkpoints.Add(next);
         }
 
-        var run = _kept[(int)Math.Min(wanted, _kept.Count - 1)].Copy();
+        var run = _checkpoints[(int)Math.Min(wanted, _checkpoints.Count - 1)].Copy();
         return StepTo(run, events) ?? run;
     }
 

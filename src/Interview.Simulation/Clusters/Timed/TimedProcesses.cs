@@ -27,7 +27,7 @@ internal sealed class TimedProcesses<TState, TMessage>
             _effects.Clear();
             _states[i] = node.Start(i, _effects);
             recorder?.Start(i, _states[i], _effects);
-            Carry(i, now: 0);
+            ApplyEffects(i, now: 0);
         }
     }
 
@@ -63,7 +63,7 @@ internal sealed class TimedProcesses<TState, TMessage>
         var after = _node.On(process, _states[process], input, _effects);
         _recorder?.Fire(process, timer, _states[process], after, _effects);
         _states[process] = after;
-        Carry(process, now);
+        ApplyEffects(process, now);
     }
 
     public void Deliver(in Pending<TMessage> arrived, long now)
@@ -75,7 +75,7 @@ internal sealed class TimedProcesses<TState, TMessage>
         var after = _node.On(process, _states[process], input, _effects);
         _recorder?.Deliver(arrived, _states[process], after, _effects);
         _states[process] = after;
-        Carry(process, now);
+        ApplyEffects(process, now);
     }
 
     public void Restart(int process, long now)
@@ -84,10 +84,10 @@ internal sealed class TimedProcesses<TState, TMessage>
         var after = _node.Restart(process, _states[process], _effects);
         _recorder?.Restart(process, _states[process], after, _effects);
         _states[process] = after;
-        Carry(process, now);
+        ApplyEffects(process, now);
     }
 
-    private void Carry(int process, long now)
+    private void ApplyEffects(int process, long now)
     {
         _clients.Record(process, _effects.ClientSpan, now);
         foreach (var request in _effects.TimerSpan)

@@ -14,8 +14,8 @@ internal sealed class TimedRecorder<TState, TMessage>
     where TMessage : IEquatable<TMessage>
 {
     private readonly INode<TState, TMessage> _node;
-    private readonly ClusterWords<TState, TMessage> _words;
-    private readonly ClusterStory<TState, TMessage>? _story;
+    private readonly ClusterDescriber<TState, TMessage> _words;
+    private readonly ClusterTraceWriter<TState, TMessage>? _story;
     private readonly ImmutableArray<ClusterAction>.Builder? _choices;
     private readonly List<Cuts> _partitions = [];
     private readonly bool _isOrdered;
@@ -126,7 +126,7 @@ internal sealed class TimedRecorder<TState, TMessage>
             _choices.Add(action);
         }
 
-        _story?.Say(fault.Process, ClusterWords<TState, TMessage>.KindOf(fault.Kind), _words.Name(fault));
+        _story?.AddEvent(fault.Process, ClusterDescriber<TState, TMessage>.KindOf(fault.Kind), _words.Name(fault));
     }
 
     private int IndexOf(Cuts cuts)

@@ -204,7 +204,7 @@ public sealed class TimedRun<TState, TMessage>
     private bool Take(ScheduledFault fault)
     {
         var wasCut = !Cuts.IsNone;
-        if (!_surroundings.Take(fault))
+        if (!_surroundings.TryApply(fault))
         {
             return false;
         }

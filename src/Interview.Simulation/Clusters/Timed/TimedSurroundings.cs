@@ -38,13 +38,13 @@ internal sealed class TimedSurroundings
         _jumps[process] + (_clocks.IsEmpty ? now : _clocks[process].Reading(now));
 
     /// <summary>Returns the true time at which a timer set now will fire.</summary>
-    public long After(int process, long now, long localMicroseconds) => _clocks.IsEmpty
+    public long GetDeadline(int process, long now, long localMicroseconds) => _clocks.IsEmpty
         ? now + localMicroseconds
         : _clocks[process].TrueTime(localMicroseconds) is { } time ? now + time : Never;
 
     /// <summary>Applies a fault.</summary>
     /// <returns>False if the fault has no effect.</returns>
-    public bool Take(ScheduledFault fault)
+    public bool TryApply(ScheduledFault fault)
     {
         if (!CanHappen(fault))
         {

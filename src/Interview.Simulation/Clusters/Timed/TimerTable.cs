@@ -58,7 +58,7 @@ internal sealed class TimerTable
 
     public void CancelAll(int process)
     {
-        foreach (var number in SetOf(process).ToArray())
+        foreach (var number in ListPending(process).ToArray())
         {
             Cancel(process, number);
         }
@@ -87,7 +87,7 @@ internal sealed class TimerTable
     }
 
     /// <summary>Returns the IDs of a process's pending timers.</summary>
-    public IEnumerable<int> SetOf(int process) =>
+    public IEnumerable<int> ListPending(int process) =>
         _timers[process].Where(timer => timer.Value.IsSet).Select(timer => timer.Key).Order();
 
     private int Queue(ref Timer timer)

@@ -20,32 +20,32 @@ internal sealed class GossipRow
     public double[][] All() => [[], .. Enumerable.Range(1, _group.Nodes - 1).Select(RowOf)];
 
     /// <summary>Returns the distribution of newly informed nodes in a round, given the informed count.</summary>
-    private double[] RowOf(int knowing)
+    private double[] RowOf(int informed)
     {
-        var ignorant = _group.Nodes - knowing;
-        var row = new double[ignorant + 1];
+        var uninformed = _group.Nodes - informed;
+        var row = new double[uninformed + 1];
         row[0] = 1;
-        for (var node = 0; node < knowing; node++)
+        for (var node = 0; node < informed; node++)
         {
-            row = AfterPush(row, ignorant, node * _group.Targets);
+            row = AfterPush(row, uninformed, node * _group.Targets);
         }
 
-        return _group.Pulls ? AfterPulls(row, ReachedByPull(knowing)) : row;
+        return _group.Pulls ? AfterPulls(row, ReachedByPull(informed)) : row;
     }
 
     /// <summary>Updates the distribution for one more node's push. Informed targets are unaffected.</summary>
     /// <param name="row">The distribution of nodes informed by earlier pushes.</param>
-    /// <param name="ignorant">The number of uninformed nodes at the start of the round.</param>
+    /// <param name="uninformed">The number of uninformed nodes at the start of the round.</param>
     /// <param name="most">The maximum number of nodes informed by earlier pushes.</param>
-    private double[] AfterPush(double[] row, int ignorant, int most)
+    private double[] AfterPush(double[] row, int uninformed, int most)
     {
         var next = new double[row.Length];
-        for (var learnt = 0; learnt <= Math.Min(most, ignorant); learnt++)
+        for (var learned = 0; learned <= Math.Min(most, uninformed); learned++)
         {
-            var reached = _reached[ignorant - learnt];
+            var reached = _reached[uninformed - learned];
             for (var news = 0; news < reached.Length; news++)
             {
-                next[learnt + news] += row[learnt] * reached[news];
+                next[learned + news] += row[learned] * reached[news];
             }
         }
 
@@ -57,11 +57,11 @@ internal sealed class GossipRow
     {
         var next = new double[row.Length];
         double[] answered = [1];
-        for (var learnt = row.Length - 1; learnt >= 0; learnt--)
+        for (var learned = row.Length - 1; learned >= 0; learned--)
         {
             for (var news = 0; news < answered.Length; news++)
             {
-                next[learnt + news] += row[learnt] * answered[news];
+                next[learned + news] += row[learned] * answered[news];
             }
 
             answered = WithOneMore(answered, chance);
@@ -84,14 +84,14 @@ internal sealed class GossipRow
     }
 
     /// <summary>Returns the distribution of the number of uninformed nodes that one node reaches.</summary>
-    private double[] Reached(int ignorant)
+    private double[] Reached(int uninformed)
     {
-        var most = Math.Min(_group.Targets, ignorant);
+        var most = Math.Min(_group.Targets, uninformed);
         var reached = new double[most + 1];
         double[] arrived = [1];
         for (var met = 0; met <= most; met++)
         {
-            var meets = Meets(_group.Nodes - 1, ignorant, met);
+            var meets = Hypergeometric(_group.Nodes - 1, uninformed, met);
             for (var news = 0; news <= met; news++)
             {
                 reached[news] += meets * arrived[news];
@@ -103,12 +103,12 @@ internal sealed class GossipRow
         return reached;
     }
 
-    private double ReachedByPull(int knowing)
+    private double ReachedByPull(int informed)
     {
         var missed = 0.0;
-        for (var met = 0; met <= Math.Min(_group.Targets, knowing); met++)
+        for (var met = 0; met <= Math.Min(_group.Targets, informed); met++)
         {
-            missed += Meets(_group.Nodes - 1, knowing, met) * Math.Pow(_group.Loss, met);
+            missed += Hypergeometric(_group.Nodes - 1, informed, met) * Math.Pow(_group.Loss, met);
         }
 
         return 1 - missed;
@@ -118,7 +118,7 @@ internal sealed class GossipRow
     /// Returns the hypergeometric probability that exactly <paramref name="met"/> of a node's targets are in a given
     /// subset.
     /// </summary>
-    private double Meets(int others, int ofKind, int met)
+    private double Hypergeometric(int others, int ofKind, int met)
     {
         var chance = Choose(_group.Targets, met);
         for (var i = 0; i < _group.Targets; i++)

@@ -99,7 +99,7 @@ public sealed record ElectionTimeouts
     {
         Required.NotNegative(delayMs);
         var share = Math.Min(1, delayMs / WindowMs);
-        var spare = MostRivals;
+        var spare = MaxRivals;
         var split = 0.0;
         for (var rivals = spare + 1; rivals <= Servers; rivals++)
         {
@@ -135,7 +135,7 @@ public sealed record ElectionTimeouts
             }
 
             var first = timeouts.Min();
-            return timeouts.Count(timeout => timeout > first && timeout < first + delayMs) > MostRivals;
+            return timeouts.Count(timeout => timeout > first && timeout < first + delayMs) > MaxRivals;
         });
     }
 
@@ -158,7 +158,7 @@ public sealed record ElectionTimeouts
         MeanEstimate.Of(trials, () => Earliest(random).First);
 
     /// <summary>The maximum number of rivals that still leaves the first candidate a majority of n + 1.</summary>
-    private int MostRivals => Servers - (((Servers + 1) / 2) + 1);
+    private int MaxRivals => Servers - (((Servers + 1) / 2) + 1);
 
     /// <summary>Samples all timeouts and returns the two earliest. With one server, the second is infinite.</summary>
     private (double First, double Second) Earliest(Xoshiro256 random)

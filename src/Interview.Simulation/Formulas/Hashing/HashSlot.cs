@@ -32,9 +32,9 @@ public static class HashSlot
     {
         const int Polynomial = 0x1021;
         var remainder = 0;
-        foreach (var one in bytes)
+        foreach (var other in bytes)
         {
-            remainder ^= one << 8;
+            remainder ^= other << 8;
             for (var bit = 0; bit < 8; bit++)
             {
                 remainder = (remainder << 1) ^ ((remainder & 0x8000) == 0 ? 0 : Polynomial);

@@ -49,14 +49,14 @@ public static class MaglevTable
         for (var filled = 0; filled < size; filled++)
         {
             var backend = filled % permutations.Length;
-            var wishes = permutations[backend];
-            Required.Within(wishes.Length, size, size);
-            while (table[wishes[next[backend]]] >= 0)
+            var preferences = permutations[backend];
+            Required.Within(preferences.Length, size, size);
+            while (table[preferences[next[backend]]] >= 0)
             {
                 next[backend]++;
             }
 
-            table[wishes[next[backend]]] = backend;
+            table[preferences[next[backend]]] = backend;
         }
 
         return [.. table];

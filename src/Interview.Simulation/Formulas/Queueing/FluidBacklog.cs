@@ -7,7 +7,7 @@ namespace Interview.Simulation.Formulas.Queueing;
 /// </remarks>
 public sealed record FluidBacklog
 {
-    private const int MostRate = 1_000_000;
+    private const int MaxRate = 1_000_000;
 
     /// <summary>Creates a backlog model for a burst.</summary>
     /// <param name="burstRate">Arrivals per second during the burst; from 0 to 1,000,000.</param>
@@ -18,10 +18,10 @@ public sealed record FluidBacklog
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public FluidBacklog(int burstRate, int capacity, int burstSeconds, int laterRate, int? bound)
     {
-        BurstRate = Required.Within(burstRate, 0, MostRate);
-        Capacity = Required.Within(capacity, 1, MostRate);
-        BurstSeconds = Required.Within(burstSeconds, 0, MostRate);
-        LaterRate = Required.Within(laterRate, 0, MostRate);
+        BurstRate = Required.Within(burstRate, 0, MaxRate);
+        Capacity = Required.Within(capacity, 1, MaxRate);
+        BurstSeconds = Required.Within(burstSeconds, 0, MaxRate);
+        LaterRate = Required.Within(laterRate, 0, MaxRate);
         Bound = bound is { } most ? Required.Within(most, 0, int.MaxValue, nameof(bound)) : null;
     }
 
@@ -107,14 +107,14 @@ public sealed record FluidBacklog
     public bool GrowsForEver => LaterRate > Capacity;
 
     /// <summary>Seconds from the end of the burst until the queue is empty; null if it never is.</summary>
-    public Explained<Fraction?> DrainSeconds => Draining(AfterBurst);
+    public Explained<Fraction?> DrainSeconds => TimeToDrain(AfterBurst);
 
     /// <summary>
     /// Seconds from the end of the burst until producers under backpressure have sent everything, or null if they never
     /// do.
     /// </summary>
     /// <remarks>The queue stays full meanwhile, so the spare capacity goes to what the producers hold.</remarks>
-    public Explained<Fraction?> HeldBackSeconds => Draining(OverBound);
+    public Explained<Fraction?> HeldBackSeconds => TimeToDrain(OverBound);
 
     /// <summary>Returns the queue length at a given time.</summary>
     /// <param name="seconds">The seconds since the burst began; from 0, and finite.</param>
@@ -128,7 +128,7 @@ public sealed record FluidBacklog
         return Math.Clamp(Math.Min(inBurst, most) + (after * (LaterRate - Capacity)), 0, most);
     }
 
-    private Explained<Fraction?> Draining(Explained<long> backlog)
+    private Explained<Fraction?> TimeToDrain(Explained<long> backlog)
     {
         var spare = Capacity - LaterRate;
         if (backlog.Value == 0 && (spare >= 0 || Bound == 0))

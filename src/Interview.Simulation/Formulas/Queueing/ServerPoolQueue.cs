@@ -12,7 +12,7 @@ public sealed record ServerPoolQueue
     /// <summary>The maximum supported number of servers.</summary>
     public const int MostServers = 10_000;
 
-    private const int MostCustomers = 1_000_000_000;
+    private const int MaxCustomers = 1_000_000_000;
 
     /// <summary>Creates an M/M/c queue model.</summary>
     /// <param name="arrivalRate">The arrivals per unit of time (lambda); greater than 0.</param>
@@ -110,7 +110,7 @@ public sealed record ServerPoolQueue
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public MeanEstimate SampleWait(int batches, int customers, Xoshiro256 random)
     {
-        Required.Within(customers, 1, MostCustomers);
+        Required.Within(customers, 1, MaxCustomers);
         return MeanEstimate.Of(batches, () => OneRun(customers, random));
     }
 

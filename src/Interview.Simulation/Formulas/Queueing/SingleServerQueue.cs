@@ -9,7 +9,7 @@ namespace Interview.Simulation.Formulas.Queueing;
 /// </remarks>
 public sealed record SingleServerQueue
 {
-    private const int MostCustomers = 1_000_000_000;
+    private const int MaxCustomers = 1_000_000_000;
 
     /// <summary>Creates an M/M/1 queue model.</summary>
     /// <param name="arrivalRate">The arrivals per unit of time (lambda); greater than 0.</param>
@@ -108,7 +108,7 @@ public sealed record SingleServerQueue
     public MeanEstimate SampleShareWithin(double time, int batches, int customers, Xoshiro256 random)
     {
         Required.NotNegative(time);
-        return Sample(batches, customers, one => one <= time ? 1 : 0, random);
+        return Sample(batches, customers, value => value <= time ? 1 : 0, random);
     }
 
     /// <summary>Estimates the mean of a function of each customer's time in the system.</summary>
@@ -117,7 +117,7 @@ public sealed record SingleServerQueue
     /// </remarks>
     private MeanEstimate Sample(int batches, int customers, Func<double, double> counts, Xoshiro256 random)
     {
-        Required.Within(customers, 1, MostCustomers);
+        Required.Within(customers, 1, MaxCustomers);
         return MeanEstimate.Of(batches, () =>
         {
             var (wait, sum) = (0.0, 0.0);

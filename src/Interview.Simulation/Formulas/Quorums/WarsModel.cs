@@ -38,7 +38,7 @@ public sealed record WarsModel(QuorumSystem System, WarsDelays Delays)
             // Sort by response time: only the first R responses count.
             Array.Sort(answered, missing);
             reads[trial] = answered[System.ReadQuorum - 1];
-            waits[trial] = Least(missing.AsSpan(0, System.ReadQuorum));
+            waits[trial] = Min(missing.AsSpan(0, System.ReadQuorum));
         }
 
         Array.Sort(waits);
@@ -58,7 +58,7 @@ public sealed record WarsModel(QuorumSystem System, WarsDelays Delays)
         }
     }
 
-    private static double Least(ReadOnlySpan<double> values)
+    private static double Min(ReadOnlySpan<double> values)
     {
         var least = values[0];
         foreach (var value in values[1..])

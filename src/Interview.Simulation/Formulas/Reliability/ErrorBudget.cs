@@ -7,7 +7,7 @@ namespace Interview.Simulation.Formulas.Reliability;
 /// </remarks>
 public sealed record ErrorBudget
 {
-    private const int MinutesADay = 1440;
+    private const int MinutesPerDay = 1440;
 
     /// <summary>Creates the error budget for an SLO.</summary>
     /// <param name="objective">The target success rate; at least 0 and less than 1.</param>
@@ -35,11 +35,11 @@ public sealed record ErrorBudget
     {
         get
         {
-            var minutes = Times(Allowed, WindowDays * MinutesADay);
+            var minutes = Multiply(Allowed, WindowDays * MinutesPerDay);
             return new(minutes,
             [
                 new("The downtime that the SLO allows in the window.",
-                    $"(1 - {Figure.Of(Objective)}) x {WindowDays} x {MinutesADay} min = {Figure.Of(minutes)} min"),
+                    $"(1 - {Figure.Of(Objective)}) x {WindowDays} x {MinutesPerDay} min = {Figure.Of(minutes)} min"),
             ]);
         }
     }
@@ -52,7 +52,7 @@ public sealed record ErrorBudget
     {
         ArgumentOutOfRangeException.ThrowIfNegative(minutes);
         CheckShare(errorShare);
-        var used = Times(errorShare, minutes);
+        var used = Multiply(errorShare, minutes);
         return new(used,
         [
             new("The incident's duration times its error rate.",
@@ -66,7 +66,7 @@ public sealed record ErrorBudget
     public Explained<Fraction> BurnRate(Fraction errorShare)
     {
         CheckShare(errorShare);
-        var rate = Over(errorShare, Allowed);
+        var rate = Divide(errorShare, Allowed);
         return new(rate,
         [
             new("The actual error rate divided by the allowed error rate.",
@@ -85,7 +85,7 @@ public sealed record ErrorBudget
             return new(null, [.. rate.Steps, new("Nothing is used.", "burn rate 0")]);
         }
 
-        var hours = Over(Fraction.Of(WindowDays * 24, 1), rate.Value);
+        var hours = Divide(Fraction.Of(WindowDays * 24, 1), rate.Value);
         return new(hours,
         [
             .. rate.Steps,
@@ -115,11 +115,11 @@ public sealed record ErrorBudget
         return (double)failed / requestsAMinute;
     }
 
-    private static Fraction Times(Fraction share, int factor) =>
+    private static Fraction Multiply(Fraction share, int factor) =>
         Fraction.Of(share.Numerator * factor, share.Denominator);
 
-    private static Fraction Over(Fraction above, Fraction below) =>
-        Fraction.Of(above.Numerator * below.Denominator, above.Denominator * below.Numerator);
+    private static Fraction Divide(Fraction dividend, Fraction divisor) =>
+        Fraction.Of(dividend.Numerator * divisor.Denominator, dividend.Denominator * divisor.Numerator);
 
     private static void CheckShare(Fraction errorShare)
     {

@@ -11,8 +11,8 @@ namespace Interview.Simulation.Formulas.Replication;
 /// </remarks>
 public static class WriteConflict
 {
-    private const double MostRate = 1e6;
-    private const double MostMs = 1e6;
+    private const double MaxRate = 1e6;
+    private const double MaxDelayMs = 1e6;
 
     /// <summary>
     /// Returns the fraction of writes that conflict with a write in the other region: 1 - exp(-2 L d).
@@ -51,8 +51,8 @@ public static class WriteConflict
 
     private static Explained<double> Chance(double writesPerSecond, double delayMs, int windows, string text)
     {
-        Required.Within(writesPerSecond, 0, MostRate);
-        Required.Within(delayMs, 0, MostMs);
+        Required.Within(writesPerSecond, 0, MaxRate);
+        Required.Within(delayMs, 0, MaxDelayMs);
         var expected = windows * writesPerSecond * delayMs / 1000;
         var share = 1 - Math.Exp(-expected);
         return new(share,
@@ -69,8 +69,8 @@ public static class WriteConflict
     private static Estimate Count(
         double writesPerSecond, double delayMs, int trials, Xoshiro256 random, int fromDelays)
     {
-        Required.Within(writesPerSecond, 0, MostRate);
-        Required.Within(delayMs, 0, MostMs);
+        Required.Within(writesPerSecond, 0, MaxRate);
+        Required.Within(delayMs, 0, MaxDelayMs);
         var delay = delayMs / 1000;
         var (from, to) = ((1 + fromDelays) * delay, 3 * delay);
         return Draw.Share(trials, () =>

@@ -49,15 +49,15 @@ public sealed record FailureRatio : IBreakerHealth
         _lastFailed && Successes + Failures >= MinimumThroughput && Failures >= Ratio * (Successes + Failures);
 
     /// <inheritdoc/>
-    public IBreakerHealth Success(long at) => Counted(at, successes: 1, failures: 0);
+    public IBreakerHealth Success(long at) => Record(at, successes: 1, failures: 0);
 
     /// <inheritdoc/>
-    public IBreakerHealth Failure(long at) => Counted(at, successes: 0, failures: 1);
+    public IBreakerHealth Failure(long at) => Record(at, successes: 0, failures: 1);
 
     /// <inheritdoc/>
     public IBreakerHealth Cleared() => new FailureRatio(Ratio, Window, MinimumThroughput);
 
-    private FailureRatio Counted(long at, int successes, int failures)
+    private FailureRatio Record(long at, int successes, int failures)
     {
         var (old, current) = (_old, _current ?? new Slice(at, 0, 0));
         if (at - current.Began >= Window / SlicesInWindow)

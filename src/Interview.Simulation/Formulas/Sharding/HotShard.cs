@@ -11,14 +11,14 @@ namespace Interview.Simulation.Formulas.Sharding;
 /// <param name="Shards">The number of shards (S); from 1 to 10^9.</param>
 public sealed record HotShard(double TopShare, int Shards)
 {
-    private const int MostShards = 1_000_000_000;
-    private const int MostParts = 1_000_000;
+    private const int MaxShards = 1_000_000_000;
+    private const int MaxParts = 1_000_000;
 
     /// <summary>The share of requests for the most popular key; from 0 to 1.</summary>
     public double TopShare { get; } = Required.Within(TopShare, 0, 1, nameof(TopShare));
 
     /// <summary>The number of shards (S); from 1 to 10^9.</summary>
-    public int Shards { get; } = Required.Within(Shards, 1, MostShards, nameof(Shards));
+    public int Shards { get; } = Required.Within(Shards, 1, MaxShards, nameof(Shards));
 
     /// <summary>Returns the fraction of all requests that the busiest shard receives.</summary>
     /// <param name="parts">
@@ -30,7 +30,7 @@ public sealed record HotShard(double TopShare, int Shards)
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public Explained<double> Load(int parts = 1, double absorbed = 0)
     {
-        Required.Within(parts, 1, MostParts);
+        Required.Within(parts, 1, MaxParts);
         Required.Within(absorbed, 0, 1);
         var hot = TopShare * (1 - absorbed) * PartsOnOne(parts) / parts;
         var rest = (1 - TopShare) / Shards;
@@ -65,8 +65,8 @@ public sealed record HotShard(double TopShare, int Shards)
     public static Estimate Sample(
         ZipfLaw law, int shards, int parts, double absorbed, int trials, Xoshiro256 random)
     {
-        Required.Within(shards, 1, MostShards);
-        Required.Within(parts, 1, MostParts);
+        Required.Within(shards, 1, MaxShards);
+        Required.Within(parts, 1, MaxParts);
         Required.Within(absorbed, 0, 1);
 
         // Subkey i is on shard i mod S, so no shard has more than shard 0.

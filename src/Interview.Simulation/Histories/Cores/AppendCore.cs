@@ -3,28 +3,30 @@ namespace Interview.Simulation.Histories.Cores;
 /// <summary>Finds a read of a list or string that is missing data from an earlier operation.</summary>
 internal static class AppendCore
 {
-    private const int MostReads = 64;
+    private const int MaxReads = 64;
 
     /// <summary>Returns the conflicting pair of operations, or null if none is found.</summary>
     /// <param name="operations">One object's operations, in invocation order.</param>
     /// <param name="blocking">The operation that the search couldn't linearize.</param>
     /// <param name="textOf">Converts a value or result to a string that appends only extend.</param>
-    public static IllegalCore? Near(Operation<Request, string>[] operations, int blocking, Func<string, string> textOf)
+    public static IllegalCore? FindNear(
+        Operation<Request, string>[] operations, int blocking, Func<string, string> textOf)
     {
         var stuck = operations[blocking].Return;
-        var reads = operations.Index().Where(one => one.Item.Input.Verb == Verb.Read && one.Item.Return >= stuck);
-        foreach (var (later, read) in reads.OrderBy(one => one.Item.Return).Take(MostReads))
+        var reads = operations.Index().Where(item => item.Item.Input.Verb == Verb.Read && item.Item.Return >= stuck);
+        foreach (var (later, read) in reads.OrderBy(read => read.Item.Return).Take(MaxReads))
         {
             // A write can explain missing data only if its value is a prefix of the result.
             var seen = textOf(read.Result!);
             var replacedUntil = operations
-                .Where(one => one.Input.Verb == Verb.Write && one.Call <= read.Return && Survives(one, seen))
-                .Max(one => (long?)(one.Return ?? long.MaxValue));
-            var lost = operations.Index().Where(one =>
-                one.Item.Return < read.Call && !(one.Item.Call <= replacedUntil) && !Survives(one.Item, seen));
+                .Where(operation =>
+                    operation.Input.Verb == Verb.Write && operation.Call <= read.Return && Survives(operation, seen))
+                .Max(operation => (long?)(operation.Return ?? long.MaxValue));
+            var lost = operations.Index().Where(item =>
+                item.Item.Return < read.Call && !(item.Item.Call <= replacedUntil) && !Survives(item.Item, seen));
 
             // Prefer an append, because it identifies the missing value.
-            if (lost.OrderBy(one => one.Item.Input.Verb == Verb.Append).LastOrDefault() is (var earlier, not null))
+            if (lost.OrderBy(item => item.Item.Input.Verb == Verb.Append).LastOrDefault() is (var earlier, not null))
             {
                 return new([earlier, later], [], IsMinimal: false);
             }

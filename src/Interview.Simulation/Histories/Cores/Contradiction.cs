@@ -11,7 +11,7 @@ namespace Interview.Simulation.Histories.Cores;
 internal sealed class Contradiction
 {
     /// <summary>Each pair in a core is compared with the whole history, which is too slow for larger cores.</summary>
-    private const int MostOperations = 128;
+    private const int MaxOperations = 128;
 
     private readonly HistoryFile _file;
     private readonly Operation<Request, string>[] _core;
@@ -20,17 +20,20 @@ internal sealed class Contradiction
     public Contradiction(HistoryFile file, IllegalCore core)
     {
         _file = file;
-        _core = [.. core.Operations.Select(one => file.Operations[one]).OrderBy(one => one.Call)];
+        _core =
+            [.. core.Operations.Select(operation => file.Operations[operation]).OrderBy(operation => operation.Call)];
         _same =
         [
-            .. file.Operations.Where(one => one.End != OperationEnd.Failed && one.Input.Key == _core[0].Input.Key),
+            .. file.Operations.Where(
+                operation => operation.End != OperationEnd.Failed && operation.Input.Key == _core[0].Input.Key),
         ];
     }
 
     public string Sentence()
     {
-        var hasPattern = _file.Kind == ObjectKind.Register && _core.Length <= MostOperations;
-        var sentence = (hasPattern ? NeverThere() ?? NotSince() ?? TooOften() : null) ?? Last();
+        var hasPattern = _file.Kind == ObjectKind.Register && _core.Length <= MaxOperations;
+        var sentence = (hasPattern ? ExplainUnwrittenValue() ?? ExplainStaleValue() ?? ExplainExcessSwaps() : null)
+            ?? Last();
         return sentence.StartsWith($"{_file.ClientWord} ", StringComparison.Ordinal)
             ? $"{char.ToUpperInvariant(sentence[0])}{sentence[1..]}"
             : sentence;
@@ -52,23 +55,23 @@ internal sealed class Contradiction
     /// <summary>Truncates a long list or string to its end, which is the part that changes.</summary>
     private static string Short(string value) => value.Length > 60 ? $"…{value[^50..]}" : value;
 
-    private string Who(Operation<Request, string> one) =>
+    private string ClientName(Operation<Request, string> one) =>
         one.Client.All(char.IsAsciiDigit) ? $"{_file.ClientWord} {one.Client}" : one.Client;
 
     /// <summary>What an operation did, as in "B wrote 1".</summary>
-    private string Did(Operation<Request, string> one) => $"{Who(one)} {Words(one).Past} {Words(one).Target}";
+    private string Did(Operation<Request, string> one) => $"{ClientName(one)} {Words(one).Past} {Words(one).Target}";
 
     /// <summary>What an operation did earlier, as in "B had written 1".</summary>
     private string HadDone(Operation<Request, string> one) =>
-        $"{Who(one)} had {Words(one).Participle} {Words(one).Target}";
+        $"{ClientName(one)} had {Words(one).Participle} {Words(one).Target}";
 
-    private string? NeverThere()
+    private string? ExplainUnwrittenValue()
     {
         foreach (var later in _core)
         {
             if (Needs(later) is { } value && value != _file.Initial && !CanBeStored(value, later, long.MinValue))
             {
-                return Array.Exists(_same, one => Stores(one) == value && one != later)
+                return Array.Exists(_same, operation => Stores(operation) == value && operation != later)
                     ? $"{Did(later)} before anything had written {value}."
                     : $"{Did(later)}, and nothing ever wrote {value}.";
             }
@@ -77,11 +80,12 @@ internal sealed class Contradiction
         return null;
     }
 
-    private string? NotSince()
+    private string? ExplainStaleValue()
     {
         foreach (var later in _core)
         {
-            foreach (var earlier in _core.Where(one => one.Return < later.Call).OrderByDescending(one => one.Return))
+            foreach (var earlier in _core.Where(operation => operation.Return < later.Call)
+                .OrderByDescending(operation => operation.Return))
             {
                 if (Needs(later) is { } value && Leaves(earlier) is { } other && other != value
                     && !CanBeStored(value, later, earlier.Call))
@@ -97,13 +101,15 @@ internal sealed class Contradiction
     /// <summary>
     /// Explains a value that compare-and-set replaced more often than it was written, or returns null.
     /// </summary>
-    private string? TooOften()
+    private string? ExplainExcessSwaps()
     {
-        foreach (var value in _core.Where(one => one.Input.Verb == Verb.CompareAndSet).Select(Needs).OfType<string>())
+        foreach (var value in _core.Where(operation => operation.Input.Verb == Verb.CompareAndSet).Select(Needs)
+            .OfType<string>())
         {
-            var replaced = _same.Count(one =>
-                one.Input.Verb == Verb.CompareAndSet && Needs(one) == value && one.Input.Value != value);
-            var there = _same.Count(one => Stores(one) == value) + (value == _file.Initial ? 1 : 0);
+            var replaced = _same.Count(operation =>
+                operation.Input.Verb == Verb.CompareAndSet && Needs(operation) == value
+                && operation.Input.Value != value);
+            var there = _same.Count(operation => Stores(operation) == value) + (value == _file.Initial ? 1 : 0);
             if (replaced > there)
             {
                 var times = there == 1 ? "once" : string.Create(CultureInfo.InvariantCulture, $"{there} times");
@@ -118,7 +124,7 @@ internal sealed class Contradiction
 
     private string Last()
     {
-        var last = Array.FindLast(_core, one => one.End == OperationEnd.Returned) ?? _core[^1];
+        var last = Array.FindLast(_core, operation => operation.End == OperationEnd.Returned) ?? _core[^1];
         var first = _core[0];
         return _core.Length switch
         {
@@ -132,6 +138,6 @@ internal sealed class Contradiction
 
     /// <summary>Whether another operation could have written a value between a time and an operation.</summary>
     private bool CanBeStored(string value, Operation<Request, string> before, long since) =>
-        Array.Exists(_same, one => one != before && Stores(one) == value
-            && one.Call <= before.Return && (one.Return is null || one.Return >= since));
+        Array.Exists(_same, operation => operation != before && Stores(operation) == value
+            && operation.Call <= before.Return && (operation.Return is null || operation.Return >= since));
 }

@@ -18,7 +18,7 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
     where TResult : IEquatable<TResult>
 {
     /// <summary>The state limit for checking one candidate subset.</summary>
-    private const long MostStatesOfOneCheck = 20_000;
+    private const long MaxStatesPerCheck = 20_000;
 
     /// <summary>Each operation beyond this count is charged one state per check, to cover setup.</summary>
     private const int FreeOperations = 128;
@@ -35,12 +35,12 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
     /// <summary>Finds the core, as indexes into the searched operations.</summary>
     public IllegalCore Find()
     {
-        var core = _table is { IsComplete: true } ? Fewest() : Shrink(_all);
-        var context = Explaining(core, _all.Except(core));
+        var core = _table is { IsComplete: true } ? FindSmallest() : Shrink(_all);
+        var context = FindContext(core, _all.Except(core));
         var isMinimal = IsMinimal(core, context);
-        foreach (var one in context.ToArray())
+        foreach (var value in context.ToArray())
         {
-            var others = context.Where(other => other != one).ToArray();
+            var others = context.Where(other => other != value).ToArray();
             context = isMinimal && IsMinimal(core, others) ? others : context;
         }
 
@@ -48,54 +48,54 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
     }
 
     /// <summary>Returns the smallest of the cores that different removal orders produce.</summary>
-    private int[] Fewest()
+    private int[] FindSmallest()
     {
         int[][] orders =
         [
             _all,
-            [.. _all.OrderBy(one => operations[one].Return ?? long.MaxValue)],
-            [.. _all.OrderBy(one => (operations[one].Return ?? long.MaxValue) - (double)operations[one].Call)],
+            [.. _all.OrderBy(value => operations[value].Return ?? long.MaxValue)],
+            [.. _all.OrderBy(value => (operations[value].Return ?? long.MaxValue) - (double)operations[value].Call)],
         ];
         return [.. orders.Select(Shrink).MinBy(core => core.Length)!.Order()];
     }
 
-    private int[] Shrink(int[] kept) => Shrinking.Of(
+    private int[] Shrink(int[] kept) => Shrinking.Shrink(
         kept, fewer => budget.IsSpent ? Outcome.Unknown : OutcomeOf(fewer, _all.Except(fewer)));
 
     /// <summary>Whether removing any one operation makes the core legal, given the context.</summary>
-    private bool IsMinimal(int[] core, int[] context) => Array.TrueForAll(core, one =>
-        OutcomeOf([.. core.Where(other => other != one)], [.. context, one]) == Outcome.Legal);
+    private bool IsMinimal(int[] core, int[] context) => Array.TrueForAll(core, value =>
+        OutcomeOf([.. core.Where(other => other != value)], [.. context, value]) == Outcome.Legal);
 
     private Outcome OutcomeOf(int[] kept, IEnumerable<int> others)
     {
         budget.TryTake(Math.Max(0, operations.Length - FreeOperations));
-        var part = budget.Part(MostStatesOfOneCheck);
+        var part = budget.CreateChild(MaxStatesPerCheck);
         if (_table is { IsComplete: true } table)
         {
-            Operation<int, bool>[] fitting = [.. kept.Select(Fitting)];
+            Operation<int, bool>[] fitting = [.. kept.Select(ToIndexed)];
             return rule.Find<UInt128, int, bool>(table.With(others), fitting, part).Outcome;
         }
 
         Operation<TOperation, TResult>[] known =
         [
-            .. kept.Select(one => operations[one]),
-            .. Explaining(kept, others).Select(one => operations[one].Unnoted(one)),
+            .. kept.Select(value => operations[value]),
+            .. FindContext(kept, others).Select(value => operations[value].AsUnrecorded(value)),
         ];
         return rule.Find(model, known, part).Outcome;
     }
 
     /// <summary>Converts an operation to the indexed form that <see cref="PossibleStates"/> uses.</summary>
-    private Operation<int, bool> Fitting(int one)
+    private Operation<int, bool> ToIndexed(int one)
     {
         var asked = operations[one];
         return new Operation<int, bool>(asked.Client, asked.Call, asked.Return, one, asked.End, result: true);
     }
 
     /// <summary>The operations that may be needed to explain the kept ones, directly or through each other.</summary>
-    private int[] Explaining(int[] kept, IEnumerable<int> others)
+    private int[] FindContext(int[] kept, IEnumerable<int> others)
     {
         var waiting = others.ToList();
-        var seen = new Queue<Operation<TOperation, TResult>>(kept.Select(one => operations[one]));
+        var seen = new Queue<Operation<TOperation, TResult>>(kept.Select(value => operations[value]));
         var explaining = ImmutableSortedSet.CreateBuilder<int>();
         while (seen.TryDequeue(out var one))
         {
@@ -103,7 +103,7 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
             {
                 waiting.Remove(other);
                 explaining.Add(other);
-                seen.Enqueue(operations[other].Unnoted(other));
+                seen.Enqueue(operations[other].AsUnrecorded(other));
             }
         }
 

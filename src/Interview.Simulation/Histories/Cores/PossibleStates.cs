@@ -28,9 +28,9 @@ internal sealed class PossibleStates : ISequentialModel<UInt128, int, bool>
         for (var from = 0; from < states; from++)
         {
             _reached[from] = UInt128.One << from;
-            foreach (var one in repeated)
+            foreach (var value in repeated)
             {
-                _reached[from] |= UInt128.One << next[one][from];
+                _reached[from] |= UInt128.One << next[value][from];
             }
         }
 

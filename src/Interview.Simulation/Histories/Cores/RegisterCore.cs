@@ -11,7 +11,7 @@ namespace Interview.Simulation.Histories.Cores;
 internal sealed class RegisterCore
 {
     /// <summary>Enough for 64 operations of ten clients.</summary>
-    private const long MostStatesOfOneCheck = 200_000;
+    private const long MaxStatesPerCheck = 200_000;
 
     private readonly SharedRegister _register;
     private readonly Operation<Request, string>[] _operations;
@@ -28,20 +28,21 @@ internal sealed class RegisterCore
     private RegisterCore(string initial, Operation<Request, string>[] operations, int blocking, StateBudget budget)
     {
         (_register, _operations, _blocking, _budget) = (new(initial), operations, blocking, budget);
-        _before = All(one => one.Call <= operations[blocking].Return
-            && (one.Return is not null || one.Input.Verb != Verb.Read));
+        _before = All(operation => operation.Call <= operations[blocking].Return
+            && (operation.Return is not null || operation.Input.Verb != Verb.Read));
         var horizon = _before.Max(EndOf);
-        _writes = [.. All(one => Stores(one) is not null && one.Call <= horizon).OrderByDescending(EndOf)];
-        _writesOf = _writes.ToLookup(one => operations[one].Input.Value, StringComparer.Ordinal);
+        _writes =
+            [.. All(operation => Stores(operation) is not null && operation.Call <= horizon).OrderByDescending(EndOf)];
+        _writesOf = _writes.ToLookup(write => operations[write].Input.Value, StringComparer.Ordinal);
     }
 
     /// <summary>The contradiction around the operation that blocked the longest order; null if none is found.</summary>
-    public static IllegalCore? Near(
+    public static IllegalCore? FindNear(
         string initial, Operation<Request, string>[] operations, int blocking, StateBudget budget)
     {
         // A shorter order may have passed that operation and failed at one that overlaps it.
         var first = new RegisterCore(initial, operations, blocking, budget);
-        var last = first._before.Where(one => operations[one].Return is not null).MaxBy(first.EndOf);
+        var last = first._before.Where(value => operations[value].Return is not null).MaxBy(first.EndOf);
         return first.Find() ?? (last == blocking ? null : new RegisterCore(initial, operations, last, budget).Find());
     }
 
@@ -54,12 +55,12 @@ internal sealed class RegisterCore
             return null;
         }
 
-        var core = Shrinking.Of(suspects, fewer => OutcomeOf(fewer, []));
-        var isMinimal = Array.TrueForAll(core, one => OutcomeOf([.. core.Except([one])], []) == Outcome.Legal);
+        var core = Shrinking.Shrink(suspects, fewer => OutcomeOf(fewer, []));
+        var isMinimal = Array.TrueForAll(core, value => OutcomeOf([.. core.Except([value])], []) == Outcome.Legal);
 
         // The write of a value that's seen belongs to the contradiction if its time matters, as for a stale read.
         var (timed, anyTime) = (new List<int>(core), new List<int>());
-        foreach (var write in core.Select(one => SourceOf(one, core)).OfType<int>().Distinct())
+        foreach (var write in core.Select(value => SourceOf(value, core)).OfType<int>().Distinct())
         {
             (OutcomeOf(core, [.. anyTime, write]) == Outcome.Illegal ? anyTime : timed).Add(write);
         }
@@ -74,11 +75,11 @@ internal sealed class RegisterCore
         foreach (var count in (int[])[16, 32, 64, 256])
         {
             var start = _operations[_before[Math.Max(0, _before.Length - count)]].Call;
-            int[] recent = [.. _before.Where(one => EndOf(one) >= start).TakeLast(2 * count)];
-            var touching = recent.Reverse().SelectMany(one => ValuesOf(one).Select(value => (value, one)))
+            int[] recent = [.. _before.Where(value => EndOf(value) >= start).TakeLast(2 * count)];
+            var touching = recent.Reverse().SelectMany(item => ValuesOf(item).Select(value => (value, item)))
                 .ToLookup(touch => touch.value, touch => touch.one, StringComparer.Ordinal);
-            int[] pending = [.. recent.Where(one => _operations[one].Return >= stuck).OrderBy(EndOf)];
-            foreach (var pair in pending.SelectMany(one => PairsWith(one, recent)))
+            int[] pending = [.. recent.Where(value => _operations[value].Return >= stuck).OrderBy(EndOf)];
+            foreach (var pair in pending.SelectMany(value => PairsWith(value, recent)))
             {
                 yield return pair;
             }
@@ -91,14 +92,14 @@ internal sealed class RegisterCore
                 }
             }
 
-            yield return [.. recent.Where(one => _operations[one].Return is not null)];
+            yield return [.. recent.Where(value => _operations[value].Return is not null)];
         }
     }
 
     /// <summary>Yields an operation alone, then paired with each earlier operation, latest first.</summary>
     private IEnumerable<int[]> PairsWith(int later, int[] recent) => recent.Reverse()
-        .Where(one => _operations[one].Return < _operations[later].Call)
-        .Select(one => (int[])[one, later])
+        .Where(value => _operations[value].Return < _operations[later].Call)
+        .Select(value => (int[])[value, later])
         .Prepend([later]);
 
     /// <summary>Checks a subset of the operations for linearizability.</summary>
@@ -110,15 +111,15 @@ internal sealed class RegisterCore
             var one = _operations[index];
             var until = Array.Exists(anyTime, write => Stores(_operations[write]) == Needs(one))
                 ? long.MaxValue
-                : LastHelp(index, kept) is { } write ? EndOf(write) : (long?)null;
+                : FindSupportingWrite(index, kept) is { } write ? EndOf(write) : (long?)null;
             return new Operation<SharedRegister.Access, bool>(
                 one.Client, one.Call, one.Return, new(one, until), one.End, result: true);
         });
-        return new RealTimeOrder().Find(_register, accesses, _budget.Part(MostStatesOfOneCheck)).Outcome;
+        return new RealTimeOrder().Find(_register, accesses, _budget.CreateChild(MaxStatesPerCheck)).Outcome;
     }
 
     /// <summary>Returns the last-returning omitted write that could explain an operation's result, or null.</summary>
-    private int? LastHelp(int index, int[] kept)
+    private int? FindSupportingWrite(int index, int[] kept)
     {
         var one = _operations[index];
         var writes = one.Input.Verb switch
@@ -134,9 +135,10 @@ internal sealed class RegisterCore
 
     /// <summary>The nearest write of the value that an operation saw, unless a kept one writes it.</summary>
     private int? SourceOf(int index, int[] kept) =>
-        Needs(_operations[index]) is not { } value || kept.Any(one => Stores(_operations[one]) == value)
+        Needs(_operations[index]) is not { } value || kept.Any(item => Stores(_operations[item]) == value)
             ? null
-            : LastHelp(index, kept) ?? All(one => Stores(one) == value).Cast<int?>().FirstOrDefault();
+            : FindSupportingWrite(index, kept)
+                ?? All(operation => Stores(operation) == value).Cast<int?>().FirstOrDefault();
 
     private IEnumerable<string> ValuesOf(int index) => _operations[index] switch
     {

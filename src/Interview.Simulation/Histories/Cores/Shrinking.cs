@@ -4,7 +4,7 @@ namespace Interview.Simulation.Histories.Cores;
 internal static class Shrinking
 {
     /// <summary>Removes as many operations as possible, starting from the end.</summary>
-    public static int[] Of(int[] kept, Func<int[], Outcome> check)
+    public static int[] Shrink(int[] kept, Func<int[], Outcome> check)
     {
         for (var size = (kept.Length + 1) / 2; size >= 1; size = size == 1 ? 0 : (size + 1) / 2)
         {

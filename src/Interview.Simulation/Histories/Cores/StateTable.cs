@@ -6,7 +6,7 @@ internal sealed class StateTable<TState, TOperation, TResult>
     where TResult : IEquatable<TResult>
 {
     /// <summary>The number of bits in a state set.</summary>
-    private const int StatesMax = 128;
+    private const int MaxStates = 128;
 
     private readonly List<(ulong Fingerprint, TState State)> _states = [];
     private readonly int[][] _next;
@@ -15,7 +15,7 @@ internal sealed class StateTable<TState, TOperation, TResult>
     public StateTable(
         ISequentialModel<TState, TOperation, TResult> model, Operation<TOperation, TResult>[] operations)
     {
-        _next = [.. operations.Select(_ => new int[StatesMax])];
+        _next = [.. operations.Select(_ => new int[MaxStates])];
         _fitting = new UInt128[operations.Length];
         _states.Add((model.Fingerprint(model.Initial), model.Initial));
         for (var from = 0; from < _states.Count; from++)
@@ -24,8 +24,8 @@ internal sealed class StateTable<TState, TOperation, TResult>
             {
                 var asked = operations[one];
                 var result = model.Apply(_states[from].State, asked.Input, out var after);
-                var place = PlaceOf(model.Fingerprint(after), after);
-                if (place == StatesMax)
+                var place = GetOrAdd(model.Fingerprint(after), after);
+                if (place == MaxStates)
                 {
                     return;
                 }
@@ -46,12 +46,12 @@ internal sealed class StateTable<TState, TOperation, TResult>
     /// <summary>Returns a model in which the given operations can occur at any time, any number of times.</summary>
     public PossibleStates With(IEnumerable<int> repeated) => new(_states.Count, _next, _fitting, [.. repeated]);
 
-    private int PlaceOf(ulong fingerprint, TState state)
+    private int GetOrAdd(ulong fingerprint, TState state)
     {
         var place = _states.FindIndex(known => known.Fingerprint == fingerprint && known.State.Equals(state));
-        if (place >= 0 || _states.Count == StatesMax)
+        if (place >= 0 || _states.Count == MaxStates)
         {
-            return place >= 0 ? place : StatesMax;
+            return place >= 0 ? place : MaxStates;
         }
 
         _states.Add((fingerprint, state));

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Histories.Formats;
 /// <param name="line">The number of its first line.</param>
 internal sealed class EdnReader(string text, int start = 0, int line = 1)
 {
-    private const int DepthMax = 50;
+    private const int MaxDepth = 50;
 
     private readonly TextCursor _cursor = new(text, start, line);
 
@@ -23,9 +23,9 @@ internal sealed class EdnReader(string text, int start = 0, int line = 1)
     private EdnValue Read(int depth)
     {
         var at = _cursor.Position;
-        if (depth > DepthMax)
+        if (depth > MaxDepth)
         {
-            throw _cursor.Fault($"at most {DepthMax} levels of nested brackets");
+            throw _cursor.Fault($"at most {MaxDepth} levels of nested brackets");
         }
 
         switch (_cursor.Next)
@@ -41,7 +41,7 @@ internal sealed class EdnReader(string text, int start = 0, int line = 1)
             case '#':
                 return Tagged(depth);
             default:
-                var word = _cursor.TakeWhile(IsOfWord);
+                var word = _cursor.TakeWhile(IsWordCharacter);
                 return word.Length > 0 ? new EdnValue(EdnKind.Word, word, [], at) : throw _cursor.Fault("a value");
         }
     }
@@ -56,7 +56,7 @@ internal sealed class EdnReader(string text, int start = 0, int line = 1)
             return new EdnValue(EdnKind.List, string.Empty, Items('}', depth), at);
         }
 
-        _cursor.TakeWhile(IsOfWord);
+        _cursor.TakeWhile(IsWordCharacter);
         SkipBlanks();
         return Read(depth + 1);
     }
@@ -119,6 +119,6 @@ internal sealed class EdnReader(string text, int start = 0, int line = 1)
 
     private static bool IsBlank(char character) => char.IsWhiteSpace(character) || character == ',';
 
-    private static bool IsOfWord(char character) =>
+    private static bool IsWordCharacter(char character) =>
         !IsBlank(character) && character is not ('{' or '}' or '[' or ']' or '(' or ')' or '"' or ';');
 }

@@ -25,9 +25,9 @@ internal sealed class EventPairs
     {
         _text = text;
         _events = [.. events];
-        HasTexts = Array.Exists(_events, one => one.Function is ":get" or ":put");
+        HasTexts = Array.Exists(_events, other => other.Function is ":get" or ":put");
         _hasKeys = Array.Exists(_events, HasKey);
-        _hasAdds = Array.Exists(_events, one => one.Function == ":add");
+        _hasAdds = Array.Exists(_events, other => other.Function == ":add");
     }
 
     /// <summary>Whether the objects are strings, as in Porcupine's key-value histories.</summary>
@@ -37,7 +37,7 @@ internal sealed class EventPairs
     /// <exception cref="FormatException">An event can't be paired. The message gives its line.</exception>
     public ImmutableArray<Operation<Request, string>> Read()
     {
-        foreach (var (index, one) in _events.Index().Where(one => one.Item.IsOfClient))
+        foreach (var (index, one) in _events.Index().Where(item => item.Item.IsOfClient))
         {
             if (one.Type == ":invoke")
             {

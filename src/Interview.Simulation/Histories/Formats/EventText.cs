@@ -28,7 +28,7 @@ internal sealed class EventText(string text)
     }
 
     /// <summary>Whether a text is a log that has events of a history in it.</summary>
-    public static bool IsLog(string text) => Array.Exists(text.Split('\n'), line => PlaceOfType(line) >= 0);
+    public static bool IsLog(string text) => Array.Exists(text.Split('\n'), line => IndexOfType(line) >= 0);
 
     /// <summary>Parses events from EDN maps.</summary>
     public IEnumerable<HistoryEvent> Maps()
@@ -36,15 +36,15 @@ internal sealed class EventText(string text)
         var reader = new EdnReader(text);
         while (reader.Next() is { } value)
         {
-            foreach (var one in value.Kind == EdnKind.List ? value.Items : [value])
+            foreach (var other in value.Kind == EdnKind.List ? value.Items : [value])
             {
                 yield return new HistoryEvent(
-                    Required(one, ":process"),
-                    Known(Required(one, ":type"), one.At),
-                    Required(one, ":f"),
-                    one.Find(":key")?.ToString(),
-                    one.Find(":value") ?? Nil,
-                    one.At);
+                    Required(other, ":process"),
+                    ValidateType(Required(other, ":type"), other.At),
+                    Required(other, ":f"),
+                    other.Find(":key")?.ToString(),
+                    other.Find(":value") ?? Nil,
+                    other.At);
             }
         }
     }
@@ -55,14 +55,14 @@ internal sealed class EventText(string text)
         var at = 0;
         foreach (var (index, line) in text.Split('\n').Index())
         {
-            var place = PlaceOfType(line);
+            var place = IndexOfType(line);
             if (place >= 0)
             {
-                yield return OfLine(line, index + 1, place, at);
+                yield return ParseLine(line, index + 1, place, at);
             }
             else if (Words(line) is [var process, [':', ..] type, ..] && process.All(char.IsAsciiDigit))
             {
-                Known(type, at);
+                ValidateType(type, at);
             }
 
             at += line.Length + 1;
@@ -73,7 +73,7 @@ internal sealed class EventText(string text)
     public FormatException Fault(int at, string problem) => new(string.Create(
         CultureInfo.InvariantCulture, $"Line {text.AsSpan(0, at).Count('\n') + 1}: {problem}"));
 
-    private static HistoryEvent OfLine(string line, int number, int place, int at)
+    private static HistoryEvent ParseLine(string line, int number, int place, int at)
     {
         var process = line[..place].TrimEnd().Split(' ', '\t')[^1];
         var reader = new EdnReader(line, place, number);
@@ -85,7 +85,7 @@ internal sealed class EventText(string text)
     private static string[] Words(string line) => line.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Returns the index of the event type in a line, or -1 if the line has no event.</summary>
-    private static int PlaceOfType(string line)
+    private static int IndexOfType(string line)
     {
         foreach (var type in HistoryEvent.Types)
         {
@@ -104,7 +104,7 @@ internal sealed class EventText(string text)
         (one.Kind == EdnKind.Map ? one.Find(key) : throw Fault(one.At, $"expected an event such as {Example}."))
             ?.ToString() ?? throw Fault(one.At, $"the event has no {key}, as in {Example}.");
 
-    private string Known(string type, int at) => HistoryEvent.Types.Contains(type, StringComparer.Ordinal)
+    private string ValidateType(string type, int at) => HistoryEvent.Types.Contains(type, StringComparer.Ordinal)
         ? type
         : throw Fault(at, $"expected {string.Join(", ", HistoryEvent.Types)} as the type, found {type}.");
 }

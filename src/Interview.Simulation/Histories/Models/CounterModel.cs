@@ -23,7 +23,7 @@ public sealed class CounterModel : ISequentialModel<long, Request, string>
                 next = unchecked(state + added);
                 return Request.Done;
             default:
-                throw Request.NotFor("counter", operation, "read, add a whole number");
+                throw Request.Unsupported("counter", operation, "read, add a whole number");
         }
     }
 

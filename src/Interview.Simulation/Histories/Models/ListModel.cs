@@ -26,7 +26,7 @@ public sealed class ListModel
                 next = new ValueList(state.Values.Add(operation.Value));
                 return Request.Done;
             default:
-                throw Request.NotFor("list", operation, "read, append");
+                throw Request.Unsupported("list", operation, "read, append");
         }
     }
 
@@ -51,7 +51,7 @@ public sealed class ListModel
     /// <inheritdoc/>
     IllegalCore? IKnowsContradictions<Request, string>.CoreNear(
         Operation<Request, string>[] operations, int blocking, StateBudget budget) =>
-        AppendCore.Near(operations, blocking, Spaced);
+        AppendCore.FindNear(operations, blocking, Spaced);
 
     /// <summary>Pads values with spaces, so that substring searches match only whole values.</summary>
     private static string Spaced(string values) => values.Trim('[', ']') is { Length: > 0 } some ? $" {some} " : " ";

@@ -25,7 +25,7 @@ public sealed class QueueModel : ISequentialModel<ValueList, Request, string>
                 next = new ValueList(state.Values.RemoveAt(0));
                 return state.Values[0];
             default:
-                throw Request.NotFor("queue", operation, "enqueue, dequeue");
+                throw Request.Unsupported("queue", operation, "enqueue, dequeue");
         }
     }
 

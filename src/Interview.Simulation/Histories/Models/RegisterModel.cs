@@ -27,7 +27,7 @@ public sealed class RegisterModel(string initial = "0")
                 next = isThere ? operation.Value : state;
                 return isThere ? "yes" : "no";
             default:
-                throw Request.NotFor("register", operation, "read, write, cas");
+                throw Request.Unsupported("register", operation, "read, write, cas");
         }
     }
 
@@ -51,5 +51,5 @@ public sealed class RegisterModel(string initial = "0")
     /// <inheritdoc/>
     IllegalCore? IKnowsContradictions<Request, string>.CoreNear(
         Operation<Request, string>[] operations, int blocking, StateBudget budget) =>
-        RegisterCore.Near(initial, operations, blocking, budget);
+        RegisterCore.FindNear(initial, operations, blocking, budget);
 }

@@ -28,7 +28,7 @@ public sealed class TextModel
                 next = state + operation.Value;
                 return Request.Done;
             default:
-                throw Request.NotFor("text", operation, "read, write, append");
+                throw Request.Unsupported("text", operation, "read, write, append");
         }
     }
 
@@ -54,5 +54,5 @@ public sealed class TextModel
     /// <inheritdoc/>
     IllegalCore? IKnowsContradictions<Request, string>.CoreNear(
         Operation<Request, string>[] operations, int blocking, StateBudget budget) =>
-        AppendCore.Near(operations, blocking, text => text);
+        AppendCore.FindNear(operations, blocking, text => text);
 }

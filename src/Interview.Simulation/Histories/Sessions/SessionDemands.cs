@@ -13,14 +13,14 @@ internal sealed class SessionDemands(Operation<Request, string>[] operations, in
     private const int First = -1;
 
     /// <summary>Describes the shortest cycle of constraints, or returns empty if there is none.</summary>
-    public ImmutableArray<string> Circle(SessionGuarantee guarantee)
+    public ImmutableArray<string> FindCycle(SessionGuarantee guarantee)
     {
         Demand[] demands = [.. DemandsOf(guarantee)];
         var leaving = demands.ToLookup(demand => demand.Before);
         var shortest = ImmutableArray<Demand>.Empty;
         foreach (var demand in demands)
         {
-            var way = demand.After == First ? [demand] : Way(demand, leaving);
+            var way = demand.After == First ? [demand] : ShortestCycleFrom(demand, leaving);
             shortest = shortest.IsEmpty || (way.Length > 0 && way.Length < shortest.Length) ? way : shortest;
         }
 
@@ -48,7 +48,7 @@ internal sealed class SessionDemands(Operation<Request, string>[] operations, in
         && operations[operation].Input.Verb == (isWrite ? Verb.Write : Verb.Read);
 
     /// <summary>Returns the shortest cycle that starts with a given constraint.</summary>
-    private static ImmutableArray<Demand> Way(Demand start, ILookup<int, Demand> leaving)
+    private static ImmutableArray<Demand> ShortestCycleFrom(Demand start, ILookup<int, Demand> leaving)
     {
         var ways = new Queue<ImmutableArray<Demand>>([[start]]);
         var seen = new HashSet<int> { start.After };

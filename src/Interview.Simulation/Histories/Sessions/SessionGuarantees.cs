@@ -28,16 +28,16 @@ public static class SessionGuarantees
     {
         var (earlierIsWrite, laterIsWrite) = Kinds(guarantee);
         var breaches = ImmutableArray.CreateBuilder<SessionBreach>();
-        foreach (var (later, operation) in operations.Index().Where(one => one.Item.IsWrite == laterIsWrite))
+        foreach (var (later, operation) in operations.Index().Where(item => item.Item.IsWrite == laterIsWrite))
         {
             var forgotten = operations.Index().Take(later)
-                .Where(one => one.Item.IsWrite == earlierIsWrite && one.Item.Position > operation.Position
-                    && string.Equals(one.Item.Client, operation.Client, StringComparison.Ordinal)
-                    && (laterIsWrite || string.Equals(one.Item.Key, operation.Key, StringComparison.Ordinal)))
+                .Where(item => item.Item.IsWrite == earlierIsWrite && item.Item.Position > operation.Position
+                    && string.Equals(item.Item.Client, operation.Client, StringComparison.Ordinal)
+                    && (laterIsWrite || string.Equals(item.Item.Key, operation.Key, StringComparison.Ordinal)))
                 .ToArray();
             if (forgotten is [_, ..])
             {
-                var (earlier, before) = forgotten.MaxBy(one => one.Item.Position);
+                var (earlier, before) = forgotten.MaxBy(item => item.Item.Position);
                 breaches.Add(new SessionBreach(earlier, later, Sentence(guarantee, before, operation)));
             }
         }

@@ -33,18 +33,22 @@ public sealed record SessionOperation(string Client, bool IsWrite, string Key, l
     public static ImmutableArray<SessionOperation> Of(
         IEnumerable<Operation<Request, string>> history, IEnumerable<Request> order)
     {
-        var positions = order.Index().ToDictionary(one => one.Item, one => one.Index + 1L);
+        var positions = order.Index().ToDictionary(item => item.Item, item => item.Index + 1L);
         return
         [
-            .. history.Where(one => one.End == OperationEnd.Returned).OrderBy(one => one.Call).Select(one =>
+            .. history.Where(operation => operation.End == OperationEnd.Returned)
+                .OrderBy(operation => operation.Call).Select(operation =>
             {
-                var write = one.Input.Verb == Verb.Write ? one.Input : Request.Write(one.Input.Key, one.Result!);
+                var write = operation.Input.Verb == Verb.Write
+                    ? operation.Input
+                    : Request.Write(operation.Input.Key, operation.Result!);
                 var isKnown = positions.TryGetValue(write, out var position);
-                return one.Input.Verb switch
+                return operation.Input.Verb switch
                 {
-                    Verb.Read => Read(one.Client, write.Key, position),
-                    Verb.Write when isKnown => Write(one.Client, write.Key, position),
-                    _ => throw new ArgumentException($"\"{one.Input}\" has no place in the order.", nameof(history)),
+                    Verb.Read => Read(operation.Client, write.Key, position),
+                    Verb.Write when isKnown => Write(operation.Client, write.Key, position),
+                    _ => throw new ArgumentException(
+                        $"\"{operation.Input}\" has no place in the order.", nameof(history)),
                 };
             }),
         ];

@@ -17,19 +17,20 @@ public static class SessionOrders
     /// <returns>A verdict for each, in the order of <see cref="SessionGuarantee"/>, or why none can be given.</returns>
     public static SessionOrderReport Judge(IReadOnlyList<Operation<Request, string>> history, string initial = "0")
     {
-        Operation<Request, string>[] done = [.. history.Where(one => one.End != OperationEnd.Failed)];
+        Operation<Request, string>[] done = [.. history.Where(operation => operation.End != OperationEnd.Failed)];
         if (Refusal(done, initial) is { } refusal)
         {
             return new SessionOrderReport(refusal, []);
         }
 
-        var sources = done.Select(one => Array.FindIndex(done, other => other.Input == WriteSeen(one))).ToArray();
+        var sources =
+            done.Select(operation => Array.FindIndex(done, other => other.Input == WriteSeen(operation))).ToArray();
         var demands = new SessionDemands(done, sources);
         return new SessionOrderReport(
             null,
             [
                 .. Enum.GetValues<SessionGuarantee>().Select(guarantee =>
-                    new SessionOrderVerdict(guarantee, demands.Circle(guarantee))),
+                    new SessionOrderVerdict(guarantee, demands.FindCycle(guarantee))),
             ]);
     }
 
@@ -39,12 +40,13 @@ public static class SessionOrders
 
     private static string? Refusal(Operation<Request, string>[] done, string initial)
     {
-        if (Array.Find(done, one => one.Input.Verb is not (Verb.Read or Verb.Write)) is { } other)
+        if (Array.Find(done, operation => operation.Input.Verb is not (Verb.Read or Verb.Write)) is { } other)
         {
             return $"Only reads and writes can be checked, but the history has \"{other.Input}\".";
         }
 
-        var writes = done.Where(one => one.Input.Verb == Verb.Write).Select(one => one.Input).ToArray();
+        var writes =
+            done.Where(operation => operation.Input.Verb == Verb.Write).Select(operation => operation.Input).ToArray();
         var known = writes.ToHashSet();
         if (writes.Length > known.Count)
         {
@@ -57,8 +59,8 @@ public static class SessionOrders
             return $"\"{first}\" writes the initial value again, so there's no way to tell which one a read saw.";
         }
 
-        return Array.Find(done, one => one is { Input.Verb: Verb.Read, End: OperationEnd.Returned }
-                && one.Result != initial && !known.Contains(WriteSeen(one))) is { } unexplained
+        return Array.Find(done, operation => operation is { Input.Verb: Verb.Read, End: OperationEnd.Returned }
+                && operation.Result != initial && !known.Contains(WriteSeen(operation))) is { } unexplained
             ? $"{unexplained.Client} read {unexplained.Result} from {unexplained.Input.Key}, which no client wrote."
             : null;
     }

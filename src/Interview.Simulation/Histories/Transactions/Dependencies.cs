@@ -66,7 +66,7 @@ internal static class Dependencies
 
             // Unobserved appends are known only to follow everything that was read.
             var next = Kept(history, key, read.Values.Length).Take(1).ToArray();
-            foreach (var value in next is [_] ? next : history.Unread(key).Select(one => one.Step.Value))
+            foreach (var value in next is [_] ? next : history.Unread(key).Select(item => item.Step.Value))
             {
                 yield return Overwritten(history, reader, read, value);
             }

@@ -71,8 +71,8 @@ internal static class DirectAnomalies
 
     private static IEnumerable<Anomaly> IncompatibleOrders(ListHistory history) =>
         from read in history.Reads
-        let longest = history.Reads.First(one => one.Step.Key == read.Step.Key
-            && one.Step.Values.Length == history.Orders[read.Step.Key].Length)
+        let longest = history.Reads.First(other => other.Step.Key == read.Step.Key
+            && other.Step.Values.Length == history.Orders[read.Step.Key].Length)
         where !history.IsInOrder(read.Step)
         select new Anomaly(
             AnomalyKind.IncompatibleOrder,
@@ -138,5 +138,6 @@ internal static class DirectAnomalies
     }
 
     private static bool Updates(Transaction transaction, ReadStep read) =>
-        !FollowsOwnAppend(transaction, read) && transaction.Steps.OfType<AppendStep>().Any(one => one.Key == read.Key);
+        !FollowsOwnAppend(transaction, read)
+        && transaction.Steps.OfType<AppendStep>().Any(step => step.Key == read.Key);
 }

@@ -27,7 +27,7 @@ internal sealed class ListHistory
         Reads = [.. Steps<ReadStep>().Where(read => transactions[read.Transaction].End == OperationEnd.Returned)];
         Keys =
         [
-            .. Steps<AppendStep>().Select(one => one.Step.Key).Concat(Reads.Select(one => one.Step.Key))
+            .. Steps<AppendStep>().Select(item => item.Step.Key).Concat(Reads.Select(read => read.Step.Key))
                 .Distinct(StringComparer.Ordinal)
                 .Order(StringComparer.Ordinal),
         ];
@@ -78,15 +78,15 @@ internal sealed class ListHistory
     public bool IsInOrder(ReadStep read) => Orders[read.Key].AsSpan().StartsWith(read.Values.AsSpan());
 
     /// <summary>The appends of committed transactions that no read shows.</summary>
-    public IEnumerable<(int Transaction, AppendStep Step)> Unread(string key) => Steps<AppendStep>().Where(one =>
-        one.Step.Key == key
-        && Transactions[one.Transaction].End == OperationEnd.Returned
-        && !Orders[key].Contains(one.Step.Value));
+    public IEnumerable<(int Transaction, AppendStep Step)> Unread(string key) => Steps<AppendStep>().Where(item =>
+        item.Step.Key == key
+        && Transactions[item.Transaction].End == OperationEnd.Returned
+        && !Orders[key].Contains(item.Step.Value));
 
     /// <summary>The steps of a kind, with the indexes of their transactions.</summary>
     public IEnumerable<(int Transaction, TStep Step)> Steps<TStep>()
         where TStep : ListStep =>
-        Transactions.Index().SelectMany(one => one.Item.Steps.OfType<TStep>().Select(step => (one.Index, step)));
+        Transactions.Index().SelectMany(item => item.Item.Steps.OfType<TStep>().Select(step => (item.Index, step)));
 
     private ImmutableArray<int> LongestRead(string key) => Reads
         .Where(read => read.Step.Key == key)

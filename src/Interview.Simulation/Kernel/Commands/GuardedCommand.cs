@@ -7,12 +7,12 @@ namespace Interview.Simulation.Kernel.Commands;
 /// <param name="Name">A short label, such as "B acquires the lock with token 34".</param>
 /// <param name="Refusal">A sentence that explains why the command is disabled, or null if it is enabled.</param>
 /// <param name="Next">The successor state, or the current state if the command is disabled.</param>
-/// <param name="Tell">Writes the command's trace events. Does nothing if the command is disabled.</param>
+/// <param name="Narrate">Writes the command's trace events. Does nothing if the command is disabled.</param>
 /// <remarks>
 /// E. W. Dijkstra, "Guarded Commands, Nondeterminacy and Formal Derivation of Programs", CACM 18(8), 1975. The guard,
 /// effect, and description are defined together, so traces always match what a search explores.
 /// </remarks>
-internal sealed record GuardedCommand<TState>(string Name, string? Refusal, TState Next, Action<Telling> Tell)
+internal sealed record GuardedCommand<TState>(string Name, string? Refusal, TState Next, Action<TraceWriter> Narrate)
 {
     /// <summary>Whether a search can skip this command, because any violation is reachable sooner without it.</summary>
     public bool IsNeedless { get; init; }

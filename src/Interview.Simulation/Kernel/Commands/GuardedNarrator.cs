@@ -8,32 +8,32 @@ internal sealed class GuardedNarrator<TState> : INarrator<TState, GuardedCommand
     where TState : IEquatable<TState>, IDigested
 {
     private readonly GuardedSystem<TState> _system;
-    private readonly Telling _telling;
+    private readonly TraceWriter _writer;
 
     public GuardedNarrator(GuardedSystem<TState> system)
     {
         _system = system;
-        _telling = new(system.Lanes);
+        _writer = new(system.Lanes);
         Reach(system.Initial, system.Initial);
-        system.Begin(_telling);
+        system.Begin(_writer);
     }
 
     public void Step(in TState before, in GuardedCommand<TState> action, in TState after)
     {
         Reach(before, after);
-        action.Tell(_telling);
-        Debug.Assert(_telling.IsComplete(), $"\"{action.Name}\" changes a process without recording an event for it.");
+        action.Narrate(_writer);
+        Debug.Assert(_writer.IsComplete(), $"\"{action.Name}\" changes a process without recording an event for it.");
         foreach (var promise in _system.Promises)
         {
             if (promise.Holds(before) && !promise.Holds(after))
             {
-                _telling.Break(promise.Breach(after));
+                _writer.AddViolation(promise.Breach(after));
             }
         }
     }
 
-    public Trace Build() => _telling.Build();
+    public Trace Build() => _writer.Build();
 
     private void Reach(TState before, TState after) =>
-        _telling.Reach(_system.TimeOf(before, after), lane => _system.Shown(after, lane));
+        _writer.SetState(_system.TimeOf(before, after), lane => _system.Shown(after, lane));
 }

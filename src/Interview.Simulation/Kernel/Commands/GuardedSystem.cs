@@ -82,17 +82,17 @@ internal abstract class GuardedSystem<TState>(params ImmutableArray<Lane> lanes)
     public virtual long? TimeOf(TState before, TState after) => null;
 
     /// <summary>Records any events that precede the first step.</summary>
-    public virtual void Begin(Telling telling)
+    public virtual void Begin(TraceWriter telling)
     {
     }
 
     /// <summary>Creates an enabled command.</summary>
-    protected static GuardedCommand<TState> Can(string name, TState next, Action<Telling> tell) =>
+    protected static GuardedCommand<TState> Can(string name, TState next, Action<TraceWriter> tell) =>
         new(name, Refusal: null, next, tell);
 
     /// <summary>Creates an enabled command that is traced as one event, with its name as the text.</summary>
     protected static GuardedCommand<TState> Can(string name, TState next, int lane, TraceEventKind kind) =>
-        Can(name, next, telling => telling.Say(lane, kind, Sentence(name)));
+        Can(name, next, telling => telling.AddEvent(lane, kind, Sentence(name)));
 
     /// <summary>Creates a command that drops a message and resends it. A run allows one such loss.</summary>
     /// <param name="what">The message, such as "the delete".</param>

@@ -17,15 +17,15 @@ internal sealed class MarkingNarrator<TState, TAction>
     public MarkingNarrator(INarrator<TState, TAction> narrator, ILookup<int, string> breaches)
     {
         (_narrator, _breaches) = (narrator, breaches);
-        Mark(told: 0);
+        Mark(priorEvents: 0);
     }
 
     public void Step(in TState before, in TAction action, in TState after)
     {
         _step++;
-        var told = _breaches.Contains(_step) ? _narrator.Build().Events.Length : 0;
+        var priorEvents = _breaches.Contains(_step) ? _narrator.Build().Events.Length : 0;
         _narrator.Step(before, action, after);
-        Mark(told);
+        Mark(priorEvents);
     }
 
     public Trace Build()
@@ -42,7 +42,7 @@ internal sealed class MarkingNarrator<TState, TAction>
     }
 
     /// <summary>Records the last step's violations, unless it already has a violation event.</summary>
-    private void Mark(int told)
+    private void Mark(int priorEvents)
     {
         if (!_breaches.Contains(_step))
         {
@@ -50,7 +50,7 @@ internal sealed class MarkingNarrator<TState, TAction>
         }
 
         var events = _narrator.Build().Events;
-        if (events.Skip(told).All(happened => happened.Kind != TraceEventKind.Violation))
+        if (events.Skip(priorEvents).All(happened => happened.Kind != TraceEventKind.Violation))
         {
             _marks.AddRange(_breaches[_step].Select(text => (events.Length, text)));
         }

@@ -79,6 +79,6 @@ public sealed class Model<TState, TAction>(
     }
 
     private Property<TState> Named(string name) =>
-        properties.FirstOrDefault(one => string.Equals(one.Name, name, StringComparison.Ordinal))
+        properties.FirstOrDefault(property => string.Equals(property.Name, name, StringComparison.Ordinal))
             ?? throw new ArgumentException($"The model has no property \"{name}\".", nameof(name));
 }

@@ -30,9 +30,9 @@ public sealed class RecordedPlayback(Trace trace, params ImmutableArray<Property
     /// <inheritdoc/>
     public ImmutableArray<PropertyStatus> Properties =>
     [
-        .. properties.Select(one => one.Step > Step
-            ? one with { Standing = PropertyStanding.Open, Step = null }
-            : one),
+        .. properties.Select(property => property.Step > Step
+            ? property with { Standing = PropertyStanding.Open, Step = null }
+            : property),
     ];
 
     /// <inheritdoc/>

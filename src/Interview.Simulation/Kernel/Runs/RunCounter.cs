@@ -9,10 +9,10 @@ namespace Interview.Simulation.Kernel.Runs;
 /// processed in topological order, and any left over are on or after a cycle.
 /// </remarks>
 internal sealed class RunCounter<TState, TAction>(
-    ISystem<TState, TAction> system, Property<TState> property, int mostStates, CancellationToken cancel)
+    ISystem<TState, TAction> system, Property<TState> property, int maxStates, CancellationToken cancel)
     : BreadthFirst<Judged<TState>, TAction>(
         new StateSpace<Judged<TState>, TAction>(new JudgedSystem<TState, TAction>(system, property), Pruning.None),
-        new ExploreOptions { MaxStates = mostStates },
+        new ExploreOptions { MaxStates = maxStates },
         cancel)
     where TState : IEquatable<TState>
 {

@@ -18,8 +18,8 @@ public static class RunLink
 
     internal const int Format = 1;
     internal const string Digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    internal const int BitsEach = 5;
-    internal const int GoesOn = 1 << BitsEach;
+    internal const int BitsPerDigit = 5;
+    internal const int ContinuationBit = 1 << BitsPerDigit;
 
     /// <summary>Encodes a run ID as a URL-safe string.</summary>
     /// <returns>The run's canonical encoding.</returns>
@@ -34,9 +34,9 @@ public static class RunLink
         foreach (var choice in run.Choices)
         {
             int rest = choice;
-            for (; rest >= GoesOn; rest >>= BitsEach)
+            for (; rest >= ContinuationBit; rest >>= BitsPerDigit)
             {
-                text.Append(Digits[(rest & (GoesOn - 1)) + GoesOn]);
+                text.Append(Digits[(rest & (ContinuationBit - 1)) + ContinuationBit]);
             }
 
             text.Append(Digits[rest]);

@@ -116,7 +116,7 @@ internal sealed class RunLinkReader(string text)
     private ushort Choice()
     {
         var choice = 0;
-        for (var shift = 0; ; shift += RunLink.BitsEach)
+        for (var shift = 0; ; shift += RunLink.BitsPerDigit)
         {
             if (_at == text.Length)
             {
@@ -129,14 +129,14 @@ internal sealed class RunLinkReader(string text)
                 throw Fault(_at, $"'{text[_at]}' isn't allowed here; expected a letter, a digit, - or _");
             }
 
-            choice |= (digit & (RunLink.GoesOn - 1)) << shift;
+            choice |= (digit & (RunLink.ContinuationBit - 1)) << shift;
             if (shift > LastShift || choice > ushort.MaxValue)
             {
                 throw Fault(_at, $"expected a choice up to {ushort.MaxValue}");
             }
 
             _at++;
-            if (digit < RunLink.GoesOn)
+            if (digit < RunLink.ContinuationBit)
             {
                 return (ushort)choice;
             }

@@ -42,8 +42,8 @@ internal sealed class Standings<TState, TAction>(Model<TState, TAction> model)
 
     /// <summary>Returns the violation messages up to a step, grouped by the step that caused them.</summary>
     public ILookup<int, string> Breaches(int step) => model.Judged.Zip(_decided)
-        .Where(one => one.Second is { Standing: PropertyStanding.Broken } broken && broken.Step <= step)
-        .ToLookup(one => one.Second!.Value.Step, one => $"Broken: {one.First.Text.TrimEnd('.')}.");
+        .Where(item => item.Second is { Standing: PropertyStanding.Broken } broken && broken.Step <= step)
+        .ToLookup(item => item.Second!.Value.Step, item => $"Broken: {item.First.Text.TrimEnd('.')}.");
 
     private static PropertyStanding Judge(Property<TState> property, TState state, bool isEnd) =>
         (property.Kind, property.IsDecidedBy(state)) switch

@@ -39,13 +39,13 @@ internal abstract class BreadthFirst<TState, TAction>(
     protected SleepSets<TState, TAction>? Sleep { get; init; }
 
     /// <summary>The parallel expander for large levels, used when individual edges aren't needed.</summary>
-    protected LevelCrew<TState, TAction>? Crew { get; init; }
+    protected LevelExpander<TState, TAction>? Crew { get; init; }
 
     /// <summary>Runs the search and returns why it ended.</summary>
     public SearchEnd Run()
     {
         Generated = 1;
-        Discover(space.Of(space.Begin), SeenStates.None);
+        Discover(space.Canonicalize(space.Begin), SeenStates.None);
         while (_end is null && _next.Count > 0)
         {
             Depth++;
@@ -95,7 +95,7 @@ internal abstract class BreadthFirst<TState, TAction>(
         var start = _nextStart;
         _nextStart = Seen.Count;
         Sleep?.NextLevel();
-        var position = Crew?.Expand(_level, start, () => options.MaxBytes - Bytes, TakeIn, cancel) ?? 0;
+        var position = Crew?.Expand(_level, start, () => options.MaxBytes - Bytes, Merge, cancel) ?? 0;
         for (; position < _level.Count && _end is null; position++)
         {
             if (cancel.IsCancellationRequested)
@@ -111,7 +111,7 @@ internal abstract class BreadthFirst<TState, TAction>(
     }
 
     /// <summary>Merges a worker's results as if this thread had found them. Returns false if the search ends.</summary>
-    private bool TakeIn(LevelPart<TState, TAction> part)
+    private bool Merge(LevelPart<TState, TAction> part)
     {
         var before = Generated;
         foreach (ref readonly var found in part.Found)
@@ -155,8 +155,8 @@ internal abstract class BreadthFirst<TState, TAction>(
             steps++;
             Generated++;
             var known = Seen.Count;
-            Edge(index, Discover(space.Of(next), index), action);
-            Sleep?.Took(state, action, isNew: Seen.Count > known);
+            Edge(index, Discover(space.Canonicalize(next), index), action);
+            Sleep?.Record(state, action, isNew: Seen.Count > known);
         }
 
         if (_end is null)
@@ -181,7 +181,7 @@ internal abstract class BreadthFirst<TState, TAction>(
         {
             if (Kept.Now.Differs(index, state))
             {
-                RefuseIfDifferent(Kept[index], state);
+                ThrowIfDifferent(Kept[index], state);
             }
 
             return index;
@@ -209,7 +209,7 @@ internal abstract class BreadthFirst<TState, TAction>(
         return index;
     }
 
-    private void RefuseIfDifferent(TState known, TState state)
+    private void ThrowIfDifferent(TState known, TState state)
     {
         if (Difference.Between(known, state) is { } field)
         {

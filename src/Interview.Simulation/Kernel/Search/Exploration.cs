@@ -45,7 +45,8 @@ public sealed record Exploration<TState, TAction>(
     /// <summary>Returns this result, or rethrows a step's exception for callers that can't display it.</summary>
     internal Exploration<TState, TAction> OrThrow()
     {
-        if ((Failure ?? Verdicts.Select(one => one.Failure).FirstOrDefault(one => one is not null)) is { } failure)
+        if ((Failure ?? Verdicts.Select(verdict => verdict.Failure)
+            .FirstOrDefault(failure => failure is not null)) is { } failure)
         {
             ExceptionDispatchInfo.Throw(failure.Exception);
         }

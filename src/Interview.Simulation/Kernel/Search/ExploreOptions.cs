@@ -8,7 +8,7 @@ public sealed record ExploreOptions
     /// <summary>The largest allowed value of <see cref="MaxStates"/>.</summary>
     public const int LargestBudget = 500_000_000;
 
-    private const int MostThreads = 1_024;
+    private const int MaxThreads = 1_024;
 
     /// <summary>
     /// The maximum number of distinct states, from 1 to <see cref="LargestBudget"/>; one million by default.
@@ -49,10 +49,10 @@ public sealed record ExploreOptions
     public int Threads
     {
         get;
-        init => field = Required.Within(value, 1, MostThreads, nameof(Threads));
+        init => field = Required.Within(value, 1, MaxThreads, nameof(Threads));
     }
 
-    = Math.Min(Environment.ProcessorCount, MostThreads);
+    = Math.Min(Environment.ProcessorCount, MaxThreads);
 
     /// <summary>The maximum number of states on a path (at least 1), or null for no limit.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The value is less than 1.</exception>

@@ -50,11 +50,11 @@ public static class Explorer
         CancellationToken cancel)
         where TState : IEquatable<TState>
     {
-        RefuseStrayAssumptions(properties);
+        ValidateProperties(properties);
         var space = new StateSpace<TState, TAction>(system, begin, options.Pruning);
         var search = new StateSearch<TState, TAction>(
             space, properties.Where(property => property.Kind != PropertyKind.Eventually), options, cancel);
-        var ended = SearchResult<TState, TAction>.Of(space, search);
+        var ended = SearchResult<TState, TAction>.Run(space, search);
         return new(
             search.Seen.Count,
             search.Generated,
@@ -64,7 +64,7 @@ public static class Explorer
             [
                 .. properties.Select(property => property.Kind == PropertyKind.Eventually
                     ? Liveness(space, property, options, cancel)
-                    : ended.Verdict(property, ended.WayTo(search.Deciding(property, ended.Extent.End)))),
+                    : ended.Verdict(property, ended.PathTo(search.Deciding(property, ended.Extent.End)))),
             ])
         {
             Failure = ended.Failure,
@@ -83,16 +83,16 @@ public static class Explorer
         // Fairness distinguishes processes, so it can't be combined with symmetry reduction.
         space = property.Fairness == Fairness.None ? space : space.Unpruned;
         var search = new LassoSearch<TState, TAction>(space, property, options, cancel);
-        var ended = SearchResult<TState, TAction>.Of(space, search);
+        var ended = SearchResult<TState, TAction>.Run(space, search);
         return search.Counterexample() is { } path
             ? new(property, Outcome.Violated, path, ended.Extent)
             : ended.Verdict(property, way: null);
     }
 
-    private static void RefuseStrayAssumptions<TState>(IReadOnlyList<Property<TState>> properties)
+    private static void ValidateProperties<TState>(IReadOnlyList<Property<TState>> properties)
     {
-        if (properties.FirstOrDefault(one => one.Kind != PropertyKind.Eventually
-            && (one.Whenever is not null || one.Fairness != Fairness.None)) is { } stray)
+        if (properties.FirstOrDefault(property => property.Kind != PropertyKind.Eventually
+            && (property.Whenever is not null || property.Fairness != Fairness.None)) is { } stray)
         {
             throw new ArgumentException(
                 $"\"{stray.Name}\" is of the kind {stray.Kind}, but Whenever and Fairness are only for Eventually.",

@@ -46,7 +46,7 @@ internal sealed class FairLoops
                 return loop;
             }
 
-            loop.AddRange(_graph.ShortestWay(
+            loop.AddRange(_graph.ShortestPath(
                 [at],
                 state => _components[state] == _components[start],
                 step => ignored.Count == 0 ? step.Target == start : Settles(step, ignored))!.Value.Steps);
@@ -70,7 +70,8 @@ internal sealed class FairLoops
         }
 
         var isAnyUnfair = false;
-        foreach (var states in Enumerable.Range(0, _within.Length).Where(Contains).ToLookup(one => _components[one]))
+        foreach (var states in Enumerable.Range(0, _within.Length).Where(Contains)
+            .ToLookup(value => _components[value]))
         {
             var ignored = Ignored([.. states], states.SelectMany(StepsWithin));
             foreach (var state in states.Where(state => ignored.Overlaps(_graph.Movers(state))))

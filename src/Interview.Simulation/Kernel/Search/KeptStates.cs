@@ -8,10 +8,10 @@ namespace Interview.Simulation.Kernel.Search;
 internal sealed class KeptStates<TState>(ExploreOptions options)
     where TState : IEquatable<TState>
 {
-    private const int MostStates = 4_096;
-    private const long MostBytes = 4 << 20;
+    private const int MaxStates = 4_096;
+    private const long MaxBytes = 4 << 20;
 
-    private readonly long _mostBytes = Math.Min(MostBytes, options.MaxBytes / 16);
+    private readonly long _maxBytes = Math.Min(MaxBytes, options.MaxBytes / 16);
     private List<(TState State, int Bytes)> _kept = [];
     private long _bytes;
 
@@ -32,7 +32,7 @@ internal sealed class KeptStates<TState>(ExploreOptions options)
         _kept.Add((state, bytes));
         _bytes += bytes;
         while (options.DigestCheck == DigestCheck.Sample
-            && (_kept.Count > MostStates || (_bytes > _mostBytes && _kept.Count > 1)))
+            && (_kept.Count > MaxStates || (_bytes > _maxBytes && _kept.Count > 1)))
         {
             Thin();
         }
@@ -45,7 +45,7 @@ internal sealed class KeptStates<TState>(ExploreOptions options)
     private void Thin()
     {
         _kept = [.. _kept.Where((_, place) => place % 2 == 0)];
-        _bytes = _kept.Sum(one => (long)one.Bytes);
+        _bytes = _kept.Sum(item => (long)item.Bytes);
         _shift++;
     }
 

@@ -21,7 +21,7 @@ internal sealed class LassoSearch<TState, TAction>(
     private readonly List<bool> _isUnmet = [];
 
     /// <summary>The trigger states where the property is false and must eventually become true.</summary>
-    private readonly List<int> _owing = [];
+    private readonly List<int> _triggers = [];
 
     /// <summary>The states where a run can end with the property still false.</summary>
     private readonly HashSet<int> _ends = [];
@@ -34,7 +34,7 @@ internal sealed class LassoSearch<TState, TAction>(
     /// <summary>A run that breaks the property, or null.</summary>
     public Path<TState, TAction>? Counterexample()
     {
-        if (_ends.Count > 0 && WayTo(_ends.Contains) is { } ending)
+        if (_ends.Count > 0 && PathTo(_ends.Contains) is { } ending)
         {
             return Follow(ending, loopStart: null);
         }
@@ -42,7 +42,7 @@ internal sealed class LassoSearch<TState, TAction>(
         // Whether a loop is fair depends on all steps of its states, so these have to be known.
         bool[] within = [.. _isUnmet.Select((isUnmet, state) => isUnmet && (_processes is null || state < _expanded))];
         var loops = new FairLoops(_graph, within, property.Fairness);
-        return !loops.IsEmpty && WayTo(loops.Contains) is { } way
+        return !loops.IsEmpty && PathTo(loops.Contains) is { } way
             ? Follow([.. way, .. loops.Through(way[^1].Target)], loopStart: way.Count - 1)
             : null;
     }
@@ -54,7 +54,7 @@ internal sealed class LassoSearch<TState, TAction>(
         _isUnmet.Add(property.Whenever is null || !property.Holds(state));
         if (_isUnmet[index] && (property.Whenever?.Invoke(state) ?? index == 0))
         {
-            _owing.Add(index);
+            _triggers.Add(index);
         }
     }
 
@@ -83,13 +83,13 @@ internal sealed class LassoSearch<TState, TAction>(
         _processes!.IsOptional(action) ? Step.Unforced : _processes.ProcessOf(action);
 
     /// <summary>Returns a path to a goal on which the property stays false after its trigger, or null.</summary>
-    private List<Step>? WayTo(Func<int, bool> isGoal)
+    private List<Step>? PathTo(Func<int, bool> isGoal)
     {
-        var owed = _owing.FindIndex(state => isGoal(state)) is >= 0 and var place
-            ? (From: _owing[place], Steps: [])
-            : _graph.ShortestWay(_owing, state => _isUnmet[state], step => isGoal(step.Target));
+        var owed = _triggers.FindIndex(state => isGoal(state)) is >= 0 and var place
+            ? (From: _triggers[place], Steps: [])
+            : _graph.ShortestPath(_triggers, state => _isUnmet[state], step => isGoal(step.Target));
         return owed is var (from, steps)
-            ? [.. Seen.WayTo(from).Select(state => new Step(state, Step.Unforced)), .. steps]
+            ? [.. Seen.PathTo(from).Select(state => new Step(state, Step.Unforced)), .. steps]
             : null;
     }
 

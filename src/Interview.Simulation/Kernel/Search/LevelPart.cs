@@ -8,12 +8,12 @@ namespace Interview.Simulation.Kernel.Search;
 internal sealed class LevelPart<TState, TAction>
     where TState : IEquatable<TState>
 {
-    private const int MostAtOnce = 32;
+    private const int MaxBatchSize = 32;
 
     private readonly List<TAction> _enabled = [];
     private readonly List<Reached<TState>> _found = [];
-    private readonly Reached<TState>[] _waiting = new Reached<TState>[MostAtOnce];
-    private readonly ulong[] _fingerprints = new ulong[MostAtOnce];
+    private readonly Reached<TState>[] _waiting = new Reached<TState>[MaxBatchSize];
+    private readonly ulong[] _fingerprints = new ulong[MaxBatchSize];
 
     /// <summary>The new states in this chunk. The parent field stores each one's index in the found list.</summary>
     private readonly SeenStates _foundHere = new();
@@ -24,7 +24,7 @@ internal sealed class LevelPart<TState, TAction>
     /// <summary>
     /// The lookup batch size. Pending states aren't measured yet, so it grows only while states are small.
     /// </summary>
-    private int _atOnce;
+    private int _batchSize;
     private long _room;
 
     /// <summary>The number of states generated, including duplicates.</summary>
@@ -51,7 +51,7 @@ internal sealed class LevelPart<TState, TAction>
         _found.Clear();
         _foundHere.Clear();
         (_space, _known, _room) = (space, known, room);
-        (Generated, Deadlock, Fault, _waitingCount, _atOnce) = (0, SeenStates.None, null, 0, 1);
+        (Generated, Deadlock, Fault, _waitingCount, _batchSize) = (0, SeenStates.None, null, 0, 1);
     }
 
     /// <summary>Expands some states of a level.</summary>
@@ -91,10 +91,10 @@ internal sealed class LevelPart<TState, TAction>
         {
             if (!IsFull && system.TryApply(state, action, out var next))
             {
-                next = _space.Of(next);
+                next = _space.Canonicalize(next);
                 var fingerprint = _fingerprints[_waitingCount] = system.Fingerprint(next);
                 _waiting[_waitingCount++] = new(next, fingerprint, index, ++Generated);
-                if (_waitingCount == _atOnce)
+                if (_waitingCount == _batchSize)
                 {
                     LookUp();
                 }
@@ -111,7 +111,7 @@ internal sealed class LevelPart<TState, TAction>
     {
         Span<int> indexes = stackalloc int[_waitingCount];
         _known.Seen.Find(_fingerprints, indexes);
-        (_waitingCount, _atOnce) = (0, Math.Min(2 * _atOnce, MostAtOnce));
+        (_waitingCount, _batchSize) = (0, Math.Min(2 * _batchSize, MaxBatchSize));
         for (var i = 0; i < indexes.Length; i++)
         {
             ref readonly var next = ref _waiting[i];
@@ -119,7 +119,7 @@ internal sealed class LevelPart<TState, TAction>
             {
                 var bytes = _space.System.BytesOf(next.State);
                 _room -= bytes;
-                _atOnce = (long)bytes * MostAtOnce > _room ? 1 : _atOnce;
+                _batchSize = (long)bytes * MaxBatchSize > _room ? 1 : _batchSize;
                 _found.Add(next with { Bytes = bytes });
             }
         }

@@ -18,7 +18,7 @@ internal sealed class SearchResult<TState, TAction>
             when (thrown is not (OperationCanceledException or OutOfMemoryException) && search.Expanding >= 0)
         {
             // Steps are pure, so replaying shows whether a step threw, rather than a property or progress callback.
-            Failure = space.Blame(space.Follow(WayTo(search.Expanding)!, loopStart: null), thrown);
+            Failure = space.FindFailure(space.Follow(PathTo(search.Expanding)!, loopStart: null), thrown);
             if (Failure is null)
             {
                 throw;
@@ -33,12 +33,12 @@ internal sealed class SearchResult<TState, TAction>
     public Failure<TState, TAction>? Failure { get; }
 
     /// <summary>Runs a search.</summary>
-    public static SearchResult<TState, TAction> Of(
+    public static SearchResult<TState, TAction> Run(
         StateSpace<TState, TAction> space, BreadthFirst<TState, TAction> search) => new(space, search);
 
     /// <summary>Returns the fingerprints on a shortest path to a state, or null for None.</summary>
-    public ulong[]? WayTo(int index) =>
-        index == SeenStates.None ? null : [.. _search.Seen.WayTo(index).Select(_search.Seen.FingerprintOf)];
+    public ulong[]? PathTo(int index) =>
+        index == SeenStates.None ? null : [.. _search.Seen.PathTo(index).Select(_search.Seen.FingerprintOf)];
 
     /// <summary>Creates a property's verdict from the path to its deciding state, if any.</summary>
     public Verdict<TState, TAction> Verdict(Property<TState> property, ulong[]? way) =>
@@ -47,7 +47,7 @@ internal sealed class SearchResult<TState, TAction>
     /// <summary>Returns a lazy deadlock verdict that doesn't keep the search's tables alive.</summary>
     public Lazy<Verdict<TState, TAction>> Deadlocks()
     {
-        var (space, way, extent, failure) = (_space, WayTo(_search.Deadlock), Extent, Failure);
+        var (space, way, extent, failure) = (_space, PathTo(_search.Deadlock), Extent, Failure);
         var property = new Property<TState>("no deadlock", PropertyKind.Never, space.IsDeadlock);
         return new(() => Verdict(space, property, way, extent, failure));
     }

@@ -52,7 +52,7 @@ internal sealed class SeenStates
     }
 
     /// <summary>The indexes from the initial state to a state.</summary>
-    public List<int> WayTo(int index)
+    public List<int> PathTo(int index)
     {
         var way = new List<int>();
         for (var at = index; at != None; at = _parents[at])

@@ -48,7 +48,7 @@ internal sealed class SleepSets<TState, TAction>
     /// <summary>Notes that an action was taken.</summary>
     /// <param name="state">The state before it.</param>
     /// <param name="isNew">Whether it led to a state that was not found before.</param>
-    public void Took(TState state, TAction action, bool isNew)
+    public void Record(TState state, TAction action, bool isNew)
     {
         if (isNew)
         {

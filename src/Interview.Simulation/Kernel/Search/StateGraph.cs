@@ -83,7 +83,7 @@ internal sealed class StateGraph
     /// <param name="sources">Where it may begin.</param>
     /// <param name="isWithin">Which states it may pass.</param>
     /// <param name="isLast">Which steps may end it.</param>
-    public (int From, List<Step> Steps)? ShortestWay(
+    public (int From, List<Step> Steps)? ShortestPath(
         List<int> sources, Func<int, bool> isWithin, Func<Step, bool> isLast)
     {
         var arrivals = sources.ToDictionary(source => source, _ => (From: SeenStates.None, Step: default(Step)));

@@ -35,7 +35,7 @@ internal sealed class StateSpace<TState, TAction>
     public StateSpace<TState, TAction> Unpruned => new(System, Begin, Pruning.None);
 
     /// <summary>Returns a state's canonical representative.</summary>
-    public TState Of(in TState state) => _symmetry is null ? state : _symmetry.Canonical(state);
+    public TState Canonicalize(in TState state) => _symmetry is null ? state : _symmetry.Canonical(state);
 
     /// <summary>Whether nothing can happen in a state, although the system may not end there.</summary>
     public bool IsDeadlock(TState state)
@@ -46,7 +46,7 @@ internal sealed class StateSpace<TState, TAction>
     }
 
     /// <summary>Finds the step at the end of a path that throws an exception like this one, or null.</summary>
-    public Failure<TState, TAction>? Blame(Path<TState, TAction> path, Exception thrown)
+    public Failure<TState, TAction>? FindFailure(Path<TState, TAction> path, Exception thrown)
     {
         var (enabled, choice) = (new List<TAction>(), -1);
         try
@@ -106,7 +106,7 @@ internal sealed class StateSpace<TState, TAction>
         foreach (var fingerprint in fingerprints)
         {
             if (!path.TryStep((action, next) =>
-                System.Fingerprint(Of(next)) == fingerprint && isMeant?.Invoke(path.Length, action) != false))
+                System.Fingerprint(Canonicalize(next)) == fingerprint && isMeant?.Invoke(path.Length, action) != false))
             {
                 throw new InvalidOperationException(
                     $"The system is not a pure function or not symmetric: step {path.Length + 1} of a path found "

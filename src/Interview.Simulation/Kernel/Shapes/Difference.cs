@@ -9,7 +9,7 @@ namespace Interview.Simulation.Kernel.Shapes;
 /// </remarks>
 internal sealed class Difference
 {
-    private const int MostDepth = 64;
+    private const int MaxDepth = 64;
 
     /// <summary>The objects currently being compared, to detect cycles.</summary>
     private readonly HashSet<object> _open = new(ReferenceEqualityComparer.Instance);
@@ -43,7 +43,7 @@ internal sealed class Difference
             return $" ({one ?? "null"} and {other ?? "null"})";
         }
 
-        if (_open.Count == MostDepth || !_open.Add(one))
+        if (_open.Count == MaxDepth || !_open.Add(one))
         {
             return null;
         }

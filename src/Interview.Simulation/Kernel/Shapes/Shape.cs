@@ -49,7 +49,9 @@ internal sealed class Shape
     public static Shape Of(Type type) => Known.GetOrAdd(type, static type => new(type));
 
     private static IEnumerable<FieldInfo> FieldsOf(Type? type) =>
-        type is null ? [] : FieldsOf(type.BaseType).Concat(type.GetFields(Declared).OrderBy(one => one.MetadataToken));
+        type is null
+            ? []
+            : FieldsOf(type.BaseType).Concat(type.GetFields(Declared).OrderBy(other => other.MetadataToken));
 
     private static bool HoldsObjects(Type type) => type.IsValueType ? Of(type).Links.Length > 0 : !type.IsPointer;
 

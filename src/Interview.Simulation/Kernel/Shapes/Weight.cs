@@ -56,7 +56,7 @@ internal static class Weight
         }
 
         var shape = Shape.Of(value.GetType());
-        bytes += Alone(value, shape);
+        bytes += ShallowSize(value, shape);
         var isLight = bytes <= LightBytes && depth < LightDepth;
         for (var i = 0; isLight && i < shape.Links.Length; i++)
         {
@@ -85,7 +85,7 @@ internal static class Weight
             }
 
             var shape = Shape.Of(value.GetType());
-            bytes += Alone(value, shape);
+            bytes += ShallowSize(value, shape);
             foreach (var link in shape.Links)
             {
                 open.Push(link.GetValue(value));
@@ -101,7 +101,7 @@ internal static class Weight
     }
 
     /// <summary>Returns an object's shallow size, or 0 for a struct, which is counted with its container.</summary>
-    private static long Alone(object value, Shape shape) => shape.IsValue ? 0 : Rounded(value switch
+    private static long ShallowSize(object value, Shape shape) => shape.IsValue ? 0 : Rounded(value switch
     {
         string text => Header + 6 + (2L * text.Length),
         Array array => Header + 8 + (array.LongLength * shape.ItemBytes),

@@ -51,7 +51,8 @@ internal sealed class ArrivalModel(Settings settings)
     };
 
     /// <summary>Formats an event's timestamp: its true time, plus the skew on the second device.</summary>
-    public string StampOf(int number) => Clock(number).ToString("0.############ s", CultureInfo.InvariantCulture);
+    public string FormatTimestamp(int number) =>
+        Clock(number).ToString("0.############ s", CultureInfo.InvariantCulture);
 
     public Estimate SampleRight(ulong seed)
     {

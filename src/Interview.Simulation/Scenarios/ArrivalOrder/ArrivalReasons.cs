@@ -19,8 +19,8 @@ internal static class ArrivalReasons
         { Store: ArrivalOrderScenario.SequenceGuard } => new FormulaStep(
             "The latest event has the highest sequence number, so it wins whenever it arrives", $"{right} of {orders}"),
         _ => new FormulaStep(
-            $"The latest event is stamped {model.StampOf(model.Events)}, and the second device's is stamped "
-            + $"{model.StampOf(model.Device)}; every ordering is simulated",
+            $"The latest event is stamped {model.FormatTimestamp(model.Events)}, and the second device's is stamped "
+            + $"{model.FormatTimestamp(model.Device)}; every ordering is simulated",
             $"{right} of {orders}"),
     };
 

@@ -21,7 +21,7 @@ internal sealed class ArrivalSystem(ArrivalModel model) : GuardedSystem<ArrivalS
             state => $"The store ends up with quantity {state.Kept}, although your last change was {model.Events}."),
     ];
 
-    public override void Begin(Telling telling)
+    public override void Begin(TraceWriter telling)
     {
         for (var number = 1; number <= model.Events; number++)
         {
@@ -55,7 +55,7 @@ internal sealed class ArrivalSystem(ArrivalModel model) : GuardedSystem<ArrivalS
 
         var replaces = model.Replaces(number, state.Kept);
         var why = model.Store == ArrivalOrderScenario.WallClock
-            ? $"its timestamp, {model.StampOf(number)}, isn't later than {model.StampOf(state.Kept)}"
+            ? $"its timestamp, {model.FormatTimestamp(number)}, isn't later than {model.FormatTimestamp(state.Kept)}"
             : $"it already has version {state.Kept}";
         return Can(name, state with { Flying = rest, Kept = replaces ? number : state.Kept }, telling =>
             telling.Receive(Store, $"{number}", replaces

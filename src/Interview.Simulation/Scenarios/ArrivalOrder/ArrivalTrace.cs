@@ -21,7 +21,7 @@ internal static class ArrivalTrace
                 lane,
                 TraceEventKind.Send,
                 $"The {name} sends event {number}, with the sequence number {number} and the stamp "
-                + $"{model.StampOf(number)}.");
+                + $"{model.FormatTimestamp(number)}.");
             trace.Name($"sends event {number}");
         }
 
@@ -52,7 +52,7 @@ internal static class ArrivalTrace
         }
 
         var why = string.Equals(model.Store, ArrivalOrderScenario.WallClock, StringComparison.Ordinal)
-            ? $"its stamp {model.StampOf(number)} is not above {model.StampOf(kept)}"
+            ? $"its stamp {model.FormatTimestamp(number)} is not above {model.FormatTimestamp(kept)}"
             : $"its number {number} is not above {kept}";
         trace.Receive(Store, sending, $"Event {number} arrives and is ignored: {why}.");
         trace.Name($"ignores event {number}");

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Scenarios.Backlog;
 /// <summary>The fluid model of the <c>backlog</c> scenario's queue, with its facts and verdict.</summary>
 internal sealed class BacklogModel
 {
-    public const string GrowsForEver = "grows forever";
+    public const string GrowsForever = "grows forever";
     public const string Never = "never";
     public const string NoSteadyState = "grows without end";
 
@@ -42,32 +42,32 @@ internal sealed class BacklogModel
 
     public bool Holds => OldestSeconds is { } oldest && oldest.ToDouble() <= TargetSeconds;
 
-    public void State(RunBuilder run)
+    public void AddFacts(RunBuilder run)
     {
-        var peak = Peak is { } most ? Number.Shown(most) : new WordValue(GrowsForEver);
-        run.Fact(BacklogScenario.Growth, Number.Shown(Fluid.Growth.Value), Fluid.Growth.Steps);
+        var peak = Peak is { } most ? Number.ToFactValue(most) : new WordValue(GrowsForever);
+        run.Fact(BacklogScenario.Growth, Number.ToFactValue(Fluid.Growth.Value), Fluid.Growth.Steps);
         run.Fact(BacklogScenario.Peak, peak, [.. Fluid.AfterBurst.Steps, .. LaterSteps()]);
         run.Fact(
             BacklogScenario.Drain,
-            Fluid.DrainSeconds.Value is { } drain ? Number.Shown(drain, 2) : new WordValue(Never),
+            Fluid.DrainSeconds.Value is { } drain ? Number.ToFactValue(drain, 2) : new WordValue(Never),
             Fluid.DrainSeconds.Steps);
         run.Fact(
             BacklogScenario.OldestAge,
-            OldestSeconds is { } oldest ? Number.Shown(oldest, 2) : new WordValue(GrowsForEver),
+            OldestSeconds is { } oldest ? Number.ToFactValue(oldest, 2) : new WordValue(GrowsForever),
             new FormulaStep(
                 "At the peak, the last message waits for all earlier ones to be processed.",
-                OldestSeconds is { } age ? $"{Peak} / {Fluid.Capacity} = {age} s" : GrowsForEver));
-        run.Fact(BacklogScenario.Refused, Number.Shown(Fluid.OverBound.Value), Fluid.OverBound.Steps);
-        StateSteady(run);
+                OldestSeconds is { } age ? $"{Peak} / {Fluid.Capacity} = {age} s" : GrowsForever));
+        run.Fact(BacklogScenario.Refused, Number.ToFactValue(Fluid.OverBound.Value), Fluid.OverBound.Steps);
+        AddSteadyStateFacts(run);
         run.Verdict(BacklogScenario.AgeBelowTarget, Holds, Reason());
     }
 
-    private void StateSteady(RunBuilder run)
+    private void AddSteadyStateFacts(RunBuilder run)
     {
         var utilisation = Fraction.Of(Fluid.BurstRate, Fluid.Capacity);
         var share = new FormulaStep(
             "The arrival rate divided by the capacity.", $"{Fluid.BurstRate} / {Fluid.Capacity} = {utilisation}");
-        run.Fact(BacklogScenario.Utilisation, Number.Shown(utilisation, 4), share);
+        run.Fact(BacklogScenario.Utilisation, Number.ToFactValue(utilisation, 4), share);
         if (Fluid.BurstRate >= Fluid.Capacity)
         {
             run.Fact(
@@ -80,7 +80,7 @@ internal sealed class BacklogModel
         var time = new SingleServerQueue(Fluid.BurstRate, Fluid.Capacity).MeanTimeInSystem;
         run.Fact(
             BacklogScenario.TimeInSystem,
-            Number.Shown(Fraction.Of(1000, Fluid.Capacity - Fluid.BurstRate), 2),
+            Number.ToFactValue(Fraction.Of(1000, Fluid.Capacity - Fluid.BurstRate), 2),
             [.. time.Steps, new("In milliseconds.", $"1000 / ({Fluid.Capacity} - {Fluid.BurstRate})")]);
     }
 

@@ -117,7 +117,7 @@ public sealed class BacklogScenario : IScenario
     {
         var model = new BacklogModel(settings);
         var run = new RunBuilder(this, settings, seed);
-        model.State(run);
+        model.AddFacts(run);
         return run.Build(BacklogTrace.Of(model));
     }
 }

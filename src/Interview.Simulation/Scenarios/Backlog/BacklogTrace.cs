@@ -9,10 +9,10 @@ internal sealed class BacklogTrace
     private const int Producers = 0;
     private const int Queue = 1;
     private const int Workers = 2;
-    private const int Stretches = 4;
+    private const int Intervals = 4;
 
     /// <summary>How long to show a backlog that never drains.</summary>
-    private const double SecondsShownOfNever = 60;
+    private const double MinUndrainedSeconds = 60;
 
     private readonly BacklogModel _model;
     private readonly TraceBuilder _trace = new(
@@ -31,24 +31,24 @@ internal sealed class BacklogTrace
     {
         var trace = new BacklogTrace(model);
         var fluid = model.Fluid;
-        trace.At(0, Queue, TraceEventKind.Local, "The queue is empty when the burst begins.");
-        trace.Go(fluid.BurstSeconds, fluid.BurstRate);
-        trace.At(
+        trace.AddAt(0, Queue, TraceEventKind.Local, "The queue is empty when the burst begins.");
+        trace.Advance(fluid.BurstSeconds, fluid.BurstRate);
+        trace.AddAt(
             trace._now, Producers, TraceEventKind.Local,
             $"The burst ends after {fluid.BurstSeconds} s. From now on, the producers send "
             + $"{SpokenFigure.Count(fluid.LaterRate, "message")} a second.");
         var drain = fluid.DrainSeconds.Value?.ToDouble();
-        trace.Go(drain ?? trace.LongEnough(), fluid.LaterRate);
-        trace.At(
+        trace.Advance(drain ?? trace.GetUndrainedSeconds(), fluid.LaterRate);
+        trace.AddAt(
             trace._now, Queue, TraceEventKind.Local,
             drain is null ? "The backlog never drains." : "The queue is empty.");
         return trace._trace.Build();
     }
 
-    private void Go(double seconds, int rate)
+    private void Advance(double seconds, int rate)
     {
         var (from, until) = (_now, _now + seconds);
-        var boundaries = Enumerable.Range(1, Stretches).Select(i => from + (seconds * i / Stretches)).ToList();
+        var boundaries = Enumerable.Range(1, Intervals).Select(i => from + (seconds * i / Intervals)).ToList();
         var capacity = _model.Fluid.Capacity;
         var breaks = from + (((double)_model.TargetSeconds * capacity) - _backlog) / (rate - capacity);
         if (!_model.Holds && !_isBroken && rate > capacity && breaks < until)
@@ -58,7 +58,7 @@ internal sealed class BacklogTrace
 
         foreach (var boundary in boundaries.Order().Where(boundary => boundary > _now))
         {
-            Stretch(boundary, rate);
+            AddInterval(boundary, rate);
         }
     }
 
@@ -66,26 +66,26 @@ internal sealed class BacklogTrace
     /// Returns how many seconds to show a backlog that never drains, so that a growing backlog exceeds the maximum
     /// wait.
     /// </summary>
-    private double LongEnough()
+    private double GetUndrainedSeconds()
     {
         var growth = _model.Fluid.LaterRate - _model.Fluid.Capacity;
         var missing = ((double)_model.TargetSeconds * _model.Fluid.Capacity) - _backlog;
-        return growth > 0 ? Math.Max(SecondsShownOfNever, 1 + (missing / growth)) : SecondsShownOfNever;
+        return growth > 0 ? Math.Max(MinUndrainedSeconds, 1 + (missing / growth)) : MinUndrainedSeconds;
     }
 
-    private void Stretch(double until, int rate)
+    private void AddInterval(double until, int rate)
     {
         var (seconds, capacity) = (until - _now, _model.Fluid.Capacity);
         var arrived = seconds * rate;
-        var wished = Math.Max(0, _backlog + arrived - (seconds * capacity));
-        var kept = Math.Min(wished, _model.Fluid.Bound ?? double.PositiveInfinity);
-        var worked = _backlog + arrived - wished;
+        var unbounded = Math.Max(0, _backlog + arrived - (seconds * capacity));
+        var kept = Math.Min(unbounded, _model.Fluid.Bound ?? double.PositiveInfinity);
+        var worked = _backlog + arrived - unbounded;
         _now = until;
         _backlog = kept;
         _trace.AtMicroseconds = (long)Math.Round(_now * 1_000_000);
         var sent = _trace.Add(
             Producers, TraceEventKind.Send, $"In {Text(seconds)} s the producers send {Messages(arrived)}.");
-        var refused = wished - kept > 0.5 ? $" It refuses {SpokenFigure.Of(wished - kept, 0)}." : string.Empty;
+        var refused = unbounded - kept > 0.5 ? $" It refuses {SpokenFigure.Of(unbounded - kept, 0)}." : string.Empty;
         _trace.Receive(
             Queue, sent, $"After {Text(_now)} s the queue holds {Messages(kept)}.{refused}",
             new StateChange("backlog", SpokenFigure.Of(kept, 0)));
@@ -100,7 +100,7 @@ internal sealed class BacklogTrace
         }
     }
 
-    private void At(double seconds, int lane, TraceEventKind kind, string text)
+    private void AddAt(double seconds, int lane, TraceEventKind kind, string text)
     {
         _trace.AtMicroseconds = (long)Math.Round(seconds * 1_000_000);
         _trace.Add(lane, kind, text);

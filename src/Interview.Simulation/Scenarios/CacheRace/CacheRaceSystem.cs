@@ -10,7 +10,7 @@ namespace Interview.Simulation.Scenarios.CacheRace;
 internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSystem<CacheRaceState>(
 [
     new("writer", "client"), new("cache", "cache"), new("database", "database"),
-    .. Enumerable.Range(1, readers).Select(one => new Lane(one == 1 ? "reader" : "reader 2", "client")),
+    .. Enumerable.Range(1, readers).Select(value => new Lane(value == 1 ? "reader" : "reader 2", "client")),
 ])
 {
     private const int Writer = 0;
@@ -34,10 +34,10 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
 
     private bool IsVersioned => times.Policy == CacheRaceScenario.Versioned;
 
-    public override void Begin(Telling telling)
+    public override void Begin(TraceWriter telling)
     {
-        telling.Say(Database, $"The database has a price of ${OldPrice}.");
-        telling.Say(Cache, "The cache is empty.");
+        telling.AddEvent(Database, $"The database has a price of ${OldPrice}.");
+        telling.AddEvent(Cache, "The cache is empty.");
     }
 
     public override IEnumerable<StateChange> Shown(CacheRaceState state, int lane) => lane switch
@@ -64,7 +64,7 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
     private GuardedCommand<CacheRaceState> Leave(CacheRaceState state) => Can(
         "the old price leaves the cache",
         state with { Cached = 0 },
-        telling => telling.Say(Cache, TraceEventKind.Timer, times.Why));
+        telling => telling.AddEvent(Cache, TraceEventKind.Timer, times.Why));
 
     private IEnumerable<GuardedCommand<CacheRaceState>> Write(CacheRaceState state)
     {
@@ -80,7 +80,7 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
         }
         else if (state.Writes == 1)
         {
-            var begun = Enumerable.Range(0, readers).Where(one => state.Steps[one] > 0).Sum(one => 1 << one);
+            var begun = Enumerable.Range(0, readers).Where(value => state.Steps[value] > 0).Sum(value => 1 << value);
             var does = IsVersioned ? $"stores ${NewPrice}, with version 2"
                 : times.Policy == CacheRaceScenario.Lease ? "deletes the price, and cancels all tokens"
                 : "deletes the price";
@@ -101,7 +101,8 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
         {
             case 0:
                 var (asks, isHit) = ($"{who} asks the cache", state.Cached != 0);
-                yield return Can(asks, Having(state, reader, isHit ? Done : 1, state.Cached), t => t.Call(lane, Cache, (
+                yield return Can(asks, WithReader(
+                    state, reader, isHit ? Done : 1, state.Cached), t => t.Call(lane, Cache, (
                     Sentence(asks),
                     isHit ? "It's a hit." : "It's a miss.",
                     isHit ? $"The cache answers ${state.Cached}." : "The cache answers that it has no price.",
@@ -109,7 +110,7 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
                 break;
             case 1:
                 var (reads, price) = ($"{who} reads the database", Stored(state));
-                yield return Can(reads, Having(state, reader, 2, price), telling =>
+                yield return Can(reads, WithReader(state, reader, 2, price), telling =>
                 {
                     telling.Call(lane, Database, (
                         Sentence(reads), "The database looks up the price.", $"The database answers ${price}.",
@@ -125,7 +126,7 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
         }
     }
 
-    private static CacheRaceState Having(CacheRaceState state, int reader, int step, int price) =>
+    private static CacheRaceState WithReader(CacheRaceState state, int reader, int step, int price) =>
         state with { Steps = state.Steps.With(reader, step), Prices = state.Prices.With(reader, price) };
 
     private GuardedCommand<CacheRaceState> Store(CacheRaceState state, int reader, string who)

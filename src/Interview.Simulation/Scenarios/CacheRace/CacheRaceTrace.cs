@@ -123,7 +123,7 @@ internal sealed class CacheRaceTrace
     {
         if (!_times.Holds)
         {
-            _trace.AtMicroseconds = (_times.Stall + StaleTimes.MostSeconds) * Second;
+            _trace.AtMicroseconds = (_times.Stall + StaleTimes.MaxSeconds) * Second;
             _trace.Add(Cache, TraceEventKind.Violation, "A minute later, the cache still has the old price.");
         }
         else if (_times.IsDeletedAgain)

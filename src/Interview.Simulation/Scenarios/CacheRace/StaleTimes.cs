@@ -9,7 +9,7 @@ namespace Interview.Simulation.Scenarios.CacheRace;
 internal sealed class StaleTimes
 {
     /// <summary>The maximum time that a stale price may stay in the cache.</summary>
-    public const int MostSeconds = 60;
+    public const int MaxSeconds = 60;
 
     public StaleTimes(Settings settings)
     {
@@ -54,7 +54,7 @@ internal sealed class StaleTimes
         _ => null,
     };
 
-    public bool Holds => Seconds <= MostSeconds;
+    public bool Holds => Seconds <= MaxSeconds;
 
     public FactValue Value => Seconds is { } seconds ? new WholeValue(seconds) : new WordValue("until the next change");
 

@@ -42,7 +42,7 @@ internal sealed class CartMergeModel
 
     public ImmutableArray<string> Merged { get; }
 
-    public string Cart => Shown(Merged);
+    public string Cart => Format(Merged);
 
     /// <summary>What the laptop added.</summary>
     public ImmutableArray<string> Added => AddsAgain ? ["eggs", "tea"] : ["tea"];
@@ -60,7 +60,7 @@ internal sealed class CartMergeModel
         _ => "Items in both carts, plus items with a tag that the other device has never seen",
     };
 
-    public static string Shown(ImmutableArray<string> items) => $"{{{string.Join(", ", items)}}}";
+    public static string Format(ImmutableArray<string> items) => $"{{{string.Join(", ", items)}}}";
 
     private ImmutableArray<string> Newer(int phone, int laptop) =>
         new LwwRegister<ImmutableArray<string>, Stamp>(Phone, new Stamp(phone, PhoneReplica))

@@ -83,21 +83,21 @@ public sealed class CartMergeScenario : IPlayableScenario
         var model = new CartMergeModel(settings);
         var rule = new FormulaStep(
             model.Rule,
-            $"{CartMergeModel.Shown(model.Phone)} and {CartMergeModel.Shown(model.Laptop)} -> {model.Cart}");
+            $"{CartMergeModel.Format(model.Phone)} and {CartMergeModel.Format(model.Laptop)} -> {model.Cart}");
         return new RunBuilder(this, settings, seed)
             .Fact("cart", new WordValue(model.Cart), rule)
             .Fact("items", new WholeValue(model.Merged.Length), rule)
             .Fact("lost-additions", new WholeValue(model.Lost.Length), new FormulaStep(
-                "Items added on the laptop that are missing", CartMergeModel.Shown(model.Lost)))
+                "Items added on the laptop that are missing", CartMergeModel.Format(model.Lost)))
             .Fact("returned", new WholeValue(model.Returned.Length), new FormulaStep(
                 "Items removed on the phone, and not added again, that are still in the cart",
-                CartMergeModel.Shown(model.Returned)))
+                CartMergeModel.Format(model.Returned)))
             .Verdict("no-addition-lost", model.Lost.IsEmpty, model.Lost.IsEmpty
-                ? $"{CartMergeModel.Shown(model.Added)} was added, and the cart is {model.Cart}."
-                : $"{CartMergeModel.Shown(model.Lost)} was added and is not in the cart {model.Cart}.")
+                ? $"{CartMergeModel.Format(model.Added)} was added, and the cart is {model.Cart}."
+                : $"{CartMergeModel.Format(model.Lost)} was added and is not in the cart {model.Cart}.")
             .Verdict("removals-stick", model.Returned.IsEmpty, model.Returned.IsEmpty
                 ? $"No removed item is back without a new addition: the cart is {model.Cart}."
-                : $"The phone saw {CartMergeModel.Shown(model.Returned)} and removed it, and it is back in "
+                : $"The phone saw {CartMergeModel.Format(model.Returned)} and removed it, and it is back in "
                     + $"{model.Cart}.")
             .Build(CartMergeTrace.Of(model));
     }

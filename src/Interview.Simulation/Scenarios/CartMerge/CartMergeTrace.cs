@@ -11,19 +11,19 @@ internal static class CartMergeTrace
     public static Trace Of(CartMergeModel model)
     {
         var trace = new TraceBuilder([new Lane("phone", "client"), new Lane("laptop", "client")]);
-        var start = CartMergeModel.Shown(model.Start);
+        var start = CartMergeModel.Format(model.Start);
         trace.Add(Phone, TraceEventKind.Local, "The phone goes offline with the cart.", new StateChange("cart", start));
         trace.Add(Laptop, TraceEventKind.Local, "The laptop has the same cart.", new StateChange("cart", start));
         trace.Add(
             Phone,
             TraceEventKind.Local,
             "The phone removes eggs.",
-            new StateChange("cart", CartMergeModel.Shown(model.Phone)));
+            new StateChange("cart", CartMergeModel.Format(model.Phone)));
         trace.Add(
             Laptop,
             TraceEventKind.Local,
             model.AddsAgain ? "The laptop adds tea, and eggs once more." : "The laptop adds tea.",
-            new StateChange("cart", CartMergeModel.Shown(model.Laptop)));
+            new StateChange("cart", CartMergeModel.Format(model.Laptop)));
         trace.Name("adds tea");
         var fromPhone = trace.Add(Phone, TraceEventKind.Send, "The phone is back and sends its cart.");
         var fromLaptop = trace.Add(Laptop, TraceEventKind.Send, "The laptop sends its cart.");

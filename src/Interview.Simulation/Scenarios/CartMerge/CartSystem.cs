@@ -21,17 +21,17 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
         new(
             "no-addition-lost",
             state => !HasMerged(state) || model.Lost.IsEmpty,
-            _ => $"{CartMergeModel.Shown(model.Lost)} was added and is not in the cart {model.Cart}."),
+            _ => $"{CartMergeModel.Format(model.Lost)} was added and is not in the cart {model.Cart}."),
         new(
             "removals-stick",
             state => !HasMerged(state) || model.Returned.IsEmpty,
-            _ => $"{CartMergeModel.Shown(model.Returned)} was removed and is in the cart {model.Cart} again."),
+            _ => $"{CartMergeModel.Format(model.Returned)} was removed and is in the cart {model.Cart} again."),
     ];
 
     private int All => (1 << model.Added.Length) - 1;
 
-    public override void Begin(Telling telling) =>
-        telling.Say(Phone, TraceEventKind.Partition, "The phone and the laptop do not reach each other.");
+    public override void Begin(TraceWriter telling) =>
+        telling.AddEvent(Phone, TraceEventKind.Partition, "The phone and the laptop do not reach each other.");
 
     public override IEnumerable<StateChange> Shown(CartState state, int lane)
     {
@@ -39,7 +39,7 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
         var own = lane == Phone
             ? state.HasRemoved ? model.Phone : model.Start
             : [.. model.Start.Union(model.Added.Where((_, i) => Has(state, i)), StringComparer.Ordinal)];
-        return [new("cart", CartMergeModel.Shown(merged ? model.Merged : own))];
+        return [new("cart", CartMergeModel.Format(merged ? model.Merged : own))];
     }
 
     public override IEnumerable<GuardedCommand<CartState>> Commands(CartState state) => state.IsApart
@@ -49,12 +49,12 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
             [
                 Can("the phone removes eggs", state with { HasRemoved = true }, Phone, TraceEventKind.Local),
             ],
-            .. model.Added.Index().Where(one => !Has(state, one.Index)).Select(one => Can(
-                $"the laptop adds {one.Item}",
-                state with { Added = state.Added | (1 << one.Index) },
+            .. model.Added.Index().Where(item => !Has(state, item.Index)).Select(item => Can(
+                $"the laptop adds {item.Item}",
+                state with { Added = state.Added | (1 << item.Index) },
                 Laptop,
                 TraceEventKind.Local)),
-            Meet(state),
+            Reconnect(state),
         ]
         : [.. Exchange(state, Laptop, state.AtLaptop), .. Exchange(state, Phone, state.AtPhone)];
 
@@ -62,7 +62,7 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
 
     private static bool Has(CartState state, int item) => (state.Added & (1 << item)) != 0;
 
-    private GuardedCommand<CartState> Meet(CartState state)
+    private GuardedCommand<CartState> Reconnect(CartState state)
     {
         const string Name = "the phone and the laptop reach each other";
         if (!state.HasRemoved || state.Added != All)
@@ -72,7 +72,7 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
 
         return Can(Name, state with { IsApart = false }, telling =>
         {
-            telling.Say(Phone, TraceEventKind.Heal, Sentence(Name));
+            telling.AddEvent(Phone, TraceEventKind.Heal, Sentence(Name));
             telling.Send(Phone, "to laptop", "The phone sends its cart.");
             telling.Send(Laptop, "to phone", "The laptop sends its cart.");
         });

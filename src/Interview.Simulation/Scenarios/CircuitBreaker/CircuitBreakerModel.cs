@@ -91,7 +91,7 @@ internal sealed class CircuitBreakerModel
 
     public static string Seconds(long microseconds) => Figure.Of(microseconds / (double)Second);
 
-    public void State(RunBuilder run)
+    public void AddFacts(RunBuilder run)
     {
         var calls = new FormulaStep(
             "Requests arrive at a steady rate, including one just as the outage ends.",
@@ -102,20 +102,20 @@ internal sealed class CircuitBreakerModel
                 "The calls before the breaker opens, and the probes that come too early.",
                 $"{Failed - FailedProbes} + {FailedProbes} = {Failed}")
             : new FormulaStep("Nothing blocks them.", $"{InOutage}");
-        run.Fact(CircuitBreakerScenario.FailedCalls, Number.Shown(Failed), calls, failed);
-        run.Fact(CircuitBreakerScenario.WithoutBreaker, Number.Shown(InOutage), calls);
+        run.Fact(CircuitBreakerScenario.FailedCalls, Number.ToFactValue(Failed), calls, failed);
+        run.Fact(CircuitBreakerScenario.WithoutBreaker, Number.ToFactValue(InOutage), calls);
         Time(run, CircuitBreakerScenario.OpensAt, OpensAt, "The failure that trips the breaker.");
         Time(run, CircuitBreakerScenario.ClosesAt, ClosesAt, "The last of the probes that must succeed.");
-        run.Fact(CircuitBreakerScenario.FailedProbes, Number.Shown(FailedProbes), failed);
+        run.Fact(CircuitBreakerScenario.FailedProbes, Number.ToFactValue(FailedProbes), failed);
         run.Fact(
             CircuitBreakerScenario.RefusedCalls,
-            Number.Shown(Refused),
+            Number.ToFactValue(Refused),
             new FormulaStep("Requests that the breaker rejects, counted one by one.", $"{Refused}"));
     }
 
     private static void Time(RunBuilder run, string name, long? at, string text) => run.Fact(
         name,
-        at is { } time ? Number.Shown(Fraction.Of(time, Second), 2) : new WordValue("never"),
+        at is { } time ? Number.ToFactValue(Fraction.Of(time, Second), 2) : new WordValue("never"),
         new FormulaStep(text, at is { } known ? $"{Seconds(known)} s" : "It never opens."));
 
     private void Run(Breaker? breaker)
@@ -131,7 +131,7 @@ internal sealed class CircuitBreakerModel
 
             var (isProbe, succeeds) = (breaker is { Phase: not BreakerPhase.Closed }, at > OutageSeconds * Second);
             breaker = breaker?.Begin(at).End(at, succeeds);
-            Note(at, succeeds, isProbe, breaker);
+            RecordCall(at, succeeds, isProbe, breaker);
             if (succeeds && breaker is null or { Phase: BreakerPhase.Closed })
             {
                 ClosesAt = OpensAt is null ? null : at;
@@ -140,7 +140,7 @@ internal sealed class CircuitBreakerModel
         }
     }
 
-    private void Note(long at, bool succeeds, bool isProbe, Breaker? breaker)
+    private void RecordCall(long at, bool succeeds, bool isProbe, Breaker? breaker)
     {
         Failed += succeeds ? 0 : 1;
         FailedProbes += !succeeds && isProbe ? 1 : 0;

@@ -145,7 +145,7 @@ public sealed class CircuitBreakerScenario : IScenario
         var accepts = settings.Whole(Accepts);
         var throttle = AdaptiveThrottle.Refusal(100, accepts, 2);
         var run = new RunBuilder(this, settings, seed);
-        model.State(run);
+        model.AddFacts(run);
         return run
             .Fact(
                 Throttle, new FractionValue(throttle.Value), throttle.Steps,

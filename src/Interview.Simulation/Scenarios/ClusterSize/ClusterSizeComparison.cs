@@ -7,10 +7,10 @@ namespace Interview.Simulation.Scenarios.ClusterSize;
 /// <param name="Sizes">The clusters, in ascending order of size.</param>
 public sealed record ClusterSizeComparison(ImmutableArray<SizedCluster> Sizes)
 {
-    private const int MostNodes = 9;
+    private const int MaxNodes = 9;
 
     /// <summary>The smallest difference from 1 that floating point resolves. Caps the number of nines.</summary>
-    private const double Smallest = 1e-15;
+    private const double MinUnavailability = 1e-15;
 
     /// <summary>Computes the availability of each cluster size.</summary>
     /// <param name="settings">
@@ -21,11 +21,11 @@ public sealed record ClusterSizeComparison(ImmutableArray<SizedCluster> Sizes)
         var model = ClusterSizeModel.Of(settings);
         return new(
         [
-            .. Enumerable.Range(1, MostNodes).Select(voters =>
+            .. Enumerable.Range(1, MaxNodes).Select(voters =>
             {
                 var up = new MajorityGroup(voters).Availability(model.NodeAvailability).Value;
                 return new SizedCluster(
-                    voters, up, -Math.Log10(Math.Max(Smallest, 1 - up)), voters == model.Voters);
+                    voters, up, -Math.Log10(Math.Max(MinUnavailability, 1 - up)), voters == model.Voters);
             }),
         ]);
     }

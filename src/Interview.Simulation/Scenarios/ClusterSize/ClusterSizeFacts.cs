@@ -49,7 +49,7 @@ internal static class ClusterSizeFacts
     private const int Digits = 10;
     private const int Trials = 20_000;
 
-    public static void State(ClusterSizeModel model, ulong seed, RunBuilder run)
+    public static void AddFacts(ClusterSizeModel model, ulong seed, RunBuilder run)
     {
         var group = model.Group;
         var available = group.Availability(model.NodeAvailability);

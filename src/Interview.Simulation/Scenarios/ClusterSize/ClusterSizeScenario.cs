@@ -85,7 +85,7 @@ public sealed class ClusterSizeScenario : IPlayableScenario
     {
         var model = ClusterSizeModel.Of(settings);
         var run = new RunBuilder(this, settings, seed);
-        ClusterSizeFacts.State(model, seed, run);
+        ClusterSizeFacts.AddFacts(model, seed, run);
         run.Verdict("majority-up", model.MajorityUp, model.WhyUp);
         run.Verdict("last-voter-helps", model.LastVoterHelps, model.WhyHelps);
         return run.Build(ClusterSizeTrace.Of(model));

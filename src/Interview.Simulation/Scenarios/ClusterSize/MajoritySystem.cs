@@ -16,7 +16,7 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
 ])
 {
     private const int Client = 0;
-    private const int MostWrites = 3;
+    private const int MaxWrites = 3;
 
     private readonly int _majority = model.Group.Majority.Value;
 
@@ -47,7 +47,7 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
     {
         const string Name = "the client writes";
         var next = state with { Writes = state.Writes + 1, Acknowledged = Voters(state).Count() };
-        return state.Writes == MostWrites
+        return state.Writes == MaxWrites
             ? Cannot(Name, state, "The client has made all three of its writes.")
             : Needless(Can(Name, next, telling =>
             {
@@ -59,7 +59,7 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
                 }
 
                 var fate = next.Acknowledged >= _majority ? "is saved" : "fails";
-                telling.Say(Client, $"The write {fate}: it needs {_majority}, and has {next.Acknowledged}.");
+                telling.AddEvent(Client, $"The write {fate}: it needs {_majority}, and has {next.Acknowledged}.");
             }));
     }
 

@@ -74,7 +74,7 @@ internal sealed class ContinuousBatchingScenario : IScenario
         return new RunBuilder(this, settings, seed)
             .Fact(
                 Used,
-                Number.Shown(used, 4),
+                Number.ToFactValue(used, 4),
                 new FormulaStep(
                     "Tokens generated, divided by slots times steps.",
                     $"{schedule.Tokens} / ({schedule.Slots} x {schedule.Steps}) = {Figure.Of(used)}"))
@@ -85,7 +85,7 @@ internal sealed class ContinuousBatchingScenario : IScenario
             .Build(TraceOf(schedule, reason));
     }
 
-    private static FactValue Seconds(int steps) => Number.Shown(steps * BatchSchedule.SecondsPerStep, 2);
+    private static FactValue Seconds(int steps) => Number.ToFactValue(steps * BatchSchedule.SecondsPerStep, 2);
 
     private static FormulaStep InSeconds(int steps) =>
         new("A step takes 20 ms.", $"{steps} x 0.02 = {Figure.Of(steps * BatchSchedule.SecondsPerStep)}");

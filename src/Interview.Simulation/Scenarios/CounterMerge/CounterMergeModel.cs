@@ -10,7 +10,7 @@ internal sealed class CounterMergeModel
     private const int Base = 0; // The start is one entry that both replicas share, so that it counts once.
     private const int ReplicaA = 1;
     private const int ReplicaB = 2;
-    private const int MostRepeats = 3;
+    private const int MaxRepeats = 3;
 
     public CounterMergeModel(Settings settings)
     {
@@ -82,7 +82,7 @@ internal sealed class CounterMergeModel
         return (
             Shown(a, b, Repeats),
             Shown(b, a, Repeats),
-            [.. Shown(a, b, MostRepeats)[1..].Concat(Shown(a, merge(b, a), MostRepeats)[1..]).Distinct().Order()]);
+            [.. Shown(a, b, MaxRepeats)[1..].Concat(Shown(a, merge(b, a), MaxRepeats)[1..]).Distinct().Order()]);
 
         ImmutableArray<long> Shown(T own, T received, int times)
         {

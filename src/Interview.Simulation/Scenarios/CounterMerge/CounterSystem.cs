@@ -25,10 +25,10 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Cou
                 + $"{SpokenFigure.Of(model.Expected)} likes."),
     ];
 
-    public override void Begin(Telling telling)
+    public override void Begin(TraceWriter telling)
     {
-        telling.Say(0, $"A shows {Likes(model.Start)}.");
-        telling.Say(1, $"B shows {Likes(model.Start)}.");
+        telling.AddEvent(0, $"A shows {Likes(model.Start)}.");
+        telling.AddEvent(1, $"B shows {Likes(model.Start)}.");
     }
 
     public override IEnumerable<StateChange> Shown(CounterState state, int lane) =>
@@ -52,7 +52,7 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Cou
             var counts = $"{own} counts {Likes(lane == 0 ? model.AddedByA : model.AddedByB)}";
             yield return Can(counts, next, telling =>
             {
-                telling.Say(lane, Sentence(counts));
+                telling.AddEvent(lane, Sentence(counts));
                 telling.Send(lane, own, $"{own} sends its state to {other}.");
             });
         }

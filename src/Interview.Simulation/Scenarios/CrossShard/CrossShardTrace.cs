@@ -20,11 +20,11 @@ internal static class CrossShardTrace
             [new Lane("coordinator", "coordinator"), new Lane("S1", "shard"), new Lane("S2", "shard")]);
         if (twoPhase)
         {
-            Prepared(trace);
+            AddTwoPhaseAbort(trace);
         }
         else
         {
-            Torn(trace);
+            AddPartialCommit(trace);
         }
 
         return trace.Build();
@@ -44,7 +44,7 @@ internal static class CrossShardTrace
         return trace.Build();
     }
 
-    private static void Torn(TraceBuilder trace)
+    private static void AddPartialCommit(TraceBuilder trace)
     {
         var debit = trace.Add(Client, TraceEventKind.Send, "The coordinator asks S1 to take 10 from account A.");
         trace.Receive(First, debit, "S1 takes 10 from account A and commits.", new StateChange("A", "90"));
@@ -59,7 +59,7 @@ internal static class CrossShardTrace
             First, TraceEventKind.Violation, "The transaction has taken effect on S1 and not on S2: 10 are gone.");
     }
 
-    private static void Prepared(TraceBuilder trace)
+    private static void AddTwoPhaseAbort(TraceBuilder trace)
     {
         var first = trace.Add(Client, TraceEventKind.Send, "The coordinator asks S1 to prepare: 10 from account A.");
         trace.Receive(First, first, "S1 locks account A and logs that it is prepared.");

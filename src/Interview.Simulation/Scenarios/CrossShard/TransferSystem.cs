@@ -41,12 +41,12 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
 
     private bool IsTwoPhase => hasTwoPhases && shards > 1;
 
-    public override void Begin(Telling telling)
+    public override void Begin(TraceWriter telling)
     {
         foreach (var shard in Enumerable.Range(1, shards))
         {
             var accounts = shards == 1 ? "accounts A and B" : shard == 1 ? "account A" : "account B";
-            telling.Say(shard, $"S{shard} has {accounts}.");
+            telling.AddEvent(shard, $"S{shard} has {accounts}.");
         }
     }
 
@@ -73,7 +73,8 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
     private static bool IsDown(TransferState state, int lane) => (state.Down & (1 << lane)) != 0;
 
     /// <summary>Returns the request that the coordinator must send to a shard next, if any.</summary>
-    private int Owed(TransferState state, int shard) => (state.Phases[Coordinator], state.Phases[shard]) switch
+    private int GetNextRequest(
+        TransferState state, int shard) => (state.Phases[Coordinator], state.Phases[shard]) switch
     {
         _ when IsDown(state, Coordinator) => None,
         (None, None) when !IsTwoPhase => shard == 1 || state.Phases[1] == Commit ? Commit : None,
@@ -87,7 +88,7 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
         var (flying, message) = (state.Flying[shard], $"S{shard}");
         if (flying == None)
         {
-            if (Owed(state, shard) is var owed and not None)
+            if (GetNextRequest(state, shard) is var owed and not None)
             {
                 var asks = $"the {Lanes[Coordinator].Id} asks S{shard} to {Verbs[owed]}";
                 var next = state with { Flying = state.Flying.With(shard, owed) };
@@ -103,7 +104,7 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
             ? Cannot(name, state, $"S{shard} is down.")
             : Can(name, gone with { Phases = state.Phases.With(shard, flying) }, telling =>
             {
-                telling.Receive(shard, message, $"S{shard} {Deed(flying, shard)}.");
+                telling.Receive(shard, message, $"S{shard} {DescribeAction(flying, shard)}.");
                 if (!IsDown(state, Coordinator))
                 {
                     var hears = $"The {Lanes[Coordinator].Id} knows that S{shard} has {Done[flying]}.";
@@ -115,7 +116,7 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
             : Can(lost, gone with { Losses = state.Losses - 1 }, t => t.Drop(shard, message, Sentence(lost)));
     }
 
-    private string Deed(int request, int shard) => request switch
+    private string DescribeAction(int request, int shard) => request switch
     {
         Prepare => "locks its account, and logs that it's prepared",
         Abort => "aborts, and leaves its account as it was",

@@ -14,11 +14,11 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
 ])
 {
     private const int Server = 2;
-    private const int Flying = 1;
+    private const int InFlight = 1;
     private const int Arrived = 2;
 
     /// <summary>The outcome of a conflict, indexed by the author whose edit arrives last.</summary>
-    private readonly DocEditorModel[] _ends =
+    private readonly DocEditorModel[] _outcomes =
     [
         new(settings.With(DocEditorScenario.Last, "a").Settings),
         new(settings.With(DocEditorScenario.Last, "b").Settings),
@@ -30,22 +30,22 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
     [
         new(
             "no-edit-vanishes",
-            state => EndOf(state) is not { } end || end.Kept + end.Refused == 2,
+            state => GetOutcome(state) is not { } end || end.Kept + end.Refused == 2,
             state => $"The text should be {Model.Intended}, but A sees {TextOf(state, 0)} and B sees "
                 + $"{TextOf(state, 1)}. No one gets an error."),
         new(
             "replicas-equal",
-            state => EndOf(state)?.AreEqual != false,
+            state => GetOutcome(state)?.AreEqual != false,
             _ => "Both edits have arrived, and the two texts still differ."),
     ];
 
-    private DocEditorModel Model => _ends[0];
+    private DocEditorModel Model => _outcomes[0];
 
-    public override void Begin(Telling telling)
+    public override void Begin(TraceWriter telling)
     {
         for (var lane = 0; lane < Lanes.Length; lane++)
         {
-            telling.Say(lane, $"{(lane == Server ? "The server" : Lanes[lane].Id)} has {DocEditorModel.Base}.");
+            telling.AddEvent(lane, $"{(lane == Server ? "The server" : Lanes[lane].Id)} has {DocEditorModel.Base}.");
         }
     }
 
@@ -54,8 +54,8 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
     public override IEnumerable<GuardedCommand<EditState>> Commands(EditState state) =>
         [.. Steps(state, 0), .. Steps(state, 1)];
 
-    private DocEditorModel? EndOf(EditState state) =>
-        !state.IsInTurn && state.Edits.All(edit => edit == Arrived) ? _ends[state.Last] : null;
+    private DocEditorModel? GetOutcome(EditState state) =>
+        !state.IsInTurn && state.Edits.All(edit => edit == Arrived) ? _outcomes[state.Last] : null;
 
     private string DraftOf(int author) => author == 0 ? Model.DraftOfA : Model.DraftOfB;
 
@@ -67,7 +67,7 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
             {
                 0 => DocEditorModel.Base,
                 1 => DraftOf(state.Last),
-                _ => EndOf(state)?.TextOfA ?? Model.Intended,
+                _ => GetOutcome(state)?.TextOfA ?? Model.Intended,
             };
         }
 
@@ -77,8 +77,8 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
             (0, _) => DocEditorModel.Base,
             (_, not Arrived) => DraftOf(lane),
             _ when state.IsInTurn => Model.Intended,
-            (Flying, _) when Model.IsSaved => DraftOf(lane),
-            _ => lane == 0 ? _ends[state.Last].TextOfA : _ends[state.Last].TextOfB,
+            (InFlight, _) when Model.IsSaved => DraftOf(lane),
+            _ => lane == 0 ? _outcomes[state.Last].TextOfA : _outcomes[state.Last].TextOfB,
         };
     }
 
@@ -92,11 +92,11 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
             var edits = author == 0 ? "A inserts an X" : $"B deletes the {DocEditorModel.Base[Model.DeleteAt]}";
             yield return Can(edits, next with { IsInTurn = state.Edits[1 - author] == Arrived }, telling =>
             {
-                telling.Say(author, Sentence(edits));
+                telling.AddEvent(author, Sentence(edits));
                 telling.Send(author, who, Model.IsSaved ? $"{who} saves the whole text." : $"{who} sends the edit.");
             });
         }
-        else if (state.Edits[author] == Flying)
+        else if (state.Edits[author] == InFlight)
         {
             var arrived = next with { Last = author };
             yield return Can($"{what} arrives", arrived, telling => Arrive(telling, arrived, author));
@@ -104,7 +104,7 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
         }
     }
 
-    private void Arrive(Telling telling, EditState after, int author)
+    private void Arrive(TraceWriter telling, EditState after, int author)
     {
         var (who, other) = (Lanes[author].Id, 1 - author);
         if (!Model.IsSaved)
@@ -115,10 +115,10 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
         }
 
         var text = TextOf(after, Server);
-        telling.Receive(Server, who, Model.IsChecked && EndOf(after) is not null
+        telling.Receive(Server, who, Model.IsChecked && GetOutcome(after) is not null
             ? $"The server refuses the text of {who}: it's based on an old version."
             : $"The server stores the text of {who}: {text}.");
-        foreach (var lane in Enumerable.Range(0, 2).Where(lane => after.Edits[lane] != Flying))
+        foreach (var lane in Enumerable.Range(0, 2).Where(lane => after.Edits[lane] != InFlight))
         {
             telling.Exchange(Server, lane, $"The server sends {text}.", $"{Lanes[lane].Id} sees {text}.");
         }

@@ -60,13 +60,13 @@ public sealed class ConsistencyDrill : HistoryDrill
         return (linear.Outcome, _asksSequential, sequential.Outcome) switch
         {
             (Outcome.Legal, _, _) => new(
-                [Linearizable], [InOrder(linear, "This order respects real time and explains every result")]),
+                [Linearizable], [FormatOrder(linear, "This order respects real time and explains every result")]),
             (Outcome.Illegal, false, _) => new([NotLinearizable], Contradiction(linear, "times and ")),
             (Outcome.Illegal, true, Outcome.Legal) => new(
                 [Sequential],
                 [
                     .. Contradiction(linear, "times and "),
-                    InOrder(sequential, "Ignoring real time across clients, this order explains every result"),
+                    FormatOrder(sequential, "Ignoring real time across clients, this order explains every result"),
                 ]),
             (Outcome.Illegal, true, Outcome.Illegal) => new(
                 [Neither], Contradiction(sequential, "orders within each client and ")),
@@ -80,8 +80,8 @@ public sealed class ConsistencyDrill : HistoryDrill
             Consistency.Linearizable(each, Operations, request => request.Key),
             Consistency.Sequential(new ObjectsModel<TState>(each), Operations));
 
-    private string InOrder(ConsistencyResult result, string what) =>
-        $"{what}: {string.Join("; ", result.Order.Select(one => Said(Operations[one])))}.";
+    private string FormatOrder(ConsistencyResult result, string what) =>
+        $"{what}: {string.Join("; ", result.Order.Select(value => Format(Operations[value])))}.";
 
     private ImmutableArray<string> Contradiction(ConsistencyResult result, string what)
     {
@@ -93,16 +93,16 @@ public sealed class ConsistencyDrill : HistoryDrill
         return
         [
             $"The {what}results of these operations contradict each other: "
-            + $"{string.Join("; ", places.Select(place => Timed(Operations[place])))}.{minimal}",
+            + $"{string.Join("; ", places.Select(place => FormatWithTimes(Operations[place])))}.{minimal}",
         ];
     }
 
-    private static string Timed(Operation<Request, string> one) => string.Create(
+    private static string FormatWithTimes(Operation<Request, string> one) => string.Create(
         CultureInfo.InvariantCulture,
-        $"{Said(one)} ({one.Call} to {(one.Return is { } end ? end : "an unknown time")})");
+        $"{Format(one)} ({one.Call} to {(one.Return is { } end ? end : "an unknown time")})");
 
     /// <summary>Formats an operation, such as "B: read x, gets 1".</summary>
-    private static string Said(Operation<Request, string> one) => one switch
+    private static string Format(Operation<Request, string> one) => one switch
     {
         { End: OperationEnd.Returned, Result: { } result } when result != Request.Done =>
             $"{one.Client}: {one.Input}, gets {result}",

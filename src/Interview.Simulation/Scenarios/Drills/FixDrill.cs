@@ -33,13 +33,14 @@ public sealed class FixDrill
         ImmutableArray<FactCondition> still)
     {
         (Scenario, Settings, Offered, Still) = (scenario, settings, offered, still);
-        _keeps = keeps.IsEmpty ? [.. scenario.Invariants.Select(one => one.Name)] : keeps;
+        _keeps = keeps.IsEmpty ? [.. scenario.Invariants.Select(invariant => invariant.Name)] : keeps;
         if (offered.Length is 0 or > MostOffered)
         {
             throw new ArgumentException($"Offer 1 to {MostOffered} mitigations.", nameof(offered));
         }
 
-        if (_keeps.FirstOrDefault(name => !scenario.Invariants.Any(one => Same(one.Name, name))) is { } unknown)
+        if (_keeps.FirstOrDefault(
+            name => !scenario.Invariants.Any(invariant => Same(invariant.Name, name))) is { } unknown)
         {
             throw new ArgumentException($"{scenario.Id} has no invariant \"{unknown}\".", nameof(keeps));
         }
@@ -66,7 +67,7 @@ public sealed class FixDrill
 
     /// <summary>The invariants that have to hold.</summary>
     public ImmutableArray<Invariant> Keeps =>
-        [.. Scenario.Invariants.Where(one => _keeps.Contains(one.Name, StringComparer.Ordinal))];
+        [.. Scenario.Invariants.Where(invariant => _keeps.Contains(invariant.Name, StringComparer.Ordinal))];
 
     /// <summary>The conditions that a solution must meet in addition to the invariants.</summary>
     public ImmutableArray<FactCondition> Still { get; }
@@ -82,7 +83,8 @@ public sealed class FixDrill
     public string? Refuse(ImmutableArray<int> set)
     {
         var changes = Changes(set);
-        var twice = changes.GroupBy(pair => pair.Key, StringComparer.Ordinal).FirstOrDefault(one => one.Skip(1).Any());
+        var twice =
+            changes.GroupBy(pair => pair.Key, StringComparer.Ordinal).FirstOrDefault(group => group.Skip(1).Any());
         return twice is null
             ? Settings.With(changes).Notices is [var notice, ..] ? notice : null
             : $"Two of these conflict: both set {LabelOf(twice.Key)}.";
@@ -108,7 +110,8 @@ public sealed class FixDrill
                 .. run.Verdicts.Where(
                     verdict => !verdict.Holds && _keeps.Contains(verdict.Invariant.Name, StringComparer.Ordinal)),
             ],
-            [.. Still.Where(condition => !condition.IsMetBy(run)).Select(one => (one, run.Find(one.Fact.Name)!.Value))],
+            [.. Still.Where(condition => !condition.IsMetBy(run))
+                .Select(condition => (condition, run.Find(condition.Fact.Name)!.Value))],
             IsFewest: false);
     }
 
@@ -121,7 +124,7 @@ public sealed class FixDrill
         {
             ImmutableArray<ImmutableArray<int>> right =
             [
-                .. size.Select(Places).Where(set => Refuse(set) is null && Outcome(set).Solves),
+                .. size.Select(ToIndexes).Where(set => Refuse(set) is null && Outcome(set).Solves),
             ];
             if (!right.IsEmpty)
             {
@@ -132,7 +135,7 @@ public sealed class FixDrill
         return [];
     }
 
-    private ImmutableArray<int> Places(int set) =>
+    private ImmutableArray<int> ToIndexes(int set) =>
         [.. Enumerable.Range(0, Offered.Length).Where(place => (set >> place & 1) == 1)];
 
     private ImmutableArray<KeyValuePair<string, string>> Changes(ImmutableArray<int> set) =>

@@ -35,17 +35,17 @@ public sealed record Promise(string Name, string Text)
     {
         var properties = (scenario as IPlayableScenario)?.Model(settings).Properties ?? [];
         var steered = properties.Index()
-            .Where(one => one.Item.Kind != PropertyKind.Reachable)
-            .ToDictionary(one => one.Item.Name, one => one.Index, StringComparer.Ordinal);
+            .Where(item => item.Item.Kind != PropertyKind.Reachable)
+            .ToDictionary(item => item.Item.Name, item => item.Index, StringComparer.Ordinal);
         return
         [
-            .. scenario.Invariants.Index().Select(one => new Promise(one.Item.Name, one.Item.Text)
+            .. scenario.Invariants.Index().Select(item => new Promise(item.Item.Name, item.Item.Text)
             {
-                Invariant = one.Index,
-                Property = steered.Remove(one.Item.Name, out var place) ? place : null,
+                Invariant = item.Index,
+                Property = steered.Remove(item.Item.Name, out var place) ? place : null,
             }),
-            .. steered.OrderBy(one => one.Value)
-                .Select(one => new Promise(one.Key, one.Key) { Property = one.Value }),
+            .. steered.OrderBy(pair => pair.Value)
+                .Select(pair => new Promise(pair.Key, pair.Key) { Property = pair.Value }),
         ];
     }
 }

@@ -12,7 +12,7 @@ public sealed class RunDrill : BreakDrill
     /// <summary>The maximum number of steps in a submitted run.</summary>
     public const int MostSteps = 400;
 
-    private const int MostStates = 60_000;
+    private const int MaxStates = 60_000;
 
     private readonly IPlayableScenario _scenario;
     private readonly int _property;
@@ -88,7 +88,7 @@ public sealed class RunDrill : BreakDrill
     private protected override BreakSearch Find()
     {
         var model = Model;
-        var options = new ExploreOptions { MaxStates = MostStates };
+        var options = new ExploreOptions { MaxStates = MaxStates };
         var found = model.Search(model.Properties[_property].Name, options, CancellationToken.None);
         var shortest = found.Choices is { Length: > 0 } choices ? IdOf(Settings, choices.AsSpan()) : null;
         if (shortest is not null && Judge(shortest) is var judged && judged.Breaks)
@@ -96,16 +96,16 @@ public sealed class RunDrill : BreakDrill
             // This is the shortest run: if it's too long, all are. But a longer run may need fewer faults.
             return judged.IsAccepted ? new BreakSearch(true, shortest, judged.Length, found.States)
                 : Limits.Steps < judged.Length ? new BreakSearch(false, null, null, found.States)
-                : Known(found.States);
+                : TryDefaultRun(found.States);
         }
 
         return found.Outcome == Outcome.Holds
             ? new BreakSearch(false, null, null, found.States)
-            : Known(found.States);
+            : TryDefaultRun(found.States);
     }
 
     /// <summary>Falls back to the scenario's default run, which may be a solution but not the shortest.</summary>
-    private BreakSearch Known(long states)
+    private BreakSearch TryDefaultRun(long states)
     {
         var own = Scenario.Run(Settings, seed: 1).Id;
         return Refuse(own) is null && Judge(own).IsAccepted
@@ -121,7 +121,7 @@ public sealed class RunDrill : BreakDrill
         }
 
         var model = Model;
-        var counted = model.Count(model.Properties[_property].Name, MostStates, CancellationToken.None);
+        var counted = model.Count(model.Properties[_property].Name, MaxStates, CancellationToken.None);
         return counted.Totals is { } totals ? (totals.Total, totals.Wrong) : null;
     }
 }

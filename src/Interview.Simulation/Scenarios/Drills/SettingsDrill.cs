@@ -75,10 +75,10 @@ public sealed class SettingsDrill : BreakDrill
             var run = IdOf(settings);
             if (Judge(run, settings).IsAccepted)
             {
-                return new BreakSearch(true, run, space.IsWhole || changes <= 1 ? changes : null, tried);
+                return new BreakSearch(true, run, space.IsExhaustive || changes <= 1 ? changes : null, tried);
             }
         }
 
-        return new BreakSearch(space.IsWhole ? false : null, null, null, tried);
+        return new BreakSearch(space.IsExhaustive ? false : null, null, null, tried);
     }
 }

@@ -7,7 +7,7 @@ namespace Interview.Simulation.Scenarios.Drills;
 internal sealed class SettingsSpace
 {
     /// <summary>An integer parameter with more values than this is sampled instead of enumerated.</summary>
-    private const int MostValues = 200;
+    private const int MaxValues = 200;
 
     /// <summary>The number of equal intervals at which a large range is sampled.</summary>
     private const int Samples = 20;
@@ -20,13 +20,15 @@ internal sealed class SettingsSpace
     public SettingsSpace(IScenario scenario, Settings settings, ImmutableArray<string> maySet)
     {
         _settings = settings;
-        var parameters = scenario.Parameters.Where(one => maySet.Contains(one.Name, StringComparer.Ordinal)).ToList();
-        IsWhole = parameters.TrueForAll(HasFewValues);
-        _others = [.. parameters.Select(one => (one.Name, Other(one, settings.Text(one.Name))))];
+        var parameters =
+            scenario.Parameters.Where(parameter => maySet.Contains(parameter.Name, StringComparer.Ordinal)).ToList();
+        IsExhaustive = parameters.TrueForAll(HasFewValues);
+        _others = [.. parameters.Select(
+            parameter => (parameter.Name, GetOtherValues(parameter, settings.Text(parameter.Name))))];
     }
 
     /// <summary>Whether the space includes every value of every parameter, with no sampling.</summary>
-    public bool IsWhole { get; }
+    public bool IsExhaustive { get; }
 
     /// <summary>Enumerates the valid settings with their number of changes, fewest first.</summary>
     public IEnumerable<(Settings Settings, int Changes)> ByChanges()
@@ -71,12 +73,12 @@ internal sealed class SettingsSpace
 
     private static bool HasFewValues(Parameter parameter) => parameter switch
     {
-        WholeNumber whole => (long)whole.Max - whole.Min < MostValues,
+        WholeNumber whole => (long)whole.Max - whole.Min < MaxValues,
         DecimalNumber => false,
         _ => true,
     };
 
-    private static ImmutableArray<string> Other(Parameter parameter, string value) =>
+    private static ImmutableArray<string> GetOtherValues(Parameter parameter, string value) =>
     [
         .. Values(parameter).Distinct(StringComparer.Ordinal)
             .Where(other => !string.Equals(other, value, StringComparison.Ordinal)),

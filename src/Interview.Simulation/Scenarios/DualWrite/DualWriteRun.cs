@@ -37,7 +37,7 @@ internal sealed class DualWriteRun
         Serve();
         if (HasRelay && HasRow)
         {
-            Pass(settings.IsOn(DualWriteScenario.RelayDuplicates));
+            RunRelay(settings.IsOn(DualWriteScenario.RelayDuplicates));
         }
 
         Consume(settings.IsOn(DualWriteScenario.Dedup));
@@ -120,7 +120,7 @@ internal sealed class DualWriteRun
     }
 
     /// <summary>Runs the relay, which publishes the stored event and records its progress.</summary>
-    private void Pass(bool repeats)
+    private void RunRelay(bool repeats)
     {
         var isOutbox = _order == DualWriteScenario.Outbox;
         Fetch(isOutbox);

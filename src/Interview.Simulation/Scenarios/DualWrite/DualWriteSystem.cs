@@ -64,7 +64,7 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
     };
 
     public override IEnumerable<GuardedCommand<DualWriteState>> Commands(DualWriteState state) =>
-        [.. Serve(state), .. _hasRelay ? Pass(state) : [], .. Deliver(state)];
+        [.. Serve(state), .. _hasRelay ? GetRelayCommands(state) : [], .. Deliver(state)];
 
     private bool IsSettled(DualWriteState state) =>
         (state.IsDown || state.Service == Calls) && (!_hasRelay || !state.HasRow || state.Relay == RelayStep.Idle);
@@ -123,7 +123,7 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
         telling => telling.Exchange(
             Service, Broker, "The service publishes the event.", "The event is in the broker's log."));
 
-    private static IEnumerable<GuardedCommand<DualWriteState>> Pass(DualWriteState state)
+    private static IEnumerable<GuardedCommand<DualWriteState>> GetRelayCommands(DualWriteState state)
     {
         const string Fetches = "the relay reads what is not published yet";
         if (!state.HasRow)

@@ -137,7 +137,7 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
         var sequence = program.InSequence(CrashOf(settings));
         var effects = DeliveryProgram.Effects(sequence.Last);
         var builder = new RunBuilder(this, settings, seed);
-        State(builder, space, program.Steps, seed);
+        AddFacts(builder, space, program.Steps, seed);
         builder
             .Fact("effects-in-sequence", new WholeValue((int)effects))
             .Fact("after-crash", new WordValue(effects switch { 0 => "lost", 1 => "once", _ => "duplicate" }));
@@ -155,7 +155,7 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
             .Verdict(
                 "exactly-once",
                 effects == 1,
-                $"With the second delivery after the first, the effect is {Applied((int)effects)}.")
+                $"With the second delivery after the first, the effect is {DescribeEffects((int)effects)}.")
             .Build(sequence.Trace);
     }
 
@@ -165,15 +165,15 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
     private static int? CrashOf(Settings settings) =>
         CrashPoints.IndexOf(settings.Text(CrashPoint)) is var step and > 0 ? step : null;
 
-    private static void State(RunBuilder builder, ScheduleSpace space, int steps, ulong seed)
+    private static void AddFacts(RunBuilder builder, ScheduleSpace space, int steps, ulong seed)
     {
         var twice = Effects(space, 2);
         var share = Fraction.Of(twice, space.Total);
         builder
             .Fact("schedules", new WholeValue((int)space.Total), Interleavings.Count(2, steps).Steps)
-            .Fact("twice", new WholeValue((int)twice), Counted(2, twice))
-            .Fact("once", new WholeValue((int)Effects(space, 1)), Counted(1, Effects(space, 1)))
-            .Fact("never", new WholeValue((int)Effects(space, 0)), Counted(0, Effects(space, 0)))
+            .Fact("twice", new WholeValue((int)twice), ExplainCount(2, twice))
+            .Fact("once", new WholeValue((int)Effects(space, 1)), ExplainCount(1, Effects(space, 1)))
+            .Fact("never", new WholeValue((int)Effects(space, 0)), ExplainCount(0, Effects(space, 0)))
             .Fact(
                 "twice-share",
                 new FractionValue(share),
@@ -186,11 +186,11 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
     private static BigInteger Effects(ScheduleSpace space, int times) =>
         space.CountWhere(state => DeliveryProgram.Effects(state) == times);
 
-    private static FormulaStep Counted(int times, BigInteger count) => new(
+    private static FormulaStep ExplainCount(int times, BigInteger count) => new(
         "Every interleaving is counted.",
         string.Create(CultureInfo.InvariantCulture, $"#(effect = {times}) = {count}"));
 
-    private static string Applied(int times) => times switch
+    private static string DescribeEffects(int times) => times switch
     {
         0 => "not applied",
         1 => "applied once",

@@ -11,7 +11,7 @@ namespace Interview.Simulation.Scenarios.ErrorBudget;
 public sealed record ErrorBudgetCurve(
     ImmutableArray<double> Minutes, ImmutableArray<double> Left, int IncidentMinutes)
 {
-    private const int LeastShown = 10;
+    private const int MinMinutesShown = 10;
 
     /// <summary>The total error budget, in minutes.</summary>
     public double Budget => Whole ?? Left[0];
@@ -28,7 +28,7 @@ public sealed record ErrorBudgetCurve(
             (model.LeftByDependencies.ToDouble(), model.Errors.ToDouble(), model.IncidentMinutes);
         var empty = errors > 0 && budget > 0 && budget / errors < incident ? budget / errors : 0;
         ImmutableArray<double> minutes =
-            [.. new[] { 0, empty, incident, Math.Max(LeastShown, Math.Ceiling(incident * 1.2)) }.Distinct()];
+            [.. new[] { 0, empty, incident, Math.Max(MinMinutesShown, Math.Ceiling(incident * 1.2)) }.Distinct()];
         return new(minutes, [.. minutes.Select(minute => budget - (errors * Math.Min(minute, incident)))], incident)
         {
             Whole = model.Minutes.Value.ToDouble(),

@@ -9,23 +9,24 @@ namespace Interview.Simulation.Scenarios.ErrorBudget;
 internal sealed class ErrorBudgetModel
 {
     private const int Trials = 20_000;
-    private const int MinutesADay = 1440;
+    private const int MinutesPerDay = 1440;
 
     private readonly Budget _budget;
 
     public ErrorBudgetModel(Settings settings)
     {
         IncidentMinutes = settings.Whole(ErrorBudgetScenario.Incident);
-        Errors = Number.Share(settings.Number(ErrorBudgetScenario.ErrorShare));
+        Errors = Number.FromPercent(settings.Number(ErrorBudgetScenario.ErrorShare));
         Dependencies = settings.Whole(ErrorBudgetScenario.Dependencies);
         Copies = settings.Whole(ErrorBudgetScenario.Copies);
         _budget = new Budget(
-            Number.Share(settings.Number(ErrorBudgetScenario.Objective)), settings.Whole(ErrorBudgetScenario.Window));
+            Number.FromPercent(settings.Number(ErrorBudgetScenario.Objective)),
+            settings.Whole(ErrorBudgetScenario.Window));
         Used = Budget.Used(IncidentMinutes, Errors);
-        One = ComposedAvailability.Parallel(Number.Share(settings.Number(ErrorBudgetScenario.Available)), Copies);
+        One = ComposedAvailability.Parallel(Number.FromPercent(settings.Number(ErrorBudgetScenario.Available)), Copies);
         All = ComposedAvailability.Series(One.Value, Dependencies);
         UsedByDependencies = Budget.Used(
-            _budget.WindowDays * MinutesADay, ComposedAvailability.OneMinus(All.Value));
+            _budget.WindowDays * MinutesPerDay, ComposedAvailability.OneMinus(All.Value));
     }
 
     public int IncidentMinutes { get; }
@@ -71,42 +72,42 @@ internal sealed class ErrorBudgetModel
     public string MinutesOfDependencies => SpokenFigure.Rounded(
         UsedByDependencies.Value.ToDouble(), Minutes.Value.ToDouble(), Minus(Minutes.Value, Used.Value).ToDouble());
 
-    public void State(RunBuilder run, ulong seed)
+    public void AddFacts(RunBuilder run, ulong seed)
     {
         var (rate, hours) = (_budget.BurnRate(Errors), _budget.HoursToEmpty(Errors));
-        run.Fact(ErrorBudgetScenario.Budget, Number.Shown(Minutes.Value, 3), Minutes.Steps);
-        run.Fact(ErrorBudgetScenario.Used, Number.Shown(Used.Value, 3), Used.Steps);
+        run.Fact(ErrorBudgetScenario.Budget, Number.ToFactValue(Minutes.Value, 3), Minutes.Steps);
+        run.Fact(ErrorBudgetScenario.Used, Number.ToFactValue(Used.Value, 3), Used.Steps);
         run.Fact(
             ErrorBudgetScenario.UsedShare,
-            Number.Shown(UsedShare, 4),
+            Number.ToFactValue(UsedShare, 4),
             new FormulaStep(
                 "The minutes used, divided by the budget.",
                 $"{Figure.Of(Used.Value)} / {Figure.Of(Minutes.Value)} = {Figure.Of(UsedShare)}"));
-        run.Fact(ErrorBudgetScenario.BurnRate, Number.Shown(rate.Value, 2), rate.Steps);
+        run.Fact(ErrorBudgetScenario.BurnRate, Number.ToFactValue(rate.Value, 2), rate.Steps);
         run.Fact(
             ErrorBudgetScenario.HoursToEmpty,
-            hours.Value is { } empty ? Number.Shown(empty, 2) : new WordValue("never"),
+            hours.Value is { } empty ? Number.ToFactValue(empty, 2) : new WordValue("never"),
             hours.Steps);
-        run.Fact(ErrorBudgetScenario.OneDependency, Number.Shown(One.Value, 6), One.Steps);
+        run.Fact(ErrorBudgetScenario.OneDependency, Number.ToFactValue(One.Value, 6), One.Steps);
         run.Fact(
             ErrorBudgetScenario.Series,
-            Number.Shown(All.Value, 6),
+            Number.ToFactValue(All.Value, 6),
             [.. One.Steps, .. All.Steps],
             ComposedAvailability.Sample(
                 One.Value.ToDouble(), Dependencies, needed: Dependencies, Trials, new Xoshiro256(seed)));
-        StateLeft(run);
+        AddRemainingBudget(run);
         Judge(run);
     }
 
-    private void StateLeft(RunBuilder run)
+    private void AddRemainingBudget(RunBuilder run)
     {
         run.Fact(
             ErrorBudgetScenario.UsedByDependencies,
-            Number.Shown(UsedByDependencies.Value, 3),
+            Number.ToFactValue(UsedByDependencies.Value, 3),
             [.. All.Steps, .. UsedByDependencies.Steps]);
         run.Fact(
             ErrorBudgetScenario.Left,
-            Number.Shown(Left, 3),
+            Number.ToFactValue(Left, 3),
             new FormulaStep(
                 "The budget minus what the incident and the dependencies use.",
                 $"{Figure.Of(Minutes.Value)} - {Figure.Of(Used.Value)} - {Figure.Of(UsedByDependencies.Value)} = "
@@ -117,8 +118,8 @@ internal sealed class ErrorBudgetModel
     {
         run.Verdict(
             ErrorBudgetScenario.IncidentFits, IncidentFits,
-            $"{Percent(_budget.Objective)} allows {SpokenFigure.Count(Spoken(Minutes.Value), "minute")} in "
-            + $"{WindowDays} days. The incident uses {SpokenFigure.Count(Spoken(Used.Value), "minute")}, and the "
+            $"{Percent(_budget.Objective)} allows {SpokenFigure.Count(FormatMinutes(Minutes.Value), "minute")} in "
+            + $"{WindowDays} days. The incident uses {SpokenFigure.Count(FormatMinutes(Used.Value), "minute")}, and the "
             + $"dependencies use {MinutesOfDependencies}.");
         run.Verdict(
             ErrorBudgetScenario.DependenciesFit, DependenciesFit,
@@ -130,7 +131,7 @@ internal sealed class ErrorBudgetModel
     public static string Percent(Fraction share) => SpokenFigure.Percent(share.ToDouble(), 6);
 
     /// <summary>Formats a number of minutes for use in a sentence.</summary>
-    public static string Spoken(Fraction minutes) => SpokenFigure.Of(minutes.ToDouble(), 3);
+    public static string FormatMinutes(Fraction minutes) => SpokenFigure.Of(minutes.ToDouble(), 3);
 
     private static Fraction Minus(Fraction from, Fraction taken) => Fraction.Of(
         (from.Numerator * taken.Denominator) - (taken.Numerator * from.Denominator),

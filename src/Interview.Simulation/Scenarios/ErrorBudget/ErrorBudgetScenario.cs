@@ -123,7 +123,7 @@ public sealed class ErrorBudgetScenario : IScenario
     {
         var model = new ErrorBudgetModel(settings);
         var run = new RunBuilder(this, settings, seed);
-        model.State(run, seed);
+        model.AddFacts(run, seed);
         return run.Build(ErrorBudgetTrace.Of(model));
     }
 }

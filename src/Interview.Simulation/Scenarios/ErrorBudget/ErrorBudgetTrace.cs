@@ -8,7 +8,7 @@ internal sealed class ErrorBudgetTrace
 {
     private const int Users = 0;
     private const int Service = 1;
-    private const int MostDependencies = 6;
+    private const int MaxDependencies = 6;
     private const int Quarters = 4;
     private const long Minute = 60_000_000;
 
@@ -19,7 +19,7 @@ internal sealed class ErrorBudgetTrace
     private ErrorBudgetTrace(ErrorBudgetModel model)
     {
         _model = model;
-        _shown = Math.Min(MostDependencies, model.Dependencies);
+        _shown = Math.Min(MaxDependencies, model.Dependencies);
         _trace = new TraceBuilder(
         [
             new Lane("users", "client"), new Lane("service", "server"),
@@ -81,7 +81,7 @@ internal sealed class ErrorBudgetTrace
             return;
         }
 
-        var budget = LeaveByDependencies();
+        var budget = DeductDependencies();
         var errors = ErrorBudgetModel.Percent(_model.Errors);
         _trace.Add(Service, TraceEventKind.Local, $"An incident begins: {errors} of the requests fail.");
         var isEmpty = false;
@@ -92,11 +92,11 @@ internal sealed class ErrorBudgetTrace
             if (!isEmpty && !_model.IncidentFits && used > budget)
             {
                 isEmpty = true;
-                At(budget / _model.Errors.ToDouble());
+                SetTime(budget / _model.Errors.ToDouble());
                 _trace.Add(Service, TraceEventKind.Violation, "The budget of the whole window is used up.");
             }
 
-            At(minutes);
+            SetTime(minutes);
             var left = SpokenFigure.Of(Math.Max(0, budget - used), 2);
             _trace.Add(
                 Service, TraceEventKind.Local,
@@ -109,17 +109,17 @@ internal sealed class ErrorBudgetTrace
     }
 
     /// <summary>Adds an event for dependency downtime and returns the minutes of budget left.</summary>
-    private double LeaveByDependencies()
+    private double DeductDependencies()
     {
         var left = Math.Max(0, _model.LeftByDependencies.ToDouble());
         _trace.Add(
             Service, TraceEventKind.Local,
             $"In {_model.WindowDays} days, the dependencies are down for "
             + $"{SpokenFigure.Count(_model.MinutesOfDependencies, "minute")}, and the budget is "
-            + $"{ErrorBudgetModel.Spoken(_model.Minutes.Value)}.",
+            + $"{ErrorBudgetModel.FormatMinutes(_model.Minutes.Value)}.",
             new StateChange("budget", SpokenFigure.Of(left, 2)));
         return left;
     }
 
-    private void At(double minutes) => _trace.AtMicroseconds = (long)Math.Round(minutes * Minute);
+    private void SetTime(double minutes) => _trace.AtMicroseconds = (long)Math.Round(minutes * Minute);
 }

@@ -6,24 +6,24 @@ namespace Interview.Simulation.Scenarios.EventTime;
 /// <summary>The facts and verdict of the <c>event-time</c> scenario.</summary>
 internal static class EventTimeFacts
 {
-    public static void State(RunBuilder run, EventTimeModel model)
+    public static void AddFacts(RunBuilder run, EventTimeModel model)
     {
         var noon = model.Minutes[0];
-        run.Fact(EventTimeScenario.Shown, Number.Shown(model.Shown(noon)), ShownStep(model, noon));
-        run.Fact(EventTimeScenario.Misplaced, Number.Shown(model.Misplaced), DelayedSteps(model));
-        run.Fact(EventTimeScenario.Dropped, Number.Shown(model.Dropped), DelayedSteps(model));
+        run.Fact(EventTimeScenario.Shown, Number.ToFactValue(model.GetFinalCount(noon)), ShownStep(model, noon));
+        run.Fact(EventTimeScenario.Misplaced, Number.ToFactValue(model.Misplaced), DelayedSteps(model));
+        run.Fact(EventTimeScenario.Dropped, Number.ToFactValue(model.Dropped), DelayedSteps(model));
         run.Fact(
             EventTimeScenario.Results,
-            Number.Shown(model.Results),
+            Number.ToFactValue(model.Results),
             new FormulaStep("The first result, and one more for each play that corrects it.",
                 $"1 + {model.Results - 1} = {model.Results}"));
         run.Fact(
             EventTimeScenario.Delay,
-            Number.Shown(model.DelaySeconds),
+            Number.ToFactValue(model.DelaySeconds),
             new FormulaStep("From the end of 12:00 to its first result.", $"{model.DelaySeconds} s"));
         run.Fact(
             EventTimeScenario.Settled,
-            Number.Shown(model.SettledSeconds),
+            Number.ToFactValue(model.SettledSeconds),
             new FormulaStep("From the end of 12:00 to its last result.", $"{model.SettledSeconds} s"));
         run.Verdict(EventTimeScenario.MinutesAreRight, model.Holds, Reason(model));
     }
@@ -39,7 +39,7 @@ internal static class EventTimeFacts
 
     private static FormulaStep ShownStep(EventTimeModel model, PlayedMinute minute)
     {
-        var (first, shown) = (SpokenFigure.Of(model.FirstResult(minute)), SpokenFigure.Of(model.Shown(minute)));
+        var (first, shown) = (SpokenFigure.Of(model.FirstResult(minute)), SpokenFigure.Of(model.GetFinalCount(minute)));
         return model.Results == 1
             ? new FormulaStep("The only result for 12:00.", shown)
             : new FormulaStep("The chart's total after combining the results for 12:00.", $"{first}, …, 600: {shown}");

@@ -39,13 +39,13 @@ internal sealed class EventTimeModel
     public ImmutableArray<PlayedMinute> Minutes { get; }
 
     /// <summary>The number of plays counted in the wrong minute.</summary>
-    public int Misplaced => DelayedThatAre(PlayFate.Misplaced);
+    public int Misplaced => CountDelayed(PlayFate.Misplaced);
 
     /// <summary>The number of plays that are never counted.</summary>
-    public int Dropped => DelayedThatAre(PlayFate.Dropped);
+    public int Dropped => CountDelayed(PlayFate.Dropped);
 
     /// <summary>The number of corrected results sent, across all minutes.</summary>
-    public int Corrections => DelayedThatAre(PlayFate.Corrections);
+    public int Corrections => CountDelayed(PlayFate.Corrections);
 
     /// <summary>Results sent for 12:00.</summary>
     public int Results => 1 + (Minutes[0].Fate == PlayFate.Corrections ? Minutes[0].Delayed : 0);
@@ -67,7 +67,7 @@ internal sealed class EventTimeModel
         : PlaysPerMinute - (minute.Fate == PlayFate.InTime ? 0 : minute.Delayed);
 
     /// <summary>Returns the chart's final count for a minute.</summary>
-    public int Shown(PlayedMinute minute)
+    public int GetFinalCount(PlayedMinute minute)
     {
         var first = FirstResult(minute);
         return minute.Fate != PlayFate.Corrections ? first
@@ -75,7 +75,7 @@ internal sealed class EventTimeModel
             : PlaysPerMinute;
     }
 
-    private int DelayedThatAre(PlayFate fate) =>
+    private int CountDelayed(PlayFate fate) =>
         Minutes.Where(minute => minute.Fate == fate).Sum(minute => minute.Delayed);
 
     private PlayedMinute MinuteFrom(int start)

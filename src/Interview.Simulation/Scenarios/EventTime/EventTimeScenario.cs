@@ -100,7 +100,7 @@ public sealed class EventTimeScenario : IScenario
     {
         var model = new EventTimeModel(settings);
         var run = new RunBuilder(this, settings, seed);
-        EventTimeFacts.State(run, model);
+        EventTimeFacts.AddFacts(run, model);
         return run.Build(EventTimeTrace.Of(model));
     }
 }

@@ -11,7 +11,7 @@ internal sealed class EventTimeTrace
     private const int Train = 1;
     private const int Job = 2;
     private const int Chart = 3;
-    private const int MinutesTold = 2;
+    private const int MinutesShown = 2;
     private const long Second = 1_000_000;
 
     private readonly EventTimeModel _model;
@@ -28,7 +28,7 @@ internal sealed class EventTimeTrace
     private EventTimeTrace(EventTimeModel model)
     {
         _model = model;
-        _minutes = model.Minutes[..MinutesTold];
+        _minutes = model.Minutes[..MinutesShown];
     }
 
     private bool HasTunnel => _model.Exit > EventTimeModel.Entry;
@@ -36,7 +36,7 @@ internal sealed class EventTimeTrace
     public static Trace Of(EventTimeModel model)
     {
         var run = new EventTimeTrace(model);
-        foreach (var cut in run.Cuts())
+        foreach (var cut in run.GetChangeTimes())
         {
             run.PlayUntil(cut);
             run.Change();
@@ -51,7 +51,7 @@ internal sealed class EventTimeTrace
     }
 
     /// <summary>Returns the times at which something changes, in seconds.</summary>
-    private IEnumerable<int> Cuts()
+    private IEnumerable<int> GetChangeTimes()
     {
         int[] tunnel = HasTunnel ? [EventTimeModel.Entry, _model.Exit] : [];
         return tunnel.Concat(_minutes.Select(minute => _model.FirstResultAt(minute))).Distinct().Order();
@@ -131,7 +131,7 @@ internal sealed class EventTimeTrace
         }
     }
 
-    private StateChange Shown(PlayedMinute minute) => new(minute.Clock, SpokenFigure.Of(_model.Shown(minute)));
+    private StateChange Shown(PlayedMinute minute) => new(minute.Clock, SpokenFigure.Of(_model.GetFinalCount(minute)));
 
     private void Report(int lane, string who, int plays, string received)
     {

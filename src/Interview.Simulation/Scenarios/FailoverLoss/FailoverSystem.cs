@@ -106,9 +106,9 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
         };
     }
 
-    private static void Die(Telling telling, FailoverState state)
+    private static void Die(TraceWriter telling, FailoverState state)
     {
-        telling.Say(Leader, TraceEventKind.Crash, "L dies, and its disk with it.");
+        telling.AddEvent(Leader, TraceEventKind.Crash, "L dies, and its disk with it.");
         for (var replica = 1; replica <= 2; replica++)
         {
             for (var write = state.Has(replica) + 1; write <= state.Sent; write++)
@@ -134,7 +134,7 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
                 }
                 else
                 {
-                    telling.Say(replica + 1, Sentence(name));
+                    telling.AddEvent(replica + 1, Sentence(name));
                 }
             });
     }

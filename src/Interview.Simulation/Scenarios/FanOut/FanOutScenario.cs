@@ -121,7 +121,7 @@ public sealed class FanOutScenario : IScenario
             .Fact(SlowCall, new DecimalValue(call.Value, 6), hedges ? [percentile, .. call.Steps] : call.Steps)
             .Fact(HedgeHelps, new YesNoValue(helps), percentile)
             .Fact(
-                ExtraCalls, Number.Shown(extra, 2),
+                ExtraCalls, Number.ToFactValue(extra, 2),
                 new FormulaStep("One call in twenty exceeds the 95th percentile.",
                     hedges ? $"0.05 x {width}" : "no hedge"))
             .Verdict(P99Fast, holds, Reason(request, slow.Value, holds, hedges && !helps))

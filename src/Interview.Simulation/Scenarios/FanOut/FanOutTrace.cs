@@ -12,7 +12,7 @@ namespace Interview.Simulation.Scenarios.FanOut;
 internal sealed class FanOutTrace
 {
     private const int Client = 0;
-    private const int MostServers = 6;
+    private const int MaxServers = 6;
     private const long Fast = 10_000;
     private const long Late = 1_000_000;
 
@@ -24,7 +24,7 @@ internal sealed class FanOutTrace
     private FanOutTrace(Request request, bool isSlow, Xoshiro256 random)
     {
         _request = request;
-        _servers = Math.Min(MostServers, request.Calls);
+        _servers = Math.Min(MaxServers, request.Calls);
         _slow = isSlow ? 1 + random.Below(_servers) : 0;
         _trace = new TraceBuilder(
         [

@@ -52,25 +52,25 @@ internal sealed class FeedFanOutModel
     /// <summary>Returns the inserts or lookups per second caused by accounts of a given size.</summary>
     public decimal OperationsOf(AccountSize size) => PerSecond(WorkPerDay(size));
 
-    public void State(RunBuilder run)
+    public void AddFacts(RunBuilder run)
     {
-        run.Fact(FeedFanOutScenario.Inserts, Shown(Inserts), Steps(isPulled: false));
-        run.Fact(FeedFanOutScenario.Lookups, Shown(Lookups), Steps(isPulled: true));
+        run.Fact(FeedFanOutScenario.Inserts, ToFactValue(Inserts), Steps(isPulled: false));
+        run.Fact(FeedFanOutScenario.Lookups, ToFactValue(Lookups), Steps(isPulled: true));
         run.Fact(
             FeedFanOutScenario.Operations,
-            Shown(Operations),
+            ToFactValue(Operations),
             new FormulaStep(
                 "Inserts and lookups together.",
                 $"{SpokenFigure.Of(Inserts, 1)} + {SpokenFigure.Of(Lookups, 1)} = {SpokenFigure.Of(Operations, 1)}"));
         var largest = Sizes.LastOrDefault(size => !size.IsPulled)?.Followers ?? 0;
         run.Fact(
             FeedFanOutScenario.LargestPost,
-            Number.Shown(largest),
+            Number.ToFactValue(largest),
             new FormulaStep("One insert for each follower of the largest account that's pushed.", $"{largest}"));
         var cheapest = Sizes.FirstOrDefault(size => size.Posts > _visits);
         run.Fact(
             FeedFanOutScenario.CheapestThreshold,
-            cheapest is null ? new WordValue(PushEverything) : Number.Shown(cheapest.Followers),
+            cheapest is null ? new WordValue(PushEverything) : Number.ToFactValue(cheapest.Followers),
             new FormulaStep(
                 "It's cheaper to look up accounts that post more often than their followers open their feeds.",
                 $"{string.Join(", ", Sizes.Select(size => SpokenFigure.Of(size.Posts, 2)))} posts a day, and "
@@ -90,7 +90,7 @@ internal sealed class FeedFanOutModel
 
     private static decimal PerSecond(decimal perDay) => perDay / SecondsPerDay;
 
-    private static FactValue Shown(decimal number) => Number.Shown((double)number, 1);
+    private static FactValue ToFactValue(decimal number) => Number.ToFactValue((double)number, 1);
 
     private decimal WorkPerDay(AccountSize size) => size.Follows * (size.IsPulled ? _visits : size.Posts);
 

@@ -107,7 +107,7 @@ public sealed class FeedFanOutScenario : IScenario
     {
         var model = new FeedFanOutModel(settings);
         var run = new RunBuilder(this, settings, seed);
-        model.State(run);
+        model.AddFacts(run);
         return run.Build(FeedFanOutTrace.Of(model));
     }
 }

@@ -19,14 +19,14 @@ internal static class FeedFanOutTrace
         foreach (var (i, size) in model.Sizes.Index())
         {
             total += model.OperationsOf(size);
-            Tell(trace, i + 1, size, model.OperationsOf(size), new StateChange("total", SpokenFigure.Of(total, 1)));
+            AddTier(trace, i + 1, size, model.OperationsOf(size), new StateChange("total", SpokenFigure.Of(total, 1)));
         }
 
         trace.Add(Feeds, model.Holds ? TraceEventKind.Local : TraceEventKind.Violation, model.Reason);
         return trace.Build();
     }
 
-    private static void Tell(TraceBuilder trace, int lane, AccountSize size, decimal operations, StateChange total)
+    private static void AddTier(TraceBuilder trace, int lane, AccountSize size, decimal operations, StateChange total)
     {
         var (followers, work) = (SpokenFigure.Of(size.Followers), SpokenFigure.Of(operations, 1));
         if (size.IsPulled)

@@ -7,16 +7,16 @@ namespace Interview.Simulation.Scenarios.GeoSearch;
 internal static class GeoSearchFacts
 {
     /// <summary>Probabilities below one in a million count as 0, so that 0% is a correct prediction.</summary>
-    private const double LeastShown = 1e-6;
+    private const double MinProbability = 1e-6;
 
-    public static void State(RunBuilder run, GeoSearchModel model)
+    public static void AddFacts(RunBuilder run, GeoSearchModel model)
     {
         var (density, cells) = (Figure.Of(model.Density), Figure.Of(model.Cells));
         run.Fact(GeoSearchScenario.Missed, Chance(model.Missed), MissedSteps(model));
-        run.Fact(GeoSearchScenario.Cells, Number.Shown(model.Cells, 3), CellsStep(model));
+        run.Fact(GeoSearchScenario.Cells, Number.ToFactValue(model.Cells, 3), CellsStep(model));
         run.Fact(
             GeoSearchScenario.Compared,
-            Number.Shown(model.Compared, 3),
+            Number.ToFactValue(model.Compared, 3),
             new FormulaStep(
                 "Drivers per cell, times the cells that are read.",
                 $"{density} x {cells} = {Figure.Of(model.Compared)}"));
@@ -30,7 +30,7 @@ internal static class GeoSearchFacts
                     $"exp(-{density} x {cells}) = {Figure.Of(model.None)}"));
         run.Fact(
             GeoSearchScenario.Nearest,
-            Number.Shown(model.NearestMeters, 1),
+            Number.ToFactValue(model.NearestMeters, 1),
             new FormulaStep(
                 "Half a kilometer divided by the square root of the drivers per square kilometer.",
                 $"500 / sqrt({Figure.Of(model.DriversPerSquareKm)}) = {Figure.Of(model.NearestMeters)}"));
@@ -44,7 +44,7 @@ internal static class GeoSearchFacts
         _ => $"{SpokenFigure.Percent(model.Missed, 2)} of the searches miss the nearest driver, and the limit is 1%.",
     };
 
-    private static FactValue Chance(double chance) => Number.Shown(chance < LeastShown ? 0 : chance, 4);
+    private static FactValue Chance(double chance) => Number.ToFactValue(chance < MinProbability ? 0 : chance, 4);
 
     private static ImmutableArray<FormulaStep> MissedSteps(GeoSearchModel model)
     {
@@ -72,7 +72,7 @@ internal static class GeoSearchFacts
                 : new FormulaStep("The rider's own cell, and the eight around it.", "1 + 8 = 9");
         }
 
-        var (first, second) = (Figure.Of(model.GoesOnAfter(0)), Figure.Of(model.GoesOnAfter(1)));
+        var (first, second) = (Figure.Of(model.GetContinueProbability(0)), Figure.Of(model.GetContinueProbability(1)));
         return new FormulaStep(
             "Each ring has eight more cells than the one before, and is weighted by the chance that it's read.",
             $"1 + 8 x {first} + 16 x {second} + … = {Figure.Of(model.Cells)}");

@@ -11,7 +11,7 @@ namespace Interview.Simulation.Scenarios.GeoSearch;
 /// </remarks>
 internal sealed class GeoSearchModel
 {
-    private const double MostMissed = 0.01;
+    private const double MaxMissRate = 0.01;
     private const double Negligible = 1e-15;
 
     /// <summary>The rider's distance to the nearest border in the example run, in tenths of a cell width.</summary>
@@ -32,7 +32,7 @@ internal sealed class GeoSearchModel
             GeoSearchScenario.Neighbors => 9,
             _ => CellsOfRings(),
         };
-        Drivers = Both(MissedOnAxis(1)) > MostMissed
+        Drivers = CombineAxes(MissedOnAxis(1)) > MaxMissRate
             ? [new FreeDriver("A", 16, 1), new FreeDriver("B", 12, 2)]
             : [new FreeDriver("A", 6, 0), new FreeDriver("B", 2, 1)];
     }
@@ -58,7 +58,7 @@ internal sealed class GeoSearchModel
     public int LastRing => Search == GeoSearchScenario.Neighbors ? 1 : 0;
 
     /// <summary>The share of searches that miss the nearest driver.</summary>
-    public double Missed => IsExact ? 0 : Both(MissedOnAxis(LastRing));
+    public double Missed => IsExact ? 0 : CombineAxes(MissedOnAxis(LastRing));
 
     /// <summary>The share of searches that find no driver at all.</summary>
     public double None => IsExact ? 0 : Math.Exp(-Density * Cells);
@@ -68,7 +68,7 @@ internal sealed class GeoSearchModel
     /// <summary>The distance to the nearest driver, in meters, on average.</summary>
     public double NearestMeters => 500 / Math.Sqrt(DriversPerSquareKm);
 
-    public bool Holds => Missed <= MostMissed;
+    public bool Holds => Missed <= MaxMissRate;
 
     /// <summary>Determines whether the example search stops after reading a ring.</summary>
     /// <param name="ring">The ring that was read last.</param>
@@ -87,7 +87,7 @@ internal sealed class GeoSearchModel
     /// The integral of 4 (1 - 2 b) exp(-pi d (ring + b)²) over b from 0 to 1/2, where b is the rider's distance to the
     /// nearest border.
     /// </remarks>
-    public double GoesOnAfter(int ring)
+    public double GetContinueProbability(int ring)
     {
         var (from, to) = (_scale * ring, _scale * (ring + 0.5));
         var even = ErrorFunction.Complement(from) - ErrorFunction.Complement(to);
@@ -96,14 +96,14 @@ internal sealed class GeoSearchModel
     }
 
     /// <summary>Returns the probability of a miss on either axis, without losing precision near 0.</summary>
-    private static double Both(double axis) => axis * (2 - axis);
+    private static double CombineAxes(double axis) => axis * (2 - axis);
 
     private double CellsOfRings()
     {
         var (cells, ring, chance) = (1.0, 0, 1.0);
         while (chance > Negligible)
         {
-            chance = GoesOnAfter(ring);
+            chance = GetContinueProbability(ring);
             ring++;
             cells += 8 * ring * chance;
         }

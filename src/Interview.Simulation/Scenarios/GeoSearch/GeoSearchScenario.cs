@@ -90,7 +90,7 @@ public sealed class GeoSearchScenario : IScenario
     {
         var model = new GeoSearchModel(settings);
         var run = new RunBuilder(this, settings, seed);
-        GeoSearchFacts.State(run, model);
+        GeoSearchFacts.AddFacts(run, model);
         return run.Build(GeoSearchTrace.Of(model));
     }
 }

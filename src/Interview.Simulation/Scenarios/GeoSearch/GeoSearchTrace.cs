@@ -43,7 +43,7 @@ internal sealed class GeoSearchTrace
         var asked = _trace.Add(
             Rider, TraceEventKind.Send,
             ring == 0 ? "The search reads the rider's own cell." : $"The search reads the next {8 * ring} cells.");
-        var driver = _model.Drivers.FirstOrDefault(one => one.Ring == ring);
+        var driver = _model.Drivers.FirstOrDefault(driver => driver.Ring == ring);
         _trace.Receive(
             ring + 1, asked, driver is null ? "No free driver is there." : $"Driver {driver.Name} is there.");
 
@@ -51,8 +51,10 @@ internal sealed class GeoSearchTrace
         _found = driver ?? _found;
         var answered = _trace.Add(
             ring + 1, TraceEventKind.Send,
-            driver is null ? "The index returns nothing." : $"The index returns {driver.Name}, {Away(driver)}.");
-        var nearest = _found is null ? "none" : $"{_found.Name}, {Away(_found)}";
+            driver is null
+                ? "The index returns nothing."
+                : $"The index returns {driver.Name}, {FormatDistance(driver)}.");
+        var nearest = _found is null ? "none" : $"{_found.Name}, {FormatDistance(_found)}";
         _trace.Receive(
             Rider, answered, $"The nearest driver so far: {nearest}.", new StateChange("nearest", nearest));
     }
@@ -68,9 +70,10 @@ internal sealed class GeoSearchTrace
             var missed = _model.Drivers[^1];
             _trace.Add(
                 missed.Ring + 1, TraceEventKind.Violation,
-                $"Driver {missed.Name} is only {Away(missed)}. {GeoSearchFacts.Reason(_model)}");
+                $"Driver {missed.Name} is only {FormatDistance(missed)}. {GeoSearchFacts.Reason(_model)}");
         }
     }
 
-    private string Away(FreeDriver driver) => $"{SpokenFigure.Of(driver.Tenths * _model.CellMeters / 10)} m away";
+    private string FormatDistance(FreeDriver driver) =>
+        $"{SpokenFigure.Of(driver.Tenths * _model.CellMeters / 10)} m away";
 }

@@ -39,9 +39,9 @@ public sealed record GossipCurve(
     /// <param name="seed">The random seed for the sample run.</param>
     public static GossipCurve Of(Settings settings, ulong seed)
     {
-        var (rumour, deadline) = (GossipScenario.RumourOf(settings), settings.Whole(GossipScenario.Deadline));
+        var (rumour, deadline) = (GossipScenario.CreateRumor(settings), settings.Whole(GossipScenario.Deadline));
         var exact = rumour.Rounds;
-        var sure = exact.RoundsFor(GossipScenario.Sure);
+        var sure = exact.RoundsFor(GossipScenario.TargetProbability);
         var run = GossipScenario.Spread(rumour, deadline, sure <= deadline, GossipScenario.Streams(seed).Run);
         return new(exact.MeanKnowing(Math.Max(deadline, sure)), run, rumour.Nodes, deadline);
     }

@@ -26,10 +26,10 @@ public sealed class GossipScenario : IScenario
     internal const string LoadConstant = "load-constant";
 
     /// <summary>The probability at which a rumor counts as having reached every node.</summary>
-    internal const double Sure = 0.99;
+    internal const double TargetProbability = 0.99;
 
     private const int Trials = 1000;
-    private const int DrawsOfAWrongRun = 200;
+    private const int MaxResamples = 200;
 
     /// <inheritdoc/>
     public string Id => "gossip";
@@ -104,10 +104,10 @@ public sealed class GossipScenario : IScenario
     public ScenarioRun Run(Settings settings, ulong seed)
     {
         var deadline = settings.Whole(Deadline);
-        var rumour = RumourOf(settings);
+        var rumour = CreateRumor(settings);
         var (nodes, contacts) = (rumour.Nodes, rumour.Targets);
         var rounds = rumour.Rounds;
-        var (mean, chance, sure) = (rounds.Mean, rounds.ChanceWithin(deadline), rounds.RoundsFor(Sure));
+        var (mean, chance, sure) = (rounds.Mean, rounds.ChanceWithin(deadline), rounds.RoundsFor(TargetProbability));
         var (drawn, random) = Streams(seed);
         var steps = mean.Steps[..1];
         return new RunBuilder(this, settings, seed)
@@ -122,14 +122,14 @@ public sealed class GossipScenario : IScenario
                         $"{Figure.Of(chance)}"),
                 ],
                 Sample(rumour, deadline, drawn))
-            .Fact(AlmostSure, Number.Shown(sure), [.. steps, new("P applied until the chance is 99%.",
+            .Fact(AlmostSure, Number.ToFactValue(sure), [.. steps, new("P applied until the chance is 99%.",
                 SpokenFigure.Count(sure, "time"))])
-            .Fact(Contacts, Number.Shown(contacts), new FormulaStep(
+            .Fact(Contacts, Number.ToFactValue(contacts), new FormulaStep(
                 "The fan-out, up to the number of other nodes.",
                 $"min({settings.Whole(Fanout)}, {nodes} - 1) = {contacts}"))
             .Verdict(
                 InTime, sure <= deadline,
-                $"After {SpokenFigure.Count(deadline, "round")}, all nodes know with a chance of {Spoken(chance)}; 99% "
+                $"After {SpokenFigure.Count(deadline, "round")}, all nodes know with a chance of {FormatChance(chance)}; 99% "
                 + $"takes {SpokenFigure.Count(sure, "round")}, and the mean is {Figure.Of(mean.Value, 2)}.")
             .Verdict(
                 LoadConstant, holds: true,
@@ -140,10 +140,10 @@ public sealed class GossipScenario : IScenario
     }
 
     /// <summary>Formats a probability as a percentage, never rounding up to 100%.</summary>
-    private static string Spoken(double chance) =>
+    private static string FormatChance(double chance) =>
         chance is > 0.9999 and < 1 ? "over 99.99%" : SpokenFigure.Percent(chance, 2);
 
-    internal static Rumour RumourOf(Settings settings)
+    internal static Rumour CreateRumor(Settings settings)
     {
         var nodes = settings.Whole(Nodes);
         return new Rumour(
@@ -170,7 +170,7 @@ public sealed class GossipScenario : IScenario
         Rumour rumour, int deadline, bool holds, Xoshiro256 random)
     {
         var spread = rumour.Spread(random, deadline);
-        for (var tries = 0; tries < DrawsOfAWrongRun && !holds && IsComplete(rumour, spread); tries++)
+        for (var tries = 0; tries < MaxResamples && !holds && IsComplete(rumour, spread); tries++)
         {
             spread = rumour.Spread(random, deadline);
         }

@@ -10,10 +10,10 @@ namespace Interview.Simulation.Scenarios.Gossip;
 /// <remarks>Shows at most 16 nodes: the first to be informed, and one that's never informed, if any.</remarks>
 internal sealed class GossipTrace
 {
-    private const int MostNodes = 16;
+    private const int MaxNodes = 16;
     private const int RoundsShown = 24;
 
-    private readonly Rumour _rumour;
+    private readonly Rumour _rumor;
     private readonly ImmutableArray<ImmutableArray<Learning>> _rounds;
 
     /// <summary>The nodes that are shown, in order.</summary>
@@ -26,13 +26,13 @@ internal sealed class GossipTrace
 
     private GossipTrace(Rumour rumour, ImmutableArray<ImmutableArray<Learning>> rounds)
     {
-        (_rumour, _rounds) = (rumour, rounds);
+        (_rumor, _rounds) = (rumour, rounds);
         int[] knowing = [0, .. rounds.SelectMany(round => round).Select(learning => learning.To)];
         int[] missed = [.. Enumerable.Range(0, rumour.Nodes).Except(knowing).Take(1)];
         _missed = missed.Length == 0 ? null : missed[0];
-        _nodes = rumour.Nodes <= MostNodes
+        _nodes = rumour.Nodes <= MaxNodes
             ? [.. Enumerable.Range(0, rumour.Nodes)]
-            : [.. knowing.Take(MostNodes - missed.Length).Concat(missed).Order()];
+            : [.. knowing.Take(MaxNodes - missed.Length).Concat(missed).Order()];
         _trace = new TraceBuilder([.. _nodes.Select(node => new Lane($"N{node + 1}", "node"))]);
     }
 
@@ -40,7 +40,7 @@ internal sealed class GossipTrace
         Rumour rumour, ImmutableArray<ImmutableArray<Learning>> rounds, int deadline, bool holds)
     {
         var run = new GossipTrace(rumour, rounds);
-        var sample = rumour.Nodes > MostNodes ? $" {MostNodes} of the {rumour.Nodes} nodes are shown." : string.Empty;
+        var sample = rumour.Nodes > MaxNodes ? $" {MaxNodes} of the {rumour.Nodes} nodes are shown." : string.Empty;
         run._trace.Add(
             0, TraceEventKind.Local, $"N1 hears the rumor first.{sample}", new StateChange("knows", "yes"));
         run.Spread();
@@ -58,18 +58,19 @@ internal sealed class GossipTrace
         foreach (var (round, learnt) in _rounds.Index())
         {
             _trace.AtMicroseconds = (round + 1) * 1_000_000L;
-            foreach (var learning in learnt.Where(one => _nodes.Contains(one.From) && _nodes.Contains(one.To)))
+            foreach (var learning in learnt.Where(
+                learning => _nodes.Contains(learning.From) && _nodes.Contains(learning.To)))
             {
-                Tell(learning);
+                AddContact(learning);
             }
 
-            var contacts = (_rumour.Pulls ? _rumour.Nodes : known) * _rumour.Targets;
+            var contacts = (_rumor.Pulls ? _rumor.Nodes : known) * _rumor.Targets;
             known += learnt.Length;
             if (round < RoundsShown - 1 || round == _rounds.Length - 1)
             {
                 _trace.Add(
                     0, TraceEventKind.Local,
-                    $"After round {round + 1}, {known} of {_rumour.Nodes} nodes know; {contacts - learnt.Length} of "
+                    $"After round {round + 1}, {known} of {_rumor.Nodes} nodes know; {contacts - learnt.Length} of "
                     + $"{SpokenFigure.Count(contacts, "contact")} brought no news.");
             }
         }
@@ -82,7 +83,7 @@ internal sealed class GossipTrace
             var known = 1 + _rounds.Sum(round => round.Length);
             _trace.Add(
                 Array.IndexOf(_nodes, missed), TraceEventKind.Violation,
-                $"Time is up after {SpokenFigure.Count(deadline, "round")}: {known} of {_rumour.Nodes} nodes know, and "
+                $"Time is up after {SpokenFigure.Count(deadline, "round")}: {known} of {_rumor.Nodes} nodes know, and "
                 + $"N{missed + 1} doesn't.");
         }
         else
@@ -93,7 +94,7 @@ internal sealed class GossipTrace
         }
     }
 
-    private void Tell(Learning learning)
+    private void AddContact(Learning learning)
     {
         var (from, to) = (Array.IndexOf(_nodes, learning.From), Array.IndexOf(_nodes, learning.To));
         var sent = _trace.Add(

@@ -8,11 +8,11 @@ namespace Interview.Simulation.Scenarios.HealthChecks;
 /// <summary>A pool in which one server crashes right after a check. Requests to it fail immediately.</summary>
 internal sealed class HealthChecksModel
 {
-    private const int SecondsAnHour = 3600;
+    private const int SecondsPerHour = 3600;
     private const int Trials = 20_000;
 
     /// <summary>Smaller shares are displayed as "less than" this value.</summary>
-    private const double Smallest = 0.000_01;
+    private const double MinShareShown = 0.000_01;
 
     private readonly Fraction _objective;
     private readonly Explained<Fraction> _share;
@@ -24,7 +24,7 @@ internal sealed class HealthChecksModel
         Rate = settings.Whole(HealthChecksScenario.Rate);
         Retries = settings.IsOn(HealthChecksScenario.Retry);
         IsPassive = settings.IsOn(HealthChecksScenario.Passive);
-        _objective = Number.Share(settings.Number(HealthChecksScenario.Objective));
+        _objective = Number.FromPercent(settings.Number(HealthChecksScenario.Objective));
         Checks = new Checks(
             settings.Whole(HealthChecksScenario.Interval), settings.Whole(HealthChecksScenario.Threshold));
         _choice = settings.Text(HealthChecksScenario.Policy) switch
@@ -41,7 +41,7 @@ internal sealed class HealthChecksModel
         StopsByRequests = IsPassive && threshold.ToDouble() < byChecks.ToDouble();
         Failed = StopsByRequests ? threshold : byChecks;
         Detection = StopsByRequests
-            ? Over(threshold, Times(_share.Value, Rate))
+            ? Divide(threshold, Times(_share.Value, Rate))
             : Fraction.Of(Checks.LongestSeconds.Value, 1);
     }
 
@@ -68,27 +68,27 @@ internal sealed class HealthChecksModel
 
     public Fraction Visible => Retries ? Fraction.Of(0, 1) : Failed;
 
-    public Fraction ErrorShare => Over(Visible, Fraction.Of((long)Rate * SecondsAnHour, 1));
+    public Fraction ErrorShare => Divide(Visible, Fraction.Of((long)Rate * SecondsPerHour, 1));
 
     public bool Holds =>
         ErrorShare.Numerator * _objective.Denominator <= _objective.Numerator * ErrorShare.Denominator;
 
-    public string Reason => $"The dead server is sent {Counted(Failed, "request")} in the {Figure.Of(Detection)} s "
-        + $"until it is removed. Clients see {Counted(Visible, "error")}, {SpokenShare} of the "
-        + $"{SpokenFigure.Of((long)Rate * SecondsAnHour)} requests in the hour: {(Holds ? "not more" : "more")} than "
+    public string Reason => $"The dead server is sent {FormatCount(Failed, "request")} in the {Figure.Of(Detection)} s "
+        + $"until it is removed. Clients see {FormatCount(Visible, "error")}, {ErrorShareText} of the "
+        + $"{SpokenFigure.Of((long)Rate * SecondsPerHour)} requests in the hour: {(Holds ? "not more" : "more")} than "
         + $"the {Percent(_objective)} allowed.";
 
-    private string SpokenShare => ErrorShare.ToDouble() is > 0 and < Smallest
+    private string ErrorShareText => ErrorShare.ToDouble() is > 0 and < MinShareShown
         ? Percent(ErrorShare)
         : SpokenFigure.RoundedPercent(ErrorShare.ToDouble(), _objective.ToDouble());
 
     /// <summary>Formats a count with its noun, such as <c>6,000 requests</c>.</summary>
-    public static string Counted(Fraction number, string noun) =>
+    public static string FormatCount(Fraction number, string noun) =>
         number.ToDouble() is > 0 and < 1
             ? $"less than one {noun}"
             : SpokenFigure.Count(SpokenFigure.Of(number.ToDouble(), 0), noun);
 
-    public void State(RunBuilder run, ulong seed)
+    public void AddFacts(RunBuilder run, ulong seed)
     {
         var mean = Checks.MeanSeconds;
         run.Fact(
@@ -103,7 +103,7 @@ internal sealed class HealthChecksModel
                 $"{Rate} x {_share.Value} x {Checks.LongestSeconds.Value} s = {Figure.Of(Failed)}");
         run.Fact(
             HealthChecksScenario.Detection,
-            Number.Shown(Detection, 3),
+            Number.ToFactValue(Detection, 3),
             StopsByRequests
                 ?
                 [
@@ -111,23 +111,24 @@ internal sealed class HealthChecksModel
                     new("Enough requests reach it.", $"{Checks.Threshold} / ({Rate} x {_share.Value}) s"),
                 ]
                 : Checks.LongestSeconds.Steps);
-        run.Fact(HealthChecksScenario.MeanDetection, Number.Shown(mean.Value, 1), mean.Steps);
-        run.Fact(HealthChecksScenario.Failed, Number.Shown(Failed, 2), [.. Checks.LongestSeconds.Steps, failures]);
+        run.Fact(HealthChecksScenario.MeanDetection, Number.ToFactValue(mean.Value, 1), mean.Steps);
+        run.Fact(
+            HealthChecksScenario.Failed, Number.ToFactValue(Failed, 2), [.. Checks.LongestSeconds.Steps, failures]);
         var average = Times(_share.Value, Rate);
         average = Fraction.Of(average.Numerator * mean.Value.Numerator, average.Denominator * mean.Value.Denominator);
         run.Fact(
             HealthChecksScenario.FailedOnAverage,
-            Number.Shown(average, 2),
+            Number.ToFactValue(average, 2),
             [.. mean.Steps, new("Its share of the requests until then.", $"{Rate} x {_share.Value} x "
                 + $"{Figure.Of(mean.Value)} s = {Figure.Of(average)}")]);
-        StateErrors(run);
+        AddErrorFacts(run);
     }
 
-    private void StateErrors(RunBuilder run)
+    private void AddErrorFacts(RunBuilder run)
     {
         run.Fact(
             HealthChecksScenario.Visible,
-            Number.Shown(Visible, 2),
+            Number.ToFactValue(Visible, 2),
             Retries
                 ? new FormulaStep("Every failed request succeeds on a healthy server.", "0")
                 : new FormulaStep("Every failed request is an error.", Figure.Of(Visible)));
@@ -139,13 +140,13 @@ internal sealed class HealthChecksModel
         run.Verdict(HealthChecksScenario.WithinObjective, Holds, Reason);
     }
 
-    private static string Percent(Fraction share) => share.ToDouble() is > 0 and < Smallest
-        ? $"less than {SpokenFigure.Percent(Smallest, 4)}"
+    private static string Percent(Fraction share) => share.ToDouble() is > 0 and < MinShareShown
+        ? $"less than {SpokenFigure.Percent(MinShareShown, 4)}"
         : SpokenFigure.Percent(share.ToDouble(), 4);
 
     private static Fraction Times(Fraction share, long factor) =>
         Fraction.Of(share.Numerator * factor, share.Denominator);
 
-    private static Fraction Over(Fraction above, Fraction below) =>
+    private static Fraction Divide(Fraction above, Fraction below) =>
         Fraction.Of(above.Numerator * below.Denominator, above.Denominator * below.Numerator);
 }

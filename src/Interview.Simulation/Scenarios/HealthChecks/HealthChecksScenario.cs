@@ -125,7 +125,7 @@ public sealed class HealthChecksScenario : IScenario
     {
         var model = new HealthChecksModel(settings);
         var run = new RunBuilder(this, settings, seed);
-        model.State(run, seed);
+        model.AddFacts(run, seed);
         return run.Build(HealthChecksTrace.Of(model));
     }
 }

@@ -43,7 +43,7 @@ internal sealed class HealthChecksTrace
     private void Check()
     {
         var checks = _model.Checks;
-        var between = HealthChecksModel.Counted(
+        var between = HealthChecksModel.FormatCount(
             Fraction.Of(_model.Failed.Numerator, _model.Failed.Denominator * checks.Threshold), "more request");
         for (var failed = 1; failed <= checks.Threshold; failed++)
         {
@@ -67,7 +67,7 @@ internal sealed class HealthChecksTrace
             Balancer, TraceEventKind.Local, $"The balancer removes S1: {why}.", new StateChange("S1", "removed"));
         if (!_model.Holds)
         {
-            var errors = HealthChecksModel.Counted(_model.Visible, "error");
+            var errors = HealthChecksModel.FormatCount(_model.Visible, "error");
             _trace.Add(
                 Clients, TraceEventKind.Violation, $"Clients have seen {errors}, more than the hour may have.");
         }

@@ -42,7 +42,7 @@ public sealed record DetectorCurve(
         settings.Whole(HeartbeatsScenario.Missed),
         settings.Whole(HeartbeatsScenario.Threshold),
         (double)settings.Number(HeartbeatsScenario.Pause),
-        Number.Share(settings.Number(HeartbeatsScenario.Loss)));
+        Number.FromPercent(settings.Number(HeartbeatsScenario.Loss)));
 
     /// <summary>Returns the suspicion level, phi, after the given time without a heartbeat.</summary>
     /// <param name="seconds">The non-negative time since the last heartbeat.</param>

@@ -13,7 +13,7 @@ internal sealed class HeartbeatsModel
 {
     public const string Never = "never";
 
-    private const double SecondsADay = 86_400;
+    private const double SecondsPerDay = 86_400;
 
     private readonly decimal _loss;
 
@@ -31,7 +31,7 @@ internal sealed class HeartbeatsModel
         // Count in intervals: the interval is a decimal, so multiplying by it as a double is inexact.
         LostForAlarm = IsPhi ? (int)Math.Floor(PhiSilence.Value / Interval) : Missed;
         Detection = IsPhi ? PhiSilence.Value : (double)(settings.Number(HeartbeatsScenario.Interval) * Missed);
-        Between = _loss == 0 ? null : FalseAlarms.MeanHeartbeats(Number.Share(_loss), LostForAlarm);
+        BetweenAlarms = _loss == 0 ? null : FalseAlarms.MeanHeartbeats(Number.FromPercent(_loss), LostForAlarm);
     }
 
     public double Interval { get; }
@@ -56,31 +56,33 @@ internal sealed class HeartbeatsModel
     public double Detection { get; }
 
     /// <summary>The mean number of heartbeats between false alarms; null if none is lost.</summary>
-    public Explained<Fraction>? Between { get; }
+    public Explained<Fraction>? BetweenAlarms { get; }
 
     /// <summary>The detection time, formatted for comparison with the time allowed and the pause.</summary>
-    public string Waited => SpokenFigure.Rounded(Detection, Target, Pause);
+    public string DetectionText => SpokenFigure.Rounded(Detection, Target, Pause);
 
     public bool SuspectsPause => Pause >= Detection;
 
     public bool FindsDead => Detection <= Target;
 
-    public bool AlarmsTooOften => Between is { } between && between.Value.ToDouble() * Interval < SecondsADay;
+    public bool AlarmsTooOften => BetweenAlarms is { } between && between.Value.ToDouble() * Interval < SecondsPerDay;
 
     public bool KeepsLive => !AlarmsTooOften && !SuspectsPause;
 
-    public void State(RunBuilder run)
+    public void AddFacts(RunBuilder run)
     {
         var detection = DetectionSteps();
-        run.Fact(HeartbeatsScenario.Detection, Number.Shown(Detection, 2), detection);
-        var steps = Between?.Steps ?? [new FormulaStep("No heartbeat is lost.", "p = 0")];
+        run.Fact(HeartbeatsScenario.Detection, Number.ToFactValue(Detection, 2), detection);
+        var steps = BetweenAlarms?.Steps ?? [new FormulaStep("No heartbeat is lost.", "p = 0")];
         run.Fact(
             HeartbeatsScenario.BetweenAlarms,
-            Between is { } between ? Number.Shown(between.Value, 1) : new WordValue(Never),
+            BetweenAlarms is { } between ? Number.ToFactValue(between.Value, 1) : new WordValue(Never),
             steps);
         run.Fact(
             HeartbeatsScenario.AlarmSeconds,
-            Between is { } heartbeats ? Number.Shown(heartbeats.Value.ToDouble() * Interval, 2) : new WordValue(Never),
+            BetweenAlarms is { } heartbeats
+                ? Number.ToFactValue(heartbeats.Value.ToDouble() * Interval, 2)
+                : new WordValue(Never),
             [.. steps, new("Each takes an interval.", $"x {Figure.Of(Interval)} s")]);
         run.Fact(
             HeartbeatsScenario.PauseSuspected,
@@ -92,7 +94,7 @@ internal sealed class HeartbeatsModel
         run.Fact(HeartbeatsScenario.SwimPeriods, new DecimalValue(swim.Value, 3), swim.Steps);
         run.Verdict(
             HeartbeatsScenario.DeadFound, FindsDead,
-            $"A node that dies right after a heartbeat is suspected {Waited} s later, "
+            $"A node that dies right after a heartbeat is suspected {DetectionText} s later, "
             + $"{(FindsDead ? "not more" : "more")} than the {Target} s allowed.");
         run.Verdict(HeartbeatsScenario.LiveKept, KeepsLive, LiveReason());
     }
@@ -107,12 +109,12 @@ internal sealed class HeartbeatsModel
 
     private string LiveReason()
     {
-        var alarms = Between is not { } between
+        var alarms = BetweenAlarms is not { } between
             ? "No heartbeat is lost, so there is no false alarm."
             : $"With a loss of {Text((double)_loss)}%, {InARow} lost once in "
                 + $"{SpokenTime.Of(between.Value.ToDouble() * Interval)} on average, {(AlarmsTooOften ? "" : "not ")}"
                 + "more often than once a day.";
         return $"{alarms} A pause of {Text(Pause)} s is {(SuspectsPause ? "suspected" : "not suspected")}: the "
-            + $"detector waits {Waited} s.";
+            + $"detector waits {DetectionText} s.";
     }
 }

@@ -131,7 +131,7 @@ public sealed class HeartbeatsScenario : IScenario
     {
         var model = new HeartbeatsModel(settings);
         var run = new RunBuilder(this, settings, seed);
-        model.State(run);
+        model.AddFacts(run);
         return run.Build(HeartbeatsTrace.Of(model));
     }
 }

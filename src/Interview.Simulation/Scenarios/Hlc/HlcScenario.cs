@@ -14,7 +14,7 @@ public sealed class HlcScenario : IScenario
     internal const string AheadC = "ahead-c";
     internal const string Hybrid = "hybrid";
 
-    private const int MostAhead = 76; // The largest reading of a script is 24: all readings stay within 0 to 100.
+    private const int MaxOffset = 76; // The largest reading of a script is 24: all readings stay within 0 to 100.
 
     /// <inheritdoc/>
     public string Id => "hlc";
@@ -31,7 +31,7 @@ public sealed class HlcScenario : IScenario
         new OneOf(
             Script, "Event script",
             "Who sends what to whom in each script. The number after @ is the physical time. "
-            + $"{string.Join(". ", HlcScripts.Names.Select(Shown))}.",
+            + $"{string.Join(". ", HlcScripts.Names.Select(FormatScript))}.",
             HlcScripts.Names),
         new OneOf(Stamp, "Event timestamp", "The physical time, or a hybrid timestamp (l,c).",
             ["physical", Hybrid]),
@@ -111,10 +111,10 @@ public sealed class HlcScenario : IScenario
             .Build(model.Trace());
     }
 
-    private static string Shown(string script, int index) => $"({index + 1}) {HlcScripts.Text(script, 0, 0, 0)}";
+    private static string FormatScript(string script, int index) => $"({index + 1}) {HlcScripts.Text(script, 0, 0, 0)}";
 
     private static WholeNumber Ahead(string name, string process) => new(
         name, $"{process}'s clock moved forward",
         $"How much is added to every reading of {process}'s clock, if the script includes {process}.", "time units",
-        0, MostAhead, 0);
+        0, MaxOffset, 0);
 }

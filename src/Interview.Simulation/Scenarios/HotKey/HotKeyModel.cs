@@ -39,5 +39,5 @@ internal sealed record HotKeyModel(
     /// <summary>Whether no shard gets more than it can serve.</summary>
     public bool Holds => Loads.HottestShare.Value <= Capacity + Rounding;
 
-    public Estimate Sampled(ulong seed) => Loads.Sample(Trials, new Xoshiro256(seed));
+    public Estimate Sample(ulong seed) => Loads.Sample(Trials, new Xoshiro256(seed));
 }

@@ -116,7 +116,7 @@ public sealed class HotKeyScenario : IScenario
             .Fact("top-share", new DecimalValue(top.Value, 4), top.Steps)
             .Fact("fair-share", new FractionValue(Fraction.Of(1, model.Shards)),
                 new FormulaStep("An even split across all shards.", $"1 / {model.Shards} = {Figure.Percent(fair, 4)}"))
-            .Fact("hottest-share", new DecimalValue(hottest.Value, 4), hottest.Steps, model.Sampled(seed))
+            .Fact("hottest-share", new DecimalValue(hottest.Value, 4), hottest.Steps, model.Sample(seed))
             .Fact("times-fair", new DecimalValue(hottest.Value * model.Shards, 2), new FormulaStep(
                 "The hottest shard's share divided by the fair share.",
                 $"{Figure.Percent(hottest.Value, 4)} / {Figure.Percent(fair, 4)} = "

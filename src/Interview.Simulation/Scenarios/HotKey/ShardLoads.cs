@@ -30,7 +30,7 @@ internal sealed class ShardLoads
 
         var byLoad = Enumerable.Range(0, shards).OrderBy(shard => _others[shard]).ToArray();
         _subKeys = parts == 1 ? [0] : [.. Enumerable.Range(0, parts).Select(part => byLoad[part % shards])];
-        Hottest = Enumerable.Range(0, shards).MaxBy(shard => _others[shard] + OfHotKey(shard));
+        Hottest = Enumerable.Range(0, shards).MaxBy(shard => _others[shard] + GetHotKeyLoad(shard));
     }
 
     /// <summary>The zero-based index of the busiest shard.</summary>
@@ -41,7 +41,7 @@ internal sealed class ShardLoads
     {
         get
         {
-            var (hot, rest) = (OfHotKey(Hottest), _others[Hottest]);
+            var (hot, rest) = (GetHotKeyLoad(Hottest), _others[Hottest]);
 
             // A sum of many shares can be off in its last digit.
             var share = Math.Min(1, hot + rest);
@@ -78,9 +78,9 @@ internal sealed class ShardLoads
     });
 
     /// <summary>Returns the share of all requests that a shard receives for keys other than the hot key.</summary>
-    public double OfOthers(int shard) => _others[shard];
+    public double GetOtherKeysLoad(int shard) => _others[shard];
 
     /// <summary>Returns the share of all requests that a shard receives for the hot key.</summary>
-    public double OfHotKey(int shard) =>
-        _law.ShareOf(1) * (1 - _absorbed) * _subKeys.Count(one => one == shard) / _subKeys.Length;
+    public double GetHotKeyLoad(int shard) =>
+        _law.ShareOf(1) * (1 - _absorbed) * _subKeys.Count(value => value == shard) / _subKeys.Length;
 }

@@ -10,22 +10,22 @@ internal sealed class KvCacheModel
     public const double SecondsPerStep = 0.02;
 
     /// <summary>The maximum number of tokens in a request, and so the size of a reservation.</summary>
-    public const int Longest = 8000;
+    public const int MaxRequestTokens = 8000;
 
     private readonly List<Request> _running = [];
-    private readonly List<Request> _line;
-    private readonly int _most;
-    private readonly int _whole;
+    private readonly List<Request> _queue;
+    private readonly int _maxRunning;
+    private readonly int _totalTokens;
 
     public KvCacheModel(Settings settings)
     {
         Memory = settings.Whole(KvCacheScenario.Memory);
         var prompt = settings.Whole(KvCacheScenario.Prompt);
-        _whole = prompt + settings.Whole(KvCacheScenario.Answer);
-        _line = [.. Enumerable.Range(0, settings.Whole(KvCacheScenario.Requests)).Select(_ => new Request(prompt))];
-        _most = settings.Text(KvCacheScenario.Admission) switch
+        _totalTokens = prompt + settings.Whole(KvCacheScenario.Answer);
+        _queue = [.. Enumerable.Range(0, settings.Whole(KvCacheScenario.Requests)).Select(_ => new Request(prompt))];
+        _maxRunning = settings.Text(KvCacheScenario.Admission) switch
         {
-            KvCacheScenario.Reserve => Memory / Longest,
+            KvCacheScenario.Reserve => Memory / MaxRequestTokens,
             KvCacheScenario.Limit => settings.Whole(KvCacheScenario.Batch),
             _ => int.MaxValue,
         };
@@ -52,16 +52,17 @@ internal sealed class KvCacheModel
     /// <summary>The longest stall of any response, in steps.</summary>
     public int LongestPause { get; private set; }
 
-    private int Held => _running.Sum(request => request.Tokens);
+    private int CachedTokens => _running.Sum(request => request.Tokens);
 
     /// <summary>Runs until a request finishes or the cache fills, then admits or preempts requests.</summary>
     private void Advance()
     {
-        var steps = Math.Min(_running.Min(request => _whole - request.Tokens), (Memory - Held) / _running.Count);
+        var steps =
+            Math.Min(_running.Min(request => _totalTokens - request.Tokens), (Memory - CachedTokens) / _running.Count);
         _running.ForEach(request => request.Tokens += steps);
         Steps += steps;
-        Note();
-        if (_running.RemoveAll(request => request.Tokens == _whole) > 0)
+        RecordState();
+        if (_running.RemoveAll(request => request.Tokens == _totalTokens) > 0)
         {
             Admit();
             return;
@@ -69,31 +70,31 @@ internal sealed class KvCacheModel
 
         var victim = _running[^1];
         _running.Remove(victim);
-        _line.Insert(0, victim);
+        _queue.Insert(0, victim);
         Preempted += victim.PausedAt is null ? 1 : 0;
         Recomputed += victim.Tokens;
         victim.PausedAt = Steps;
-        Note();
+        RecordState();
     }
 
     private void Admit()
     {
-        var held = Held;
-        while (_line is [var next, ..] && _running.Count < _most && held + next.Tokens + _running.Count < Memory)
+        var held = CachedTokens;
+        while (_queue is [var next, ..] && _running.Count < _maxRunning && held + next.Tokens + _running.Count < Memory)
         {
             LongestPause = Math.Max(LongestPause, Steps - next.PausedAt ?? 0);
             held += next.Tokens;
-            _line.RemoveAt(0);
+            _queue.RemoveAt(0);
             _running.Add(next);
         }
 
-        Note();
+        RecordState();
     }
 
-    private void Note()
+    private void RecordState()
     {
-        var paused = _line.Count(request => request.PausedAt is not null);
-        States.Add(new CacheState(Steps, Held, _running.Count, paused, _line.Count - paused));
+        var paused = _queue.Count(request => request.PausedAt is not null);
+        States.Add(new CacheState(Steps, CachedTokens, _running.Count, paused, _queue.Count - paused));
     }
 
     private sealed class Request(int tokens)

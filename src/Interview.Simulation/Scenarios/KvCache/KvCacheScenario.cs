@@ -89,14 +89,14 @@ internal sealed class KvCacheScenario : IScenario
         return new RunBuilder(this, settings, seed)
             .Fact(Running, new WholeValue(model.States.Max(state => state.Running)))
             .Fact(Preempted, new WholeValue(model.Preempted))
-            .Fact(Recomputed, Number.Shown(model.Recomputed))
+            .Fact(Recomputed, Number.ToFactValue(model.Recomputed))
             .Fact(LongestPause, Seconds(model.LongestPause), InSeconds(model.LongestPause))
             .Fact(Done, Seconds(model.Steps), InSeconds(model.Steps))
             .Verdict(NoPause, model.Preempted == 0, reason)
             .Build(TraceOf(model));
     }
 
-    private static FactValue Seconds(int steps) => Number.Shown(steps * KvCacheModel.SecondsPerStep, 2);
+    private static FactValue Seconds(int steps) => Number.ToFactValue(steps * KvCacheModel.SecondsPerStep, 2);
 
     private static FormulaStep InSeconds(int steps) =>
         new("A step takes 20 ms.", $"{steps} x 0.02 = {Figure.Of(steps * KvCacheModel.SecondsPerStep)}");

@@ -19,10 +19,10 @@ internal static class LastItemProgram
             + "promise qty >= 0 and first <= 1",
             settings.Whole(LastItemScenario.Buyers),
             buyer => Steps(style, isFirst: buyer == 0));
-        return new ProgramSystem(program, broken: state => Broken(state, stock))
+        return new ProgramSystem(program, broken: state => DescribeViolation(state, stock))
         {
             Replies = happened => Reply(style, happened),
-            AlsoKeeps = state => !IsToldWrong(state),
+            AlsoKeeps = state => !IsWronglyRejected(state),
         };
     }
 
@@ -32,7 +32,7 @@ internal static class LastItemProgram
     public static long First(ProgramState state) => state.Values[2];
 
     /// <summary>Determines whether buyer A got an item, but its retry was told that the item is sold out.</summary>
-    public static bool IsToldWrong(ProgramState state) =>
+    public static bool IsWronglyRejected(ProgramState state) =>
         First(state) == 1 && state.Threads[0].End == ThreadEnd.NoRow && state.Values[3] == 0;
 
     private static string Steps(string style, bool isFirst) => style switch
@@ -66,7 +66,7 @@ internal static class LastItemProgram
         };
     }
 
-    private static string Broken(ProgramState state, int stock) =>
+    private static string DescribeViolation(ProgramState state, int stock) =>
         Sold(state) > stock ? FormattableString.Invariant($"{Sold(state)} items are sold, and the stock was {stock}.")
         : First(state) > 1 ? FormattableString.Invariant($"Buyer A has ordered 1 item, and has {First(state)}.")
         : "Buyer A has its item, and is told that there is none.";

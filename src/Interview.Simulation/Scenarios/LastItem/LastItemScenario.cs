@@ -19,7 +19,7 @@ public sealed class LastItemScenario : IPlayableScenario
     internal const string LostReplyWithKey = "lost-reply-with-key";
 
     private const int Trials = 5_000;
-    private const int MostBuyers = 3;
+    private const int MaxBuyers = 3;
 
     /// <inheritdoc/>
     public string Id => "last-item";
@@ -34,7 +34,7 @@ public sealed class LastItemScenario : IPlayableScenario
     public ImmutableArray<Parameter> Parameters { get; } =
     [
         new WholeNumber(Stock, "Stock", "How many items there are.", "items", 1, 3, 1),
-        new WholeNumber(Buyers, "Buyers", "How many buyers want one item each.", "buyers", 2, MostBuyers, 2),
+        new WholeNumber(Buyers, "Buyers", "How many buyers want one item each.", "buyers", 2, MaxBuyers, 2),
         new OneOf(
             Style, "Style",
             "How a buyer takes an item. If buyer A's confirmation is lost, A retries the order.",
@@ -115,7 +115,7 @@ public sealed class LastItemScenario : IPlayableScenario
         return system.ToModel(
             system.InTheEnd("not-oversold", state => LastItemProgram.Sold(state) <= stock),
             system.InTheEnd("one-per-order", state => LastItemProgram.First(state) <= 1),
-            system.InTheEnd("told-right", state => !LastItemProgram.IsToldWrong(state)));
+            system.InTheEnd("told-right", state => !LastItemProgram.IsWronglyRejected(state)));
     }
 
     /// <inheritdoc/>
@@ -128,7 +128,7 @@ public sealed class LastItemScenario : IPlayableScenario
         var doubled = space.CountWhere(state => LastItemProgram.First(state) > 1);
         builder.Fact(
             "schedules", new WholeValue((int)space.Total), Interleavings.Count(settings.Whole(Buyers), 2).Steps);
-        for (var sold = 0; sold <= MostBuyers; sold++)
+        for (var sold = 0; sold <= MaxBuyers; sold++)
         {
             Count(
                 builder,
@@ -138,8 +138,8 @@ public sealed class LastItemScenario : IPlayableScenario
 
         Count(builder, "oversold", oversold);
         Count(builder, "doubled", doubled);
-        builder.Fact("order-takes", new WholeValue((int)LastItemProgram.First(AloneFirst(system))));
-        var toldWrong = space.CountWhere(LastItemProgram.IsToldWrong);
+        builder.Fact("order-takes", new WholeValue((int)LastItemProgram.First(RunSerially(system))));
+        var toldWrong = space.CountWhere(LastItemProgram.IsWronglyRejected);
         Count(builder, "told-wrong", toldWrong);
         var share = Fraction.Of(oversold, space.Total);
         builder
@@ -160,7 +160,7 @@ public sealed class LastItemScenario : IPlayableScenario
     }
 
     /// <summary>Returns the final state of the run in which buyer A takes both its steps first.</summary>
-    private static ProgramState AloneFirst(ProgramSystem system) => ProgramRun.Of(
+    private static ProgramState RunSerially(ProgramSystem system) => ProgramRun.Of(
         system,
         Enumerable.Range(0, system.Program.Threads.Length)
             .SelectMany(buyer => Enumerable.Repeat(new Turn(buyer), 2))).Last;

@@ -29,33 +29,34 @@ internal sealed class LeaseAndFenceTrace
         run.Grant(A, LeaseStory.TokenOfA);
         var waits = run._trace.Add(B, TraceEventKind.Send, "B asks for the lease.");
         run._trace.Receive(Locks, waits, "The lock service lets B wait.");
-        run.Tell();
+        run.AddEvents();
         return run._trace.Build();
     }
 
     /// <summary>Merges lease and pause events with storage requests by time. Ties keep the order below.</summary>
-    private void Tell()
+    private void AddEvents()
     {
-        List<(long AtMs, Action Tell)> told = [];
+        List<(long AtMs, Action Tell)> events = [];
         for (var k = 1; _story.Granted.RenewalAt(k) <= _story.Last.GrantedAtMs; k++)
         {
-            told.Add((_story.Granted.RenewalAt(k), Renew));
+            events.Add((_story.Granted.RenewalAt(k), Renew));
         }
 
         if (_story.WriteOfAMs > _story.PausedAtMs)
         {
-            told.Add((_story.PausedAtMs, () => _trace.Add(A, TraceEventKind.Pause, "A stops running, unaware of it.")));
-            told.Add((_story.WriteOfAMs, () => _trace.Add(
+            events.Add(
+                (_story.PausedAtMs, () => _trace.Add(A, TraceEventKind.Pause, "A stops running, unaware of it.")));
+            events.Add((_story.WriteOfAMs, () => _trace.Add(
                 A, TraceEventKind.Resume, "A goes on as if no time had passed and does not look at the lease.")));
         }
 
         if (_story.GrantOfBMs <= _story.HorizonMs)
         {
-            told.Add((_story.GrantOfBMs, () => Grant(B, LeaseStory.TokenOfB)));
+            events.Add((_story.GrantOfBMs, () => Grant(B, LeaseStory.TokenOfB)));
         }
 
-        told.AddRange(_story.Steps.Select(step => (step.AtMs, (Action)(() => Ask(step)))));
-        foreach (var (atMs, tell) in told.OrderBy(one => one.AtMs))
+        events.AddRange(_story.Steps.Select(step => (step.AtMs, (Action)(() => Ask(step)))));
+        foreach (var (atMs, tell) in events.OrderBy(item => item.AtMs))
         {
             _trace.AtMicroseconds = 1000 * atMs;
             tell();

@@ -48,7 +48,7 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
                     telling.Drop(Storage, Name, $"{char.ToUpperInvariant(lost[0])}{lost[1..]}.");
                     if (awaits)
                     {
-                        telling.Say(B, "B waits for an answer that does not come.");
+                        telling.AddEvent(B, "B waits for an answer that does not come.");
                     }
                 }),
         ];
@@ -68,7 +68,7 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
         {
             StorageStepKind.Announce => state with { Storage = state.Storage.After(Token), B = HolderStep.Reads },
             StorageStepKind.Read => state with { Known = state.Storage.Value, B = HolderStep.Works },
-            _ => Written(state),
+            _ => ApplyWrite(state),
         };
         return new(name, Refusal: null, next, telling =>
         {
@@ -81,7 +81,7 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
         });
     }
 
-    private LeaseState Written(LeaseState state)
+    private LeaseState ApplyWrite(LeaseState state)
     {
         var before = state.Storage;
         var applied = before.Accepts(Token);

@@ -37,7 +37,7 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
 
     public override long? TimeOf(LeaseState before, LeaseState after) => 1000 * after.AtMs;
 
-    public override void Begin(Telling telling)
+    public override void Begin(TraceWriter telling)
     {
         telling.Send(Locks, "grant", $"The lock service grants the lease to A, token {LeaseStory.TokenOfA}.");
         telling.Receive(A, "grant", "A has the lease.");
@@ -52,11 +52,11 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
             new("holder", state.B == HolderStep.Waits ? "A" : "B"),
             new("lease of A ends", LeaseWords.Time(_times.EndOfLease(state))),
         ],
-        A => [new("token", $"{LeaseStory.TokenOfA}"), new("state", LeaseWords.Of(state.A))],
+        A => [new("token", $"{LeaseStory.TokenOfA}"), new("state", LeaseWords.Describe(state.A))],
         B =>
         [
             new("token", state.B == HolderStep.Waits ? "none" : $"{LeaseStory.TokenOfB}"),
-            new("state", LeaseWords.Of(state.B)),
+            new("state", LeaseWords.Describe(state.B)),
             new("has read", state.Known ?? "nothing"),
         ],
         _ =>
@@ -69,12 +69,12 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
     public override IEnumerable<GuardedCommand<LeaseState>> Commands(LeaseState state)
     {
         var (dueA, dueB) = (_times.DueA(state), _times.DueB(state));
-        var isUnderWay = LeaseRequest.Of(state) is not null;
+        var isInFlight = LeaseRequest.Of(state) is not null;
         var isA = dueA <= story.HorizonMs && (dueA < dueB || (dueA == dueB && state.B == HolderStep.Works));
         var isB = dueB <= story.HorizonMs && !isA;
         var request = LeaseRequest.Of(state)?.Commands(state) ?? [];
-        var ofA = isA && !isUnderWay ? ActA(state with { AtMs = dueA }) : LeaseWords.WhyNotA(state, dueA);
-        var ofB = isB && !isUnderWay ? ActB(state with { AtMs = dueB }) : LeaseWords.WhyNotB(state, dueB);
+        var ofA = isA && !isInFlight ? ActA(state with { AtMs = dueA }) : LeaseWords.WhyNotA(state, dueA);
+        var ofB = isB && !isInFlight ? ActB(state with { AtMs = dueB }) : LeaseWords.WhyNotB(state, dueB);
         return [.. request, .. ofA, .. ofB, .. Crash(state, A, state.A), .. Crash(state, B, state.B)];
     }
 
@@ -133,7 +133,7 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
             var name = $"B acquires the lease with token {LeaseStory.TokenOfB}";
             yield return Can(name, now with { B = first }, telling =>
             {
-                telling.Say(Locks, TraceEventKind.Timer, "The lease of A is over.");
+                telling.AddEvent(Locks, TraceEventKind.Timer, "The lease of A is over.");
                 telling.Send(Locks, "grant", $"The lock service grants the lease to B, token {LeaseStory.TokenOfB}.");
                 telling.Receive(B, "grant", "B has the lease.");
             });

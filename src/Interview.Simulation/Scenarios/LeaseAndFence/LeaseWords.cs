@@ -5,7 +5,7 @@ namespace Interview.Simulation.Scenarios.LeaseAndFence;
 /// <summary>Display text for the states and disabled commands of <see cref="LeaseSystem"/>.</summary>
 internal static class LeaseWords
 {
-    public static string Of(HolderStep step) => step switch
+    public static string Describe(HolderStep step) => step switch
     {
         HolderStep.Waits => "waits for the lease",
         HolderStep.Paused => "paused",

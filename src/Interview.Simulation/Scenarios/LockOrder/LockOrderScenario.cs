@@ -92,10 +92,13 @@ public sealed class LockOrderScenario : IPlayableScenario
         // In the example run, a lock request is its own step, to show who waits for whom.
         var run = ProgramRun.InTurn(SystemOf(settings, Counting.Requests));
         return new RunBuilder(this, settings, seed)
-            .Fact("executions", new WholeValue((int)space.Total), Counted("executions", $"{space.Total}"))
-            .Fact("deadlocks", new WholeValue((int)deadlocks), Counted("executions with a cycle", $"{deadlocks}"))
-            .Fact("completed", new WholeValue((int)space.Right), Counted("executions with 2 commits", $"{space.Right}"))
-            .Fact("aborts", new WholeValue((int)aborts), Counted("executions with a rollback", $"{aborts}"))
+            .Fact("executions", new WholeValue((int)space.Total), ExplainCount("executions", $"{space.Total}"))
+            .Fact("deadlocks", new WholeValue((int)deadlocks), ExplainCount("executions with a cycle", $"{deadlocks}"))
+            .Fact(
+                "completed",
+                new WholeValue((int)space.Right),
+                ExplainCount("executions with 2 commits", $"{space.Right}"))
+            .Fact("aborts", new WholeValue((int)aborts), ExplainCount("executions with a rollback", $"{aborts}"))
             .Fact(
                 "deadlock-share",
                 new FractionValue(share),
@@ -122,6 +125,6 @@ public sealed class LockOrderScenario : IPlayableScenario
             _ => "Deadlock: T1 waits for the lock that T2 holds, and T2 for the one that T1 holds.");
     }
 
-    private static FormulaStep Counted(string what, string count) =>
+    private static FormulaStep ExplainCount(string what, string count) =>
         new("Counted over all executions; a blocked lock request doesn't count as a step.", $"#({what}) = {count}");
 }

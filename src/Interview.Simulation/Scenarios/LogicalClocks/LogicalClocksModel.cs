@@ -68,9 +68,9 @@ internal sealed class LogicalClocksModel
         ? "none"
         : string.Join(", ", Concurrent.Select(pair => $"{Name(pair.First)}-{Name(pair.Second)}"));
 
-    public string LamportList => Listed(index => $"{_lamport[index]}");
+    public string LamportList => FormatStamps(index => $"{_lamport[index]}");
 
-    public string VectorList => Listed(index => $"{_vectors[index]}");
+    public string VectorList => FormatStamps(index => $"{_vectors[index]}");
 
     /// <summary>How often the observer is wrong, with one example.</summary>
     public string Conclusion => Wrong.IsEmpty
@@ -91,10 +91,10 @@ internal sealed class LogicalClocksModel
     /// <summary>Builds the script's trace, ending with a violation if the observer infers a wrong order.</summary>
     public Trace Trace()
     {
-        var telling = new Telling(Lanes);
+        var telling = new TraceWriter(Lanes);
         foreach (var index in Script.Execution)
         {
-            telling.Reach(atMicroseconds: null, _ => Stamps(index));
+            telling.SetState(atMicroseconds: null, _ => Stamps(index));
             Record(telling, index);
         }
 
@@ -104,7 +104,7 @@ internal sealed class LogicalClocksModel
     }
 
     /// <summary>Adds an event to a trace: first what it receives, and then each message that it sends.</summary>
-    public void Record(Telling telling, int index)
+    public void Record(TraceWriter telling, int index)
     {
         var process = Script.Events[index].Process;
         if (FindReceived(index) is { } received)
@@ -113,7 +113,7 @@ internal sealed class LogicalClocksModel
         }
         else if (!Diagram.ListOutgoing(index).Any())
         {
-            telling.Say(process, $"{Describe(index)}.");
+            telling.AddEvent(process, $"{Describe(index)}.");
         }
 
         foreach (var sent in Diagram.ListOutgoing(index))
@@ -144,7 +144,7 @@ internal sealed class LogicalClocksModel
 
     private Causality ByVectors(EventPair pair) => _vectors[pair.First].Compare(_vectors[pair.Second]);
 
-    private string Listed(Func<int, string> stamp) =>
+    private string FormatStamps(Func<int, string> stamp) =>
         string.Join(' ', Enumerable.Range(0, Script.Events.Length).Select(index => Name(index) + stamp(index)));
 
     private string FormatActor(int index) => $"{Name(index)}: {Lanes[Script.Events[index].Process].Id}";

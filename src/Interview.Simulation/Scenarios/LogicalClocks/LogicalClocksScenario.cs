@@ -25,7 +25,7 @@ public sealed class LogicalClocksScenario : IPlayableScenario
         new OneOf(
             Script, "Event script",
             "Each script has three processes with three events each. "
-            + $"{string.Join(". ", LogicalScripts.Names.Select(Shown))}.",
+            + $"{string.Join(". ", LogicalScripts.Names.Select(FormatScript))}.",
             LogicalScripts.Names)
         {
             IsValidCustomValue = EventDiagram.IsValid,
@@ -115,7 +115,7 @@ public sealed class LogicalClocksScenario : IPlayableScenario
     /// <inheritdoc/>
     public IModel Model(Settings settings) => new ScriptSystem(settings).ToModel();
 
-    private static string Shown(string script, int index) => $"({index + 1}) {LogicalScripts.Text(script)}";
+    private static string FormatScript(string script, int index) => $"({index + 1}) {LogicalScripts.Text(script)}";
 
     private static FormulaStep Step(string text, string formula) => new(text, formula);
 }

@@ -29,28 +29,28 @@ internal sealed class ScriptSystem : GuardedSystem<ScriptState>
 
     public override ImmutableArray<Promise<ScriptState>> Promises =>
     [
-        new("effects-are-larger", state => Of(state).EffectsAreLarger, _ => "An effect has no larger number."),
-        new("vectors-are-causality", state => Of(state).VectorsAreCausality, _ => "Vectors and causes differ."),
-        new("conclusion-holds", state => Mistakes(state).IsEmpty, state => Of(state).Mistake(Mistakes(state)[0])),
+        new("effects-are-larger", state => GetModel(state).EffectsAreLarger, _ => "An effect has no larger number."),
+        new("vectors-are-causality", state => GetModel(state).VectorsAreCausality, _ => "Vectors and causes differ."),
+        new("conclusion-holds", state => Mistakes(state).IsEmpty, state => GetModel(state).Mistake(Mistakes(state)[0])),
     ];
 
     public override IEnumerable<StateChange> Shown(ScriptState state, int lane) => state.Done[lane] == 0
         ? [new("L", "0"), new("V", $"{VectorClock.Zero(Lanes.Length)}")]
-        : Of(state).Stamps(EventsOf(lane)[state.Done[lane] - 1]);
+        : GetModel(state).Stamps(EventsOf(lane)[state.Done[lane] - 1]);
 
     public override IEnumerable<GuardedCommand<ScriptState>> Commands(ScriptState state) =>
     [
         .. Enumerable.Range(0, Lanes.Length)
             .Where(process => state.Done[process] < EventsOf(process).Length)
             .Select(process => Happen(state, process)),
-        .. _diagram.Messages.Where(message => IsUnderWay(state, message)).Select(message => Lose(state, message)),
+        .. _diagram.Messages.Where(message => IsInFlight(state, message)).Select(message => Lose(state, message)),
     ];
 
     private static int Bit(DiagramMessage message) => 1 << message.Index;
 
     private static bool IsIn(int bits, DiagramMessage message) => (bits & Bit(message)) != 0;
 
-    private LogicalClocksModel Of(ScriptState state) =>
+    private LogicalClocksModel GetModel(ScriptState state) =>
         _models[state.Lost] ??= new LogicalClocksModel(_settings, message => IsIn(state.Lost, message));
 
     private int[] EventsOf(int process) =>
@@ -60,16 +60,16 @@ internal sealed class ScriptSystem : GuardedSystem<ScriptState>
         Array.IndexOf(EventsOf(_diagram.Events[index].Process), index) < state.Done[_diagram.Events[index].Process];
 
     private ImmutableArray<EventPair> Mistakes(ScriptState state) =>
-        [.. Of(state).Wrong.Where(pair => HasHappened(state, pair.First) && HasHappened(state, pair.Second))];
+        [.. GetModel(state).Wrong.Where(pair => HasHappened(state, pair.First) && HasHappened(state, pair.Second))];
 
-    private bool IsUnderWay(ScriptState state, DiagramMessage message) =>
+    private bool IsInFlight(ScriptState state, DiagramMessage message) =>
         !IsIn(state.Lost, message) && HasHappened(state, message.From) && !HasHappened(state, message.To);
 
     private GuardedCommand<ScriptState> Happen(ScriptState state, int process)
     {
         var index = EventsOf(process)[state.Done[process]];
-        var model = Of(state);
-        if (model.FindReceived(index) is { } received && !IsUnderWay(state, received))
+        var model = GetModel(state);
+        if (model.FindReceived(index) is { } received && !IsInFlight(state, received))
         {
             return Cannot(model.Describe(index), state, $"{received.Name} has not been sent.");
         }

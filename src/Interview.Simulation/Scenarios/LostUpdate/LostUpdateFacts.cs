@@ -11,7 +11,7 @@ internal static class LostUpdateFacts
 {
     private const int Trials = 5_000;
 
-    public static void State(RunBuilder builder, ScheduleSpace space, Settings settings, Xoshiro256 random)
+    public static void AddFacts(RunBuilder builder, ScheduleSpace space, Settings settings, Xoshiro256 random)
     {
         var finals = space.Distribution(state => state.Values[0]);
         var share = Fraction.Of(space.Right, space.Total);
@@ -22,8 +22,8 @@ internal static class LostUpdateFacts
                 Interleavings
                     .Count(settings.Whole(LostUpdateScenario.Clients), settings.Whole(LostUpdateScenario.Steps))
                     .Steps)
-            .Fact("right", Whole(space.Right), Counted("final value = acknowledged increments", space.Right))
-            .Fact("wrong", Whole(space.Wrong), Counted("final value < acknowledged increments", space.Wrong))
+            .Fact("right", Whole(space.Right), ExplainCount("final value = acknowledged increments", space.Right))
+            .Fact("wrong", Whole(space.Wrong), ExplainCount("final value < acknowledged increments", space.Wrong))
             .Fact(
                 "right-share",
                 new FractionValue(share),
@@ -37,13 +37,13 @@ internal static class LostUpdateFacts
             builder.Fact(
                 string.Create(CultureInfo.InvariantCulture, $"final-{value}"),
                 Whole(count),
-                Counted(string.Create(CultureInfo.InvariantCulture, $"final value = {value}"), count));
+                ExplainCount(string.Create(CultureInfo.InvariantCulture, $"final value = {value}"), count));
         }
 
         var refused = space.CountWhere(state => state.Threads.Any(thread => thread.End == ThreadEnd.Refused));
         var decided = space.ShortestWrong();
         builder
-            .Fact("refused", Whole(refused), Counted("a client gets error 40001", refused))
+            .Fact("refused", Whole(refused), ExplainCount("a client gets error 40001", refused))
             .Fact("most-lost", Whole(Math.Max(0, space.Distribution(LostUpdateProgram.Lost)[^1].Value)))
             .Fact("decided-after", decided is null ? new WordValue("never") : new WholeValue(decided.DecidedAfter));
     }
@@ -53,15 +53,16 @@ internal static class LostUpdateFacts
 
     private static FormulaStep MeanStep(ImmutableArray<OutcomeCount> finals, BigInteger total)
     {
-        var sum = string.Join(" + ", finals.Select(one => FormattableString.Invariant($"{one.Value} * {one.Count}")));
+        var sum =
+            string.Join(" + ", finals.Select(final => FormattableString.Invariant($"{final.Value} * {final.Count}")));
         return new FormulaStep(
             "Each final value times the interleavings that end with it.", $"({sum}) / {total} = {Mean(finals, total)}");
     }
 
     private static BigInteger CountOf(ImmutableArray<OutcomeCount> finals, long value) =>
-        finals.Where(one => one.Value == value).Aggregate(BigInteger.Zero, (sum, one) => sum + one.Count);
+        finals.Where(final => final.Value == value).Aggregate(BigInteger.Zero, (sum, one) => sum + one.Count);
 
-    private static FormulaStep Counted(string what, BigInteger count) =>
+    private static FormulaStep ExplainCount(string what, BigInteger count) =>
         new("Every interleaving is counted.", $"#({what}) = {count}");
 
     private static WholeValue Whole(BigInteger number) => new((int)number);

@@ -25,13 +25,13 @@ internal static class LostUpdateProgram
             $"shared {Counter} = 0\ncounter {Acknowledged}\npromise {Counter} = {Acknowledged}",
             settings.Whole(LostUpdateScenario.Clients),
             _ => body);
-        return new ProgramSystem(program, broken: Broken);
+        return new ProgramSystem(program, broken: DescribeViolation);
     }
 
     /// <summary>Returns the number of acknowledged increments missing from the final counter.</summary>
     public static long Lost(ProgramState state) => state.Counters[0] - state.Values[0];
 
-    private static string Broken(ProgramState state) => FormattableString.Invariant(
+    private static string DescribeViolation(ProgramState state) => FormattableString.Invariant(
         $"{state.Counters[0]} increments were acknowledged and the counter is {state.Values[0]}: {Lost(state)} lost.");
 
     private static (string First, string Middle, string Last) Steps(string style) => style switch

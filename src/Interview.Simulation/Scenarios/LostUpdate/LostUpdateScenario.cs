@@ -129,7 +129,7 @@ public sealed class LostUpdateScenario : IPlayableScenario
         var space = ScheduleSpace.Of(system);
         var random = new Xoshiro256(seed);
         var builder = new RunBuilder(this, settings, seed);
-        LostUpdateFacts.State(builder, space, settings, random);
+        LostUpdateFacts.AddFacts(builder, space, settings, random);
         var first = space.ShortestWrong();
         builder.Verdict("value-is-acknowledged", first is null, Reason(space, first));
         var run = first is null

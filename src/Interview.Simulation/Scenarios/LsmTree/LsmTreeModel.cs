@@ -72,37 +72,37 @@ internal sealed class LsmTreeModel
     /// <param name="level">The level; 0 for the flush alone.</param>
     public double WrittenDownTo(int level) => 1 + Enumerable.Range(1, level).Sum(merged => WrittenTo(merged));
 
-    public void State(RunBuilder run)
+    public void AddFacts(RunBuilder run)
     {
         var amplification = Figure.Of(WriteAmplification);
-        run.Fact(LsmTreeScenario.WriteAmplification, Number.Shown(WriteAmplification, 1), AmplificationStep());
+        run.Fact(LsmTreeScenario.WriteAmplification, Number.ToFactValue(WriteAmplification, 1), AmplificationStep());
         run.Fact(LsmTreeScenario.Runs, new WholeValue(Runs), RunsStep());
-        StateSpace(run);
+        AddSpaceAmplification(run);
         run.Fact(
             LsmTreeScenario.Needed,
-            Number.Shown(Needed, 1),
+            Number.ToFactValue(Needed, 1),
             new FormulaStep("The service's write rate times the write amplification.", $"{Rate} x {amplification} = "
                 + Figure.Of(Needed)));
         run.Fact(
             LsmTreeScenario.Stall,
-            StallSeconds is { } seconds ? Number.Shown(seconds, 2) : new WordValue("never"),
+            StallSeconds is { } seconds ? Number.ToFactValue(seconds, 2) : new WordValue("never"),
             StallStep());
         run.Fact(
             LsmTreeScenario.Sustained,
-            Number.Shown(Sustained, 2),
+            Number.ToFactValue(Sustained, 2),
             new FormulaStep("The disk's bandwidth divided by the write amplification.", $"{Disk} / {amplification} = "
                 + Figure.Of(Sustained)));
         run.Verdict(LsmTreeScenario.DiskKeepsUp, KeepsUp, Reason);
     }
 
-    private void StateSpace(RunBuilder run)
+    private void AddSpaceAmplification(RunBuilder run)
     {
         var data = (Ratio - 1) * BigInteger.Pow(Ratio, Levels - 1);
         var full = BigInteger.Pow(Ratio, Levels) - 1;
         var space = Fraction.Of(full + (IsTiered ? (Ratio - 1) * data : 0), data);
         run.Fact(
             LsmTreeScenario.SpaceAmplification,
-            Number.Shown(space, 3),
+            Number.ToFactValue(space, 3),
             IsTiered
                 ? new FormulaStep(
                     "All levels before a merge, and up to T - 1 more copies of the data on the last.",

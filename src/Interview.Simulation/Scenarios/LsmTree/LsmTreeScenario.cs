@@ -107,7 +107,7 @@ public sealed class LsmTreeScenario : IScenario
     {
         var model = new LsmTreeModel(settings);
         var run = new RunBuilder(this, settings, seed);
-        model.State(run);
+        model.AddFacts(run);
         return run.Build(LsmTreeTrace.Of(model));
     }
 }

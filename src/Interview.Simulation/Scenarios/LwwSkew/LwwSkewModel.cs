@@ -11,10 +11,10 @@ namespace Interview.Simulation.Scenarios.LwwSkew;
 /// </remarks>
 internal sealed class LwwSkewModel
 {
-    private const long TicksASecond = 1_000_000_000_000;
+    private const long TicksPerSecond = 1_000_000_000_000;
 
     /// <summary>The hybrid clocks' initial value, earlier than any reading in the scenario.</summary>
-    private static readonly HybridTime LongAgo = new(-3600 * TicksASecond, 0);
+    private static readonly HybridTime LongAgo = new(-3600 * TicksPerSecond, 0);
 
     private readonly HybridTime _stampA;
     private readonly HybridTime _stampB;
@@ -68,15 +68,15 @@ internal sealed class LwwSkewModel
     /// <summary>The number of seconds after A's write during which a write by B is lost.</summary>
     public decimal LossWindow => IsByClocks ? Math.Max(0, Skew) : 0;
 
-    public string StampA => Shown(_stampA);
+    public string StampA => FormatStamp(_stampA);
 
-    public string StampB => Shown(_stampB);
+    public string StampB => FormatStamp(_stampB);
 
     private long ReadingOfA => new PhysicalClock(Ticks(Skew)).Read(0);
 
     private long ReadingOfB => new PhysicalClock(0).Read(Ticks(Delay));
 
-    public static string Plain(decimal seconds) => SpokenFigure.Of(seconds, 12);
+    public static string FormatSeconds(decimal seconds) => SpokenFigure.Of(seconds, 12);
 
     private (HybridTime A, HybridTime B) HybridStamps()
     {
@@ -85,12 +85,12 @@ internal sealed class LwwSkewModel
         return (a, b.Tick(ReadingOfB));
     }
 
-    private string Shown(HybridTime stamp) => Kind switch
+    private string FormatStamp(HybridTime stamp) => Kind switch
     {
         LwwSkewScenario.OneOwner => $"version {stamp.Wall}",
-        LwwSkewScenario.Hybrid => $"({Plain(stamp.Wall / (decimal)TicksASecond)} s, {stamp.Logical})",
-        _ => $"{Plain(stamp.Wall / (decimal)TicksASecond)} s",
+        LwwSkewScenario.Hybrid => $"({FormatSeconds(stamp.Wall / (decimal)TicksPerSecond)} s, {stamp.Logical})",
+        _ => $"{FormatSeconds(stamp.Wall / (decimal)TicksPerSecond)} s",
     };
 
-    private static long Ticks(decimal seconds) => (long)(seconds * TicksASecond);
+    private static long Ticks(decimal seconds) => (long)(seconds * TicksPerSecond);
 }

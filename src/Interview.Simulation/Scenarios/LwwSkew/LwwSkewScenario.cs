@@ -131,11 +131,11 @@ public sealed class LwwSkewScenario : IPlayableScenario
     private static FormulaStep WindowStep(LwwSkewModel model) => model.IsByClocks
         ? new FormulaStep(
             "B's clock has to pass what A's clock showed",
-            $"max(0, {LwwSkewModel.Plain(model.Skew)}) = {LwwSkewModel.Plain(model.LossWindow)}")
+            $"max(0, {LwwSkewModel.FormatSeconds(model.Skew)}) = {LwwSkewModel.FormatSeconds(model.LossWindow)}")
         : new FormulaStep("B's timestamp is higher no matter when B writes", $"{model.StampB} > {model.StampA}");
 
     private static string Reason(LwwSkewModel model) =>
-        $"B writes {LwwSkewModel.Plain(model.Delay)} s after A. A's write is stamped {model.StampA} and B's "
+        $"B writes {LwwSkewModel.FormatSeconds(model.Delay)} s after A. A's write is stamped {model.StampA} and B's "
         + $"{model.StampB}{(model.AreEqual ? "; they are equal, and by the tie rule" : ", so")} "
         + $"{model.Survivor}'s write survives.";
 }

@@ -9,7 +9,7 @@ internal static class LwwSkewTrace
     private const int A = 0;
     private const int B = 1;
     private const int Owner = 2;
-    private const long MicrosecondsASecond = 1_000_000;
+    private const long MicrosecondsPerSecond = 1_000_000;
 
     /// <summary>Returns the lanes for the two replicas and the key's owner, if any.</summary>
     public static ImmutableArray<Lane> LanesOf(LwwSkewModel model) =>
@@ -20,9 +20,10 @@ internal static class LwwSkewTrace
 
     public static Trace Of(LwwSkewModel model)
     {
-        var written = (long)(model.Delay * MicrosecondsASecond);
+        var written = (long)(model.Delay * MicrosecondsPerSecond);
         var trace = new TraceBuilder(LanesOf(model)) { AtMicroseconds = 0 };
-        Write(trace, model, A, $"A writes; its clock shows {LwwSkewModel.Plain(model.Skew)} s at true time 0 s.");
+        Write(
+            trace, model, A, $"A writes; its clock shows {LwwSkewModel.FormatSeconds(model.Skew)} s at true time 0 s.");
         if (model.HasHeard)
         {
             var message = trace.Add(A, TraceEventKind.Send, "A sends B a message that carries its stamp.");
@@ -32,7 +33,10 @@ internal static class LwwSkewTrace
 
         trace.AtMicroseconds = written;
         Write(
-            trace, model, B, $"B writes; its clock shows {LwwSkewModel.Plain(model.Delay)} s, which is the true time.");
+            trace,
+            model,
+            B,
+            $"B writes; its clock shows {LwwSkewModel.FormatSeconds(model.Delay)} s, which is the true time.");
         Merge(trace, model);
         return trace.Build();
     }
@@ -60,7 +64,7 @@ internal static class LwwSkewTrace
         StateChange[] merged = [new("value", model.Survivor), new("stamp", stamp)];
         var fromA = trace.Add(A, TraceEventKind.Send, $"A sends its write, stamped {model.StampA}.");
         var fromB = trace.Add(B, TraceEventKind.Send, $"B sends its write, stamped {model.StampB}.");
-        trace.AtMicroseconds += MicrosecondsASecond;
+        trace.AtMicroseconds += MicrosecondsPerSecond;
         trace.Receive(A, fromB, $"A keeps the write of {model.Survivor}.", [.. merged]);
         trace.Receive(B, fromA, $"B keeps the write of {model.Survivor}.", [.. merged]);
         if (!model.LaterSurvives)

@@ -48,7 +48,7 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
     public override IEnumerable<GuardedCommand<LwwState>> Commands(LwwState state) =>
     [
         .. state.HasWrittenA ? [] : (GuardedCommand<LwwState>[])[WriteA(state)],
-        .. state.HasWrittenB ? [] : (GuardedCommand<LwwState>[])[.. Hear(state), WriteB(state)],
+        .. state.HasWrittenB ? [] : (GuardedCommand<LwwState>[])[.. DeliverMessage(state), WriteB(state)],
         .. state.HasWrittenA && state.HasWrittenB ? Transfer(state, B, state.ToB) : [],
         .. state.HasWrittenA && state.HasWrittenB ? Transfer(state, A, state.ToA) : [],
     ];
@@ -58,11 +58,12 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
         state with { HasWrittenA = true },
         telling =>
         {
-            Tell(telling, A, $"A writes; its clock shows {LwwSkewModel.Plain(model.Skew)} s at true time 0 s.");
+            TraceWrite(
+                telling, A, $"A writes; its clock shows {LwwSkewModel.FormatSeconds(model.Skew)} s at true time 0 s.");
             telling.Send(A, Heard, "A sends B a message that carries its stamp.");
         });
 
-    private IEnumerable<GuardedCommand<LwwState>> Hear(LwwState state)
+    private IEnumerable<GuardedCommand<LwwState>> DeliverMessage(LwwState state)
     {
         const string Name = "the message of A reaches B";
         if (state is { HasWrittenA: true, HasHeard: false })
@@ -80,20 +81,22 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
         return state switch
         {
             { HasWrittenA: false } =>
-                Cannot(name, state, $"It writes {LwwSkewModel.Plain(model.Delay)} s after A."),
+                Cannot(name, state, $"It writes {LwwSkewModel.FormatSeconds(model.Delay)} s after A."),
             { HasHeard: false } when model.HasHeard =>
                 Cannot(name, state, "With these settings, it hears from A first."),
-            _ => Can(name, state with { HasWrittenB = true }, telling => Tell(
-                telling, B, $"B writes; its clock shows {LwwSkewModel.Plain(model.Delay)} s, which is the true time.")),
+            _ => Can(name, state with { HasWrittenB = true }, telling => TraceWrite(
+                telling,
+                B,
+                $"B writes; its clock shows {LwwSkewModel.FormatSeconds(model.Delay)} s, which is the true time.")),
         };
     }
 
     /// <summary>Adds a write, timestamped by the local clock or versioned by the key's owner.</summary>
-    private void Tell(Telling telling, int node, string byClock)
+    private void TraceWrite(TraceWriter telling, int node, string byClock)
     {
         if (!model.HasOwner)
         {
-            telling.Say(node, byClock);
+            telling.AddEvent(node, byClock);
             return;
         }
 

@@ -67,7 +67,7 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
     private static CountReadState After(CountReadState state, int value) =>
         state with { Read = state.Read + 1, Seen = value, Highest = Math.Max(state.Highest, value) };
 
-    private int SecondOf(int read) => MonotonicReadsModel.Start + (read * model.Every);
+    private int SecondOf(int read) => MonotonicReadsModel.Start + (read * model.IntervalSeconds);
 
     /// <summary>Returns the replica for the next read under a fixed routing policy.</summary>
     private int RouteOf(CountReadState state) => model.Routing switch
@@ -110,7 +110,7 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
         ? $"Reads alternate between the replicas, and it's {Name(1 - replica)}'s turn."
         : "The client is pinned to A.";
 
-    private static void Question(Telling telling, int replica, bool passesOn, int value)
+    private static void Question(TraceWriter telling, int replica, bool passesOn, int value)
     {
         var (asked, other) = (Name(replica), Name(1 - replica));
         telling.Exchange(Client, replica + 1, $"The client asks {asked}.", passesOn

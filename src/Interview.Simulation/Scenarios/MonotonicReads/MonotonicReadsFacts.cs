@@ -33,7 +33,7 @@ internal static class MonotonicReadsFacts
     private const int Pairs = MonotonicReadsModel.Reads - 1;
     private const int Trials = 10_000;
 
-    public static void State(RunBuilder run, MonotonicReadsModel model, ulong seed)
+    public static void AddFacts(RunBuilder run, MonotonicReadsModel model, ulong seed)
     {
         var apart = Difference(model);
         var drops = model.IsRandom
@@ -47,10 +47,10 @@ internal static class MonotonicReadsFacts
             .Fact(Drops.Name, Number(drops), apart, counted)
             .Fact(CanGoBack.Name, new YesNoValue(!model.Verdict.Holds), apart)
             .Fact(PassedOn.Name, new WholeValue(model.Shown.Count(read => read.Asked != read.Answers)), apart);
-        StatePairDrop(run, model, drops, apart, seed);
+        AddPairDrop(run, model, drops, apart, seed);
     }
 
-    private static void StatePairDrop(
+    private static void AddPairDrop(
         RunBuilder run, MonotonicReadsModel model, Fraction drops, FormulaStep apart, ulong seed)
     {
         var share = Fraction.Of(drops.Numerator, drops.Denominator * Pairs);
@@ -72,14 +72,14 @@ internal static class MonotonicReadsFacts
         var drops = Enumerable.Range(0, Trials).Count(_ =>
         {
             var (first, second) = (model.LagOf(random.Below(2)), model.LagOf(random.Below(2)));
-            return model.Every - second < -first;
+            return model.IntervalSeconds - second < -first;
         });
         return new Estimate(drops, Trials);
     }
 
     private static FormulaStep Difference(MonotonicReadsModel model) => new(
         "Switching to the staler replica goes backward if the lags differ by more than the time between reads.",
-        $"|{model.LagOf(0)} - {model.LagOf(1)}| = {model.Apart} {(model.CanPairDrop ? ">" : "<=")} {model.Every}");
+        $"|{model.LagOf(0)} - {model.LagOf(1)}| = {model.LagDifference} {(model.CanPairDrop ? ">" : "<=")} {model.IntervalSeconds}");
 
     private static string Example(MonotonicReadsModel model) =>
         $"at second {MonotonicReadsModel.Start}: A shows {MonotonicReadsModel.Start - model.LagOf(0)}, "

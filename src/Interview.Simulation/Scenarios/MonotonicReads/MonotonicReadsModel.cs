@@ -22,7 +22,7 @@ internal sealed class MonotonicReadsModel
     public MonotonicReadsModel(Settings settings, ulong seed)
     {
         _lags = [settings.Whole(MonotonicReadsScenario.LagOfA), settings.Whole(MonotonicReadsScenario.LagOfB)];
-        Every = settings.Whole(MonotonicReadsScenario.Every);
+        IntervalSeconds = settings.Whole(MonotonicReadsScenario.Every);
         Routing = settings.Text(MonotonicReadsScenario.Routing);
         var random = new Xoshiro256(seed);
         do
@@ -36,7 +36,7 @@ internal sealed class MonotonicReadsModel
     }
 
     /// <summary>The time between two reads, in seconds.</summary>
-    public int Every { get; }
+    public int IntervalSeconds { get; }
 
     /// <summary>The policy that routes reads to replicas.</summary>
     public string Routing { get; }
@@ -57,10 +57,10 @@ internal sealed class MonotonicReadsModel
     public int Drops => Shown.Zip(Shown.Skip(1)).Count(pair => pair.Second.Value < pair.First.Value);
 
     /// <summary>The difference between the replicas' lags, in seconds.</summary>
-    public int Apart => Math.Abs(_lags[0] - _lags[1]);
+    public int LagDifference => Math.Abs(_lags[0] - _lags[1]);
 
     /// <summary>Whether reading the staler replica right after the fresher one returns a lower count.</summary>
-    public bool CanPairDrop => Apart > Every;
+    public bool CanPairDrop => LagDifference > IntervalSeconds;
 
     /// <summary>Returns a replica's lag, in seconds.</summary>
     public int LagOf(int replica) => _lags[replica];
@@ -70,7 +70,7 @@ internal sealed class MonotonicReadsModel
         var highest = 0;
         for (var i = 0; i < Reads; i++)
         {
-            var second = Start + (i * Every);
+            var second = Start + (i * IntervalSeconds);
             var asked = Routing switch
             {
                 MonotonicReadsScenario.Random => random.Below(2),

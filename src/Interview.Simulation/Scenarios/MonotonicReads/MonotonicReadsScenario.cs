@@ -82,7 +82,7 @@ public sealed class MonotonicReadsScenario : IPlayableScenario
     {
         var model = new MonotonicReadsModel(settings, seed);
         var run = new RunBuilder(this, settings, seed);
-        MonotonicReadsFacts.State(run, model, seed);
+        MonotonicReadsFacts.AddFacts(run, model, seed);
         var breaches = model.Verdict.Breaches;
         return run
             .Verdict(

@@ -31,56 +31,56 @@ internal sealed class MultiLeaderTrace
         var run = new MultiLeaderTrace(delayMs, random);
         if (policy == "home-region")
         {
-            run.AtHome();
+            run.WriteViaHomeRegion();
         }
         else
         {
-            run.Apart(policy == "merge");
+            run.WriteConcurrently(policy == "merge");
         }
 
         return run._trace.Build();
     }
 
-    private void Apart(bool merges)
+    private void WriteConcurrently(bool merges)
     {
-        At(0);
+        SetTime(0);
         Write(ClientWest, West, "eggs");
         var toEast = _trace.Add(West, TraceEventKind.Send, "The west sends eggs to the east.");
-        At(_gap);
+        SetTime(_gap);
         Write(ClientEast, East, "milk");
         var toWest = _trace.Add(East, TraceEventKind.Send, "The east sends milk to the west.");
-        At(_delay);
+        SetTime(_delay);
         if (merges)
         {
             _trace.Receive(East, toEast, "The east keeps both values.", Value("eggs, milk"));
-            At(_gap + _delay);
+            SetTime(_gap + _delay);
             _trace.Receive(West, toWest, "The west keeps both values.", Value("eggs, milk"));
             _trace.Add(West, TraceEventKind.Local, "Both regions have the same value, and no write is gone.");
             return;
         }
 
         _trace.Receive(East, toEast, "The east discards eggs: milk has the later timestamp.");
-        At(_gap + _delay);
+        SetTime(_gap + _delay);
         _trace.Receive(West, toWest, "The west replaces eggs by milk, which has the later timestamp.", Value("milk"));
         _trace.Add(
             West, TraceEventKind.Violation, "The write of eggs was acknowledged and is gone; no client has been told.");
     }
 
-    private void AtHome()
+    private void WriteViaHomeRegion()
     {
-        At(0);
+        SetTime(0);
         Write(ClientWest, West, "eggs");
-        At(_gap);
+        SetTime(_gap);
         var asked = _trace.Add(ClientEast, TraceEventKind.Send, "C2 asks the east to write milk.");
         _trace.Receive(East, asked, "The east is not the home of the key.");
         var forwarded = _trace.Add(East, TraceEventKind.Send, "The east passes the write of milk on to the west.");
-        At(_gap + _delay);
+        SetTime(_gap + _delay);
         _trace.Receive(West, forwarded, "The west orders milk after eggs.", Value("milk"));
         var done = _trace.Add(West, TraceEventKind.Send, "The west answers that milk follows eggs.");
-        At(_gap + (2 * _delay));
+        SetTime(_gap + (2 * _delay));
         _trace.Receive(East, done, "The east learns the order of both writes.", Value("milk"));
-        var told = _trace.Add(East, TraceEventKind.Send, "The east acknowledges milk to C2.");
-        _trace.Receive(ClientEast, told, "C2 knows that its write came after that of eggs.");
+        var ack = _trace.Add(East, TraceEventKind.Send, "The east acknowledges milk to C2.");
+        _trace.Receive(ClientEast, ack, "C2 knows that its write came after that of eggs.");
     }
 
     private void Write(int client, int region, string value)
@@ -92,7 +92,7 @@ internal sealed class MultiLeaderTrace
         _trace.Receive(client, done, $"{who} counts on its write of {value}.");
     }
 
-    private void At(long microseconds) => _trace.AtMicroseconds = microseconds;
+    private void SetTime(long microseconds) => _trace.AtMicroseconds = microseconds;
 
     private static StateChange Value(string text) => new("value", text);
 }

@@ -11,24 +11,25 @@ internal static class CommitSchedules
     /// <param name="relay">How the relay finds events.</param>
     /// <param name="transactions">How many transactions there are; each inserts one event.</param>
     public static CommittedOrders Count(string relay, int transactions) =>
-        Ends(new Moment(Sequence.Repeat(transactions, 0), 0, [], [], HasLooked: false, IsHeldBack: false), relay);
+        CountOutcomes(
+            new Moment(Sequence.Repeat(transactions, 0), 0, [], [], HasLooked: false, IsHeldBack: false), relay);
 
-    private static CommittedOrders Ends(Moment now, string relay)
+    private static CommittedOrders CountOutcomes(Moment now, string relay)
     {
         var ends = new CommittedOrders(0, 0, 0);
         for (var one = 0; one < now.Numbers.Count; one++)
         {
             if (now.Numbers[one] != Moment.Done)
             {
-                ends = ends.Plus(Ends(Step(now, one), relay));
+                ends = ends.Plus(CountOutcomes(Step(now, one), relay));
             }
         }
 
         if (!now.HasLooked)
         {
-            var seen = Look(now, relay);
+            var seen = Poll(now, relay);
             var isHeldBack = seen.Published.Count < now.Committed.Count;
-            ends = ends.Plus(Ends(seen with { HasLooked = true, IsHeldBack = isHeldBack }, relay));
+            ends = ends.Plus(CountOutcomes(seen with { HasLooked = true, IsHeldBack = isHeldBack }, relay));
         }
 
         if (ends.Orders > 0)
@@ -36,7 +37,7 @@ internal static class CommitSchedules
             return ends;
         }
 
-        var isSkipped = Look(now, relay).Published.Count < now.Numbers.Count;
+        var isSkipped = Poll(now, relay).Published.Count < now.Numbers.Count;
         return new(1, isSkipped ? 1 : 0, now.IsHeldBack ? 1 : 0);
     }
 
@@ -53,7 +54,7 @@ internal static class CommitSchedules
     }
 
     /// <summary>Runs one poll, in which the relay reads events, publishes them, and records its progress.</summary>
-    private static Moment Look(Moment now, string relay)
+    private static Moment Poll(Moment now, string relay)
     {
         var highest = now.Published.DefaultIfEmpty().Max();
         var oldestOpen = now.Numbers.Where(number => number > 0).DefaultIfEmpty(int.MaxValue).Min();

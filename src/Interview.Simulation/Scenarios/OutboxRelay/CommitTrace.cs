@@ -21,7 +21,7 @@ internal sealed class CommitTrace
         (_relay, _transactions, _crashes) = (relay, transactions, hasCrash);
         _trace = new TraceBuilder(
         [
-            .. Enumerable.Range(1, transactions).Select(one => new Lane($"T{one}", "transaction")),
+            .. Enumerable.Range(1, transactions).Select(value => new Lane($"T{value}", "transaction")),
             new Lane("outbox", "table"), new Lane("A", "relay"), new Lane("broker", "broker"),
         ]);
     }
@@ -35,23 +35,23 @@ internal sealed class CommitTrace
     public Trace Run()
     {
         var all = Enumerable.Range(1, _transactions).ToImmutableArray();
-        foreach (var one in all)
+        foreach (var value in all)
         {
             Ask(
-                one - 1, $"T{one} inserts an event.", $"It gets the number {one}, and isn't committed yet.",
-                $"The database confirms event {one}.");
+                value - 1, $"T{value} inserts an event.", $"It gets the number {value}, and isn't committed yet.",
+                $"The database confirms event {value}.");
             _trace.Name("has inserted");
         }
 
         Commit(_transactions);
-        Look(isFirst: true, _relay == OutboxRelayScenario.Horizon ? [] : [_transactions]);
-        foreach (var one in all[..^1])
+        Poll(isFirst: true, _relay == OutboxRelayScenario.Horizon ? [] : [_transactions]);
+        foreach (var value in all[..^1])
         {
-            Commit(one);
+            Commit(value);
         }
 
         var isSkipped = _relay == OutboxRelayScenario.ByNumber;
-        Look(isFirst: false, isSkipped ? [] : _relay == OutboxRelayScenario.Horizon ? all : all[..^1]);
+        Poll(isFirst: false, isSkipped ? [] : _relay == OutboxRelayScenario.Horizon ? all : all[..^1]);
         if (isSkipped)
         {
             _trace.Add(
@@ -76,7 +76,7 @@ internal sealed class CommitTrace
         _trace.Name("has committed");
     }
 
-    private void Look(bool isFirst, ImmutableArray<int> found)
+    private void Poll(bool isFirst, ImmutableArray<int> found)
     {
         var asked = _relay switch
         {
@@ -98,12 +98,12 @@ internal sealed class CommitTrace
 
     private void Publish(ImmutableArray<int> events)
     {
-        foreach (var one in events)
+        foreach (var other in events)
         {
-            _arrived.Add($"{one}");
+            _arrived.Add($"{other}");
             var arrived = string.Join(", ", _arrived);
             _trace.Deliver(
-                Relay, Broker, $"The relay publishes event {one}.", $"The broker has event {arrived}.",
+                Relay, Broker, $"The relay publishes event {other}.", $"The broker has event {arrived}.",
                 new StateChange("events", arrived));
         }
     }

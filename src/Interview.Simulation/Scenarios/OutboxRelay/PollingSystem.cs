@@ -9,7 +9,7 @@ namespace Interview.Simulation.Scenarios.OutboxRelay;
 /// <remarks>An event gets its number when it's inserted, and can be seen once it's committed.</remarks>
 internal sealed class PollingSystem(string relay, int transactions) : GuardedSystem<PollingState>(
 [
-    .. Enumerable.Range(1, transactions).Select(one => new Lane($"T{one}", "transaction")),
+    .. Enumerable.Range(1, transactions).Select(value => new Lane($"T{value}", "transaction")),
     new("outbox", "table"), new("A", "relay"), new("broker", "broker"),
 ])
 {
@@ -29,20 +29,21 @@ internal sealed class PollingSystem(string relay, int transactions) : GuardedSys
     public override IEnumerable<StateChange> Shown(PollingState state, int lane) => (lane - Outbox) switch
     {
         < 0 => [new("event", state.Numbers[lane] == 0 ? "none" : $"{state.Numbers[lane]}")],
-        0 => [new("committed", Listed(state.Committed))],
+        0 => [new("committed", FormatList(state.Committed))],
         1 => [],
-        _ => [new("events", Listed(state.Published))],
+        _ => [new("events", FormatList(state.Published))],
     };
 
     public override IEnumerable<GuardedCommand<PollingState>> Commands(PollingState state) =>
     [
         .. Enumerable.Range(0, transactions)
-            .Where(one => !state.Committed.Contains(state.Numbers[one]))
-            .Select(one => Step(state, one)),
+            .Where(value => !state.Committed.Contains(state.Numbers[value]))
+            .Select(value => Step(state, value)),
         Poll(state),
     ];
 
-    private static string Listed(IEnumerable<int> events) => string.Join(", ", events) is [_, ..] all ? all : "none";
+    private static string FormatList(IEnumerable<int> events) =>
+        string.Join(", ", events) is [_, ..] all ? all : "none";
 
     private IEnumerable<int> Skipped(PollingState state) => state.Committed.Except(state.Published)
         .Where(number => relay == OutboxRelayScenario.ByNumber && state.Published.Any(other => other > number));
@@ -62,10 +63,11 @@ internal sealed class PollingSystem(string relay, int transactions) : GuardedSys
     {
         const string Name = "relay A publishes what's new";
         var waiting = state.Committed.Except(state.Published).Except(Skipped(state)).ToArray();
-        var oldestOpen = state.Numbers.Where(one => one > 0).Except(state.Committed).DefaultIfEmpty(int.MaxValue).Min();
+        var oldestOpen =
+            state.Numbers.Where(number => number > 0).Except(state.Committed).DefaultIfEmpty(int.MaxValue).Min();
         var found = relay == OutboxRelayScenario.Log
             ? waiting
-            : [.. waiting.Where(one => relay == OutboxRelayScenario.ByNumber || one < oldestOpen).Order()];
+            : [.. waiting.Where(value => relay == OutboxRelayScenario.ByNumber || value < oldestOpen).Order()];
         if (found.Length == 0)
         {
             return Cannot(Name, state, waiting.Length == 0
@@ -73,7 +75,7 @@ internal sealed class PollingSystem(string relay, int transactions) : GuardedSys
                 : $"It waits for the open transaction that has event {oldestOpen}.");
         }
 
-        var events = $"{(found.Length == 1 ? "event" : "events")} {Listed(found)}";
+        var events = $"{(found.Length == 1 ? "event" : "events")} {FormatList(found)}";
         return Can(Name, state with { Published = [.. state.Published, .. found] }, telling =>
         {
             telling.Exchange(Outbox, Outbox + 1, $"The outbox shows {events}.", $"Relay A reads {events}.");

@@ -29,11 +29,12 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
 
     private int Broker => relays + 1;
 
-    public override void Begin(Telling telling) => telling.Say(Outbox, $"The outbox has {relays} events of a payment.");
+    public override void Begin(TraceWriter telling) =>
+        telling.AddEvent(Outbox, $"The outbox has {relays} events of a payment.");
 
     public override IEnumerable<StateChange> Shown(PublishingState state, int lane) =>
-        lane == Outbox ? [new("free", Listed(Free(state)))]
-        : lane == Broker ? [new("events", Listed(state.Log))]
+        lane == Outbox ? [new("free", FormatList(Free(state)))]
+        : lane == Broker ? [new("events", FormatList(state.Log))]
         : [new("event", state.Held[lane] == 0 ? "none" : $"{state.Held[lane]}")];
 
     public override IEnumerable<GuardedCommand<PublishingState>> Commands(PublishingState state) =>
@@ -41,10 +42,11 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
             : (state.Arrived & (1 << relay)) == 0 ? Publish(state, relay)
             : Mark(state, relay));
 
-    private static string Listed(IEnumerable<int> events) => string.Join(", ", events) is [_, ..] all ? all : "none";
+    private static string FormatList(IEnumerable<int> events) =>
+        string.Join(", ", events) is [_, ..] all ? all : "none";
 
     private IEnumerable<int> Free(PublishingState state) =>
-        Enumerable.Range(1, relays).Where(one => (state.Marked & (1 << one)) == 0 && !state.Held.Contains(one));
+        Enumerable.Range(1, relays).Where(value => (state.Marked & (1 << value)) == 0 && !state.Held.Contains(value));
 
     private IEnumerable<GuardedCommand<PublishingState>> Take(PublishingState state, int relay)
     {
@@ -90,9 +92,9 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
             : state.HasCrashed ? Cannot(crashes, state, "This run has had one crash, and that's its limit.")
             : Can(crashes, free with { HasCrashed = true }, telling =>
             {
-                telling.Say(relay, TraceEventKind.Crash, Sentence($"{crashes} before it marks event {number}"));
-                telling.Say(Outbox, $"The outbox frees event {number}.");
-                telling.Say(relay, TraceEventKind.Restart, Sentence($"{who} restarts"));
+                telling.AddEvent(relay, TraceEventKind.Crash, Sentence($"{crashes} before it marks event {number}"));
+                telling.AddEvent(Outbox, $"The outbox frees event {number}.");
+                telling.AddEvent(relay, TraceEventKind.Restart, Sentence($"{who} restarts"));
             });
     }
 }

@@ -29,7 +29,7 @@ internal sealed class PublishingTrace
         _trace = new TraceBuilder(
         [
             new Lane("outbox", "table"),
-            .. Enumerable.Range(0, relays).Select(one => new Lane(Name(one), "relay")),
+            .. Enumerable.Range(0, relays).Select(value => new Lane(Name(value), "relay")),
             new Lane("broker", "broker"),
         ]);
     }
@@ -52,18 +52,18 @@ internal sealed class PublishingTrace
 
     private static string Name(int relay) => $"{(char)('A' + relay)}";
 
-    private static string Listed(List<string> events) =>
+    private static string FormatList(List<string> events) =>
         events.Count == 0 ? "empty" : string.Join(", ", events);
 
-    private static string Quoted(IReadOnlyCollection<string> events) =>
-        string.Join(", ", events.Select(one => $"\"{one}\""));
+    private static string Quote(IReadOnlyCollection<string> events) =>
+        string.Join(", ", events.Select(other => $"\"{other}\""));
 
     /// <summary>Adds a run in which each relay claims one event, and the last relay publishes first.</summary>
     private void Overtake()
     {
         for (var relay = 0; relay < _relays; relay++)
         {
-            Take(relay, "the oldest free row", Quoted([Events[relay]]));
+            Take(relay, "the oldest free row", Quote([Events[relay]]));
         }
 
         for (var relay = _relays - 1; relay >= 0; relay--)
@@ -80,7 +80,7 @@ internal sealed class PublishingTrace
     private void TakeAll()
     {
         ImmutableArray<string> events = [.. Events.Take(_relays)];
-        Take(0, "the rows of its payments", Quoted(events));
+        Take(0, "the rows of its payments", Quote(events));
         for (var relay = 1; relay < _relays; relay++)
         {
             Take(relay, "the rows of its payments", "nothing");
@@ -110,21 +110,21 @@ internal sealed class PublishingTrace
             Send(relay, events);
         }
 
-        _left.RemoveAll(one => events.Contains(one, StringComparer.Ordinal));
+        _left.RemoveAll(value => events.Contains(value, StringComparer.Ordinal));
         _trace.Deliver(
             FirstRelay + relay, Outbox, $"Relay {Name(relay)} deletes what it has published.",
-            _left.Count == 0 ? "The outbox is empty." : $"The outbox still has {Quoted(_left)}.",
-            new StateChange("rows", Listed(_left)));
+            _left.Count == 0 ? "The outbox is empty." : $"The outbox still has {Quote(_left)}.",
+            new StateChange("rows", FormatList(_left)));
     }
 
     private void Send(int relay, ImmutableArray<string> events)
     {
-        foreach (var one in events)
+        foreach (var other in events)
         {
-            _arrived.Add(one);
+            _arrived.Add(other);
             _trace.Deliver(
-                FirstRelay + relay, Broker, $"Relay {Name(relay)} publishes \"{one}\".",
-                $"The broker has {Quoted(_arrived)}.", new StateChange("events", Listed(_arrived)));
+                FirstRelay + relay, Broker, $"Relay {Name(relay)} publishes \"{other}\".",
+                $"The broker has {Quote(_arrived)}.", new StateChange("events", FormatList(_arrived)));
         }
     }
 }

@@ -13,17 +13,17 @@ internal static class RelaySchedules
     public static PublishedOrders Count(string relay, int relays)
     {
         var begun = new Moment(Sequence.Repeat(relays, 0), 0, 0, IsWrong: false);
-        return Ends(begun, relay == OutboxRelayScenario.Shared);
+        return CountOutcomes(begun, relay == OutboxRelayScenario.Shared);
     }
 
-    private static PublishedOrders Ends(Moment now, bool isShared)
+    private static PublishedOrders CountOutcomes(Moment now, bool isShared)
     {
         var ends = new PublishedOrders(0, 0);
         for (var relay = 0; relay < now.Taken.Count; relay++)
         {
             if (now.Taken[relay] != Moment.Done)
             {
-                var later = Ends(Step(now, relay, isShared), isShared);
+                var later = CountOutcomes(Step(now, relay, isShared), isShared);
                 ends = new(ends.Orders + later.Orders, ends.Wrong + later.Wrong);
             }
         }

@@ -34,7 +34,7 @@ internal static class PartitionFacts
 
     public static readonly ImmutableArray<string> WriterWords = ["side A", "side B", "side C", Nobody, EverySide];
 
-    public static void State(PartitionModel model, RunBuilder run)
+    public static void AddFacts(PartitionModel model, RunBuilder run)
     {
         var served = model.Served.Length;
         var share = Fraction.Of(served, model.Nodes);

@@ -45,8 +45,8 @@ internal sealed record PartitionModel(
         ? OnlyMajority
             ? $"At most one side can have {Majority} of {Votes} votes."
             : Sides.Length == 1 ? "The network is not split." : "No key is written on two sides."
-        : $"{Counted(ConflictingKeys.Length, "key")} acknowledged on more than one side, and "
-            + $"{Counted(StaleReaders.Length, "fresh read")} older than an acknowledged write.";
+        : $"{FormatCount(ConflictingKeys.Length, "key")} acknowledged on more than one side, and "
+            + $"{FormatCount(StaleReaders.Length, "fresh read")} older than an acknowledged write.";
 
     public string WhyProgress => OnlyMajority
         ? $"The sides have {string.Join(" + ", Sides.Select((_, side) => VotesOf(side)))} of {Votes} votes, and "
@@ -88,5 +88,6 @@ internal sealed record PartitionModel(
     /// <summary>Returns the clients whose writes to a key are acknowledged, in write order.</summary>
     private ImmutableArray<int> WritersOf(int key) => [.. Served.Where(client => KeyOf(client) == key)];
 
-    private static string Counted(int number, string noun) => number == 1 ? $"1 {noun} is" : $"{number} {noun}s are";
+    private static string FormatCount(int number, string noun) =>
+        number == 1 ? $"1 {noun} is" : $"{number} {noun}s are";
 }

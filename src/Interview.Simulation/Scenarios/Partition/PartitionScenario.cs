@@ -105,7 +105,7 @@ public sealed class PartitionScenario : IPlayableScenario
     {
         var model = PartitionModel.Of(settings);
         var run = new RunBuilder(this, settings, seed);
-        PartitionFacts.State(model, run);
+        PartitionFacts.AddFacts(model, run);
         run.Verdict("one-truth", model.ConflictingKeys.IsEmpty, model.WhyOneTruth);
         run.Verdict("progress", model.Progresses, model.WhyProgress);
         return run.Build(PartitionTrace.Of(model));

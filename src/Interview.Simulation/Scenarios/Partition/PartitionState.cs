@@ -29,9 +29,9 @@ internal sealed record PartitionState(
         digest.Add((int)Link).Add(Written).Add(Read).Add(Refused).Add(IsStale ? 1 : 0);
         foreach (var number in (ReadOnlySpan<Sequence<int>>)[Values, Newest, WroteOn])
         {
-            foreach (var one in number)
+            foreach (var value in number)
             {
-                digest.Add(one);
+                digest.Add(value);
             }
         }
     }

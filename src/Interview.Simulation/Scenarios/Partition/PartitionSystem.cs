@@ -14,7 +14,7 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
     private readonly PartitionModel _model;
 
     /// <summary>The client that represents each side.</summary>
-    private readonly ImmutableArray<int> _speakers;
+    private readonly ImmutableArray<int> _representatives;
 
     public PartitionSystem(PartitionModel model)
         : base(
@@ -27,7 +27,7 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
 
         // Prefer a conflicting key, to show the problem. A side that doesn't write it uses another key.
         var key = model.ConflictingKeys.IsEmpty ? 0 : model.ConflictingKeys[0];
-        _speakers =
+        _representatives =
         [
             .. Enumerable.Range(0, model.Nodes)
                 .GroupBy(model.SideOf)
@@ -56,22 +56,23 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
     ];
 
     public override IEnumerable<StateChange> Shown(PartitionState state, int lane) =>
-        _speakers.Select(_model.KeyOf).Distinct().Select(key =>
+        _representatives.Select(_model.KeyOf).Distinct().Select(key =>
             new StateChange($"k{key + 1}", Text(state.Values[(_model.SideOf(lane) * _model.Keys) + key])));
 
     public override IEnumerable<GuardedCommand<PartitionState>> Commands(PartitionState state) =>
     [
-        .. _speakers.Where(client => (state.Written & (1 << client)) == 0).Select(client => Write(state, client)),
-        .. _speakers.Where(client => (state.Read & (1 << client)) == 0).Select(client => Read(state, client)),
+        .. _representatives.Where(client => (state.Written & (1 << client)) == 0)
+            .Select(client => Write(state, client)),
+        .. _representatives.Where(client => (state.Read & (1 << client)) == 0).Select(client => Read(state, client)),
         Cut(state),
         Heal(state),
     ];
 
     private static string Text(int client) => client < 0 ? "none" : $"{client + 1}";
 
-    private int ValueAt(PartitionState state, int client) => state.Values[Place(_model.SideOf(client), client)];
+    private int ValueAt(PartitionState state, int client) => state.Values[GetIndex(_model.SideOf(client), client)];
 
-    private int Place(int side, int client) => (side * _model.Keys) + _model.KeyOf(client);
+    private int GetIndex(int side, int client) => (side * _model.Keys) + _model.KeyOf(client);
 
     private bool Answers(PartitionState state, int client) =>
         state.Link != LinkState.Split || _model.Answers(_model.SideOf(client));
@@ -90,7 +91,7 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
         var values = state.Values;
         for (var one = 0; one < _model.Sides.Length; one++)
         {
-            values = !isSplit || one == side ? values.With(Place(one, client), client) : values;
+            values = !isSplit || one == side ? values.With(GetIndex(one, client), client) : values;
         }
 
         var wroteOn = isSplit ? state.WroteOn.With(key, state.WroteOn[key] | (1 << side)) : state.WroteOn;
@@ -100,9 +101,9 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
             telling => Copy(telling, client, name, isSplit));
     }
 
-    private void Copy(Telling telling, int client, string name, bool isSplit)
+    private void Copy(TraceWriter telling, int client, string name, bool isSplit)
     {
-        telling.Say(client, TraceEventKind.Invoke, Sentence(name));
+        telling.AddEvent(client, TraceEventKind.Invoke, Sentence(name));
         for (var node = 0; node < _model.Nodes; node++)
         {
             if (node != client)
@@ -120,7 +121,7 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
             }
         }
 
-        telling.Say(client, TraceEventKind.Return, $"{Lanes[client].Id} acknowledges the write.");
+        telling.AddEvent(client, TraceEventKind.Return, $"{Lanes[client].Id} acknowledges the write.");
     }
 
     private GuardedCommand<PartitionState> Read(PartitionState state, int client)
@@ -138,8 +139,9 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
             asked with { IsStale = state.IsStale || value != state.Newest[_model.KeyOf(client)] },
             telling =>
             {
-                telling.Say(client, TraceEventKind.Invoke, Sentence(name));
-                telling.Say(client, TraceEventKind.Return, $"{Lanes[client].Id} answers with the value {Text(value)}.");
+                telling.AddEvent(client, TraceEventKind.Invoke, Sentence(name));
+                telling.AddEvent(
+                    client, TraceEventKind.Return, $"{Lanes[client].Id} answers with the value {Text(value)}.");
             });
     }
 
@@ -148,8 +150,8 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
         var side = _model.SideOf(client);
         return Can(name, asked with { Refused = asked.Refused | (1 << side) }, telling =>
         {
-            telling.Say(client, TraceEventKind.Invoke, Sentence(name));
-            telling.Say(
+            telling.AddEvent(client, TraceEventKind.Invoke, Sentence(name));
+            telling.AddEvent(
                 client,
                 TraceEventKind.Return,
                 $"{Lanes[client].Id} refuses: its side has {_model.VotesOf(side)} of {_model.Votes} votes, and "
@@ -185,10 +187,10 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
 
         return Can(Name, state with { Link = LinkState.Healed, Values = values }, telling =>
         {
-            telling.Say(0, TraceEventKind.Heal, "The network is whole again.");
+            telling.AddEvent(0, TraceEventKind.Heal, "The network is whole again.");
             for (var node = 0; node < _model.Nodes; node++)
             {
-                telling.Say(node, $"{Lanes[node].Id} takes over the newest values.");
+                telling.AddEvent(node, $"{Lanes[node].Id} takes over the newest values.");
             }
         });
     }

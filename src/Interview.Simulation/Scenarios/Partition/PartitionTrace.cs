@@ -8,7 +8,7 @@ internal sealed class PartitionTrace
 {
     private readonly PartitionModel _model;
     private readonly TraceBuilder _trace;
-    private readonly ImmutableArray<int> _speakers;
+    private readonly ImmutableArray<int> _representatives;
     private readonly int _key;
 
     private PartitionTrace(PartitionModel model)
@@ -17,7 +17,7 @@ internal sealed class PartitionTrace
 
         // Prefer a conflicting key, to show the problem. A side that doesn't write it uses another key.
         _key = model.ConflictingKeys.IsEmpty ? 0 : model.ConflictingKeys[0];
-        _speakers =
+        _representatives =
         [
             .. Enumerable.Range(0, model.Nodes)
                 .GroupBy(model.SideOf)
@@ -39,12 +39,12 @@ internal sealed class PartitionTrace
             model.Sides.Length == 1
                 ? "All nodes are on one side, so nothing is split."
                 : $"The network is split into {model.Sizes}.");
-        foreach (var node in run._speakers)
+        foreach (var node in run._representatives)
         {
             run.Write(node);
         }
 
-        foreach (var node in run._speakers)
+        foreach (var node in run._representatives)
         {
             run.Read(node);
         }
@@ -115,7 +115,7 @@ internal sealed class PartitionTrace
             return;
         }
 
-        var newest = _speakers.Last(speaker =>
+        var newest = _representatives.Last(speaker =>
             _model.KeyOf(speaker) == _model.KeyOf(node) && _model.Answers(_model.SideOf(speaker)));
         if (newest == node)
         {
@@ -136,7 +136,7 @@ internal sealed class PartitionTrace
     {
         if (!_model.ConflictingKeys.IsEmpty)
         {
-            var values = _speakers.Count(speaker => _model.KeyOf(speaker) == _key);
+            var values = _representatives.Count(speaker => _model.KeyOf(speaker) == _key);
             _trace.Add(
                 0,
                 TraceEventKind.Violation,

@@ -64,7 +64,7 @@ internal static class PaxosFacts
                 { Duel: false } => NoDuel,
                 { DuelIsEndless: true } => Endless,
                 _ => Ends,
-            }), Fight(model));
+            }), ExplainDuel(model));
     }
 
     private static string Word(PaxosModel model) => model switch
@@ -98,7 +98,7 @@ internal static class PaxosFacts
         _ => new("X is not chosen in round 1 and proposer 1 gives up, so only proposer 2's value remains.", "Y alone"),
     };
 
-    private static FormulaStep Fight(PaxosModel model) => model switch
+    private static FormulaStep ExplainDuel(PaxosModel model) => model switch
     {
         { Duel: false } => new("A rejected proposer gives up.", "0 rounds after round 2"),
         { DuelIsEndless: true } => new(
@@ -113,6 +113,6 @@ internal static class PaxosFacts
     private static FormulaStep StillWithX(PaxosModel model) => new(
         "Acceptors that promised round 2 now reject round 1. X can only count on the rest, plus those that already "
         + "accepted it.",
-        $"{model.Acceptors} - {model.Answers} + {model.AnswersWithX} = {model.MostWithX} "
+        $"{model.Acceptors} - {model.Answers} + {model.AnswersWithX} = {model.MaxWithX} "
         + $"{(model.XCanWinRoundOne ? ">=" : "<")} {model.Majority}");
 }

@@ -54,7 +54,7 @@ internal sealed class PaxosModel
         $"{AnswersWithX} of {Answers} promises {(AnswersWithX == 1 ? "tells" : "tell")} of X";
 
     /// <summary>The maximum number of acceptors that can accept X in round 1, given the round 2 promises.</summary>
-    public int MostWithX => Acceptors - Answers + AnswersWithX;
+    public int MaxWithX => Acceptors - Answers + AnswersWithX;
 
     public int Majorities => (int)Combinations.Count(Acceptors, Majority);
 
@@ -67,7 +67,7 @@ internal sealed class PaxosModel
     public bool TwoCanBeChosen => !Adopts && IsMajority && (XCanWinRoundOne || Duel);
 
     /// <summary>Whether X is already chosen in round 1, or still can be.</summary>
-    public bool XCanWinRoundOne => MostWithX >= Majority;
+    public bool XCanWinRoundOne => MaxWithX >= Majority;
 
     /// <summary>
     /// Whether the proposers can livelock: no value has a majority, and acceptors keep rejecting each round after

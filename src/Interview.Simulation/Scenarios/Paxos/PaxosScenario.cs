@@ -118,11 +118,11 @@ public sealed class PaxosScenario : IPlayableScenario
             "Proposer 2 gets Y chosen, proposer 1 tries again in a higher round, ignores Y and gets X chosen.",
         { TwoCanBeChosen: true } =>
             $"Proposer 2 ignores X and gets Y chosen by {model.Answers} acceptors, and X can be accepted in round 1 by "
-            + $"{model.MostWithX} of {model.Acceptors}, a majority too.",
+            + $"{model.MaxWithX} of {model.Acceptors}, a majority too.",
         { AnswersWithX: > 0 } =>
-            $"Proposer 2 breaks the rule when it ignores X, but all goes well by luck: at most {model.MostWithX} of "
+            $"Proposer 2 breaks the rule when it ignores X, but all goes well by luck: at most {model.MaxWithX} of "
             + $"{model.Acceptors} acceptors can accept X in round 1, fewer than the {model.Majority} of a majority.",
-        _ => $"At most {model.MostWithX} of {model.Acceptors} acceptors can accept X in round 1, fewer than the "
+        _ => $"At most {model.MaxWithX} of {model.Acceptors} acceptors can accept X in round 1, fewer than the "
             + $"{model.Majority} of a majority: proposer 2 may propose what it likes.",
     };
 

@@ -13,7 +13,7 @@ namespace Interview.Simulation.Scenarios.Pbs;
 public sealed record PbsCurve(
     ImmutableArray<double> Ms, ImmutableArray<double> Newest, ImmutableArray<double> WithinK, int Versions, int? ReadMs)
 {
-    private const int Places = 40;
+    private const int Intervals = 40;
     private const int MeansShown = 5;
 
     /// <summary>
@@ -28,7 +28,7 @@ public sealed record PbsCurve(
         var end = Math.Max(100, Math.Max(MeansShown * settings.Whole(PbsScenario.Delay), spreads ? model.ReadMs : 0));
         ImmutableArray<double> ms =
         [
-            .. Enumerable.Range(0, Places + 1).Select(i => (double)end * i / Places)
+            .. Enumerable.Range(0, Intervals + 1).Select(i => (double)end * i / Intervals)
                 .Append(spreads ? model.ReadMs : 0).Distinct().Order(),
         ];
         ImmutableArray<double> Chances(int versions) => [.. ms.Select(at => model.ChanceAt(at, versions))];

@@ -18,7 +18,7 @@ namespace Interview.Simulation.Scenarios.Pbs;
 internal sealed record PbsModel(
     QuorumSystem System, int Versions, QuorumPropagation? Spreading, int ReadMs, double Target)
 {
-    private const int MostDigits = 9;
+    private const int MaxDigits = 9;
     private const double Rounding = 1e-12;
 
     /// <summary>The chance that one other replica has the version by the time of the read.</summary>
@@ -46,7 +46,7 @@ internal sealed record PbsModel(
     }
 
     /// <summary>Returns the probability of reading one of the given number of newest versions.</summary>
-    public Explained<FactValue> Within(int versions)
+    public Explained<FactValue> GetFreshChance(int versions)
     {
         if (Spreading is null)
         {
@@ -64,7 +64,7 @@ internal sealed record PbsModel(
                     versions == 1
                         ? "All other reads see the version."
                         : $"All but the reads that miss {versions} versions.",
-                    $"1 - {Figure.Of(miss, 6)}^{versions} = {Spoken(within)}"),
+                    $"1 - {Figure.Of(miss, 6)}^{versions} = {FormatChance(within)}"),
             ]);
     }
 
@@ -74,9 +74,9 @@ internal sealed record PbsModel(
         : 1 - Math.Pow(Spreading.Miss(readMs).Value, versions);
 
     /// <summary>Formats a probability as a percentage, showing 100% only if no read can be stale.</summary>
-    public string Spoken(double chance)
+    public string FormatChance(double chance)
     {
-        for (var digits = 2; CanMiss && digits <= MostDigits; digits++)
+        for (var digits = 2; CanMiss && digits <= MaxDigits; digits++)
         {
             var text = SpokenFigure.Percent(chance, digits);
             if (text != "100%")

@@ -132,7 +132,7 @@ public sealed class PbsScenario : IScenario
     public ScenarioRun Run(Settings settings, ulong seed)
     {
         var (model, random) = (PbsModel.Of(settings), new Xoshiro256(seed));
-        var (fresh, within) = (model.Within(1), model.Within(model.Versions));
+        var (fresh, within) = (model.GetFreshChance(1), model.GetFreshChance(model.Versions));
         var trials = settings.Whole(Trials);
         return new RunBuilder(this, settings, seed)
             .Fact("fresh", fresh.Value, fresh.Steps, model.Sample(1, trials, random.Split()))
@@ -156,7 +156,7 @@ public sealed class PbsScenario : IScenario
         {
             { System.Overlap.Value: > 0 } => $"W + R = {w + r}, more than N = {n}: every read meets the newest write.",
             { CanMiss: false } => "By the time of the read every replica has the newest write.",
-            _ => $"{model.Spoken(model.ChanceAt(model.ReadMs, model.Versions))} of the reads return {wanted}, "
+            _ => $"{model.FormatChance(model.ChanceAt(model.ReadMs, model.Versions))} of the reads return {wanted}, "
                 + $"{(model.MeetsTarget ? "and" : "but")} the target is {SpokenFigure.Percent(model.Target, 6)}.",
         };
     }

@@ -92,21 +92,21 @@ internal static class QuorumFacts
 
     private static Fact ChanceNow(QuorumPlacement placement) => placement switch
     {
-        { WriteWorks: false } => Without(MissNow, NoWrite, NeedOfWrite(placement)),
-        { ReadWorks: false } => Without(MissNow, NoRead, NeedOfRead(placement)),
+        { WriteWorks: false } => NotApplicable(MissNow, NoWrite, NeedOfWrite(placement)),
+        { ReadWorks: false } => NotApplicable(MissNow, NoRead, NeedOfRead(placement)),
         _ => Chance(MissNow, placement, placement.Live),
     };
 
     private static Fact ChanceAfterReturn(QuorumPlacement placement) => placement.WriteWorks
         ? Chance(MissAfterReturn, placement, placement.System.Replicas)
-        : Without(MissAfterReturn, NoWrite, NeedOfWrite(placement));
+        : NotApplicable(MissAfterReturn, NoWrite, NeedOfWrite(placement));
 
     private static Fact Chance(FactDefinition definition, QuorumPlacement placement, int replicas) => Explain(
         definition,
         QuorumSystem.Miss(replicas, placement.Holders, placement.System.ReadQuorum),
         value => new FractionValue(value));
 
-    private static Fact Without(FactDefinition definition, WordValue reason, FormulaStep step) =>
+    private static Fact NotApplicable(FactDefinition definition, WordValue reason, FormulaStep step) =>
         new(definition, reason, [step], Sampled: null);
 
     private static Fact Explain<T>(FactDefinition definition, Explained<T> explained, Func<T, FactValue> value) =>

@@ -34,12 +34,12 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
 
     private int Reader => Lanes.Length - 1;
 
-    public override void Begin(Telling telling)
+    public override void Begin(TraceWriter telling)
     {
         for (var lane = 1; lane < Reader; lane++)
         {
             var isDown = Has(Initial.Down, lane);
-            telling.Say(
+            telling.AddEvent(
                 lane,
                 isDown ? TraceEventKind.Crash : TraceEventKind.Local,
                 $"{Lanes[lane].Id} {(isDown ? "is down" : lane > _replicas ? "stands by" : "has the old value")}.");

@@ -40,7 +40,7 @@ internal sealed class InversionNode(InversionRules rules)
         {
             effects.Invoke(Write);
             Send((rules.HasLeader ? 1UL : All) & ~rules.Holders, new(InversionMessageKind.Store, IsNew: true), effects);
-            return Acknowledged(new InversionProcess { Stored = rules.Holders }, effects);
+            return OnWriteAck(new InversionProcess { Stored = rules.Holders }, effects);
         }
 
         if (self == FirstReader)
@@ -59,7 +59,7 @@ internal sealed class InversionNode(InversionRules rules)
         switch (message.Kind)
         {
             case InversionMessageKind.Store when IsLeader(self):
-                return Committed(Copy(1, effects), before: 0, effects);
+                return AckIfCommitted(Copy(1, effects), before: 0, effects);
             case InversionMessageKind.Store:
                 effects.Send(input.From, new(InversionMessageKind.Stored, IsNew: true));
                 return state with { HasNew = true };
@@ -70,13 +70,13 @@ internal sealed class InversionNode(InversionRules rules)
                 return Begin(rules.IsSameSet ? message.Set : rules.SecondAsked, effects);
             case InversionMessageKind.Answer when state.Stage == ReaderStage.Asks:
                 var heard = state with { Heard = state.Heard | from, HasNew = state.HasNew | message.IsNew };
-                return Heard(self, heard, effects);
+                return OnReadResponse(self, heard, effects);
             case InversionMessageKind.Stored when state.Stage == ReaderStage.WritesBack:
-                return Stored(self, state with { Stored = state.Stored | from }, effects);
+                return OnWriteBackAck(self, state with { Stored = state.Stored | from }, effects);
             case InversionMessageKind.Stored when IsLeader(self):
-                return Committed(state with { Stored = state.Stored | from }, state.Stored, effects);
+                return AckIfCommitted(state with { Stored = state.Stored | from }, state.Stored, effects);
             case InversionMessageKind.Stored when self == Writer && !state.HasNew:
-                return Acknowledged(state with { Stored = rules.HasLeader ? All : state.Stored | from }, effects);
+                return OnWriteAck(state with { Stored = rules.HasLeader ? All : state.Stored | from }, effects);
             default:
                 return state;
         }
@@ -133,11 +133,11 @@ internal sealed class InversionNode(InversionRules rules)
 
     private bool IsLeader(int self) => rules.HasLeader && self == Leader;
 
-    private bool IsEnough(ulong stored) => BitOperations.PopCount(stored) >= rules.Acknowledgements;
+    private bool IsWriteQuorum(ulong stored) => BitOperations.PopCount(stored) >= rules.Acknowledgements;
 
     /// <summary>Determines whether a replica returns the new value. A leader does only after the commit.</summary>
     private bool Shows(int self, in InversionProcess state) =>
-        state.HasNew && (!IsLeader(self) || IsEnough(state.Stored));
+        state.HasNew && (!IsLeader(self) || IsWriteQuorum(state.Stored));
 
     /// <summary>Stores the write on the leader and sends it to the replicas that lack it.</summary>
     private InversionProcess Copy(ulong stored, Effects<InversionMessage> effects)
@@ -147,9 +147,9 @@ internal sealed class InversionNode(InversionRules rules)
     }
 
     /// <summary>Acknowledges the write if it has just reached a quorum.</summary>
-    private InversionProcess Committed(InversionProcess state, ulong before, Effects<InversionMessage> effects)
+    private InversionProcess AckIfCommitted(InversionProcess state, ulong before, Effects<InversionMessage> effects)
     {
-        if (!IsEnough(before) && IsEnough(state.Stored))
+        if (!IsWriteQuorum(before) && IsWriteQuorum(state.Stored))
         {
             effects.Send(Writer, new(InversionMessageKind.Stored, IsNew: true));
         }
@@ -175,7 +175,7 @@ internal sealed class InversionNode(InversionRules rules)
         }
     }
 
-    private InversionProcess Heard(int self, InversionProcess state, Effects<InversionMessage> effects)
+    private InversionProcess OnReadResponse(int self, InversionProcess state, Effects<InversionMessage> effects)
     {
         if (BitOperations.PopCount(state.Heard) < rules.Answers)
         {
@@ -184,17 +184,17 @@ internal sealed class InversionNode(InversionRules rules)
 
         if (!rules.WriteBack || !state.HasNew)
         {
-            return Done(self, state, effects);
+            return CompleteRead(self, state, effects);
         }
 
         Send(state.Heard, new(InversionMessageKind.Store, IsNew: true), effects);
         return state with { Stage = ReaderStage.WritesBack };
     }
 
-    private InversionProcess Stored(int self, InversionProcess state, Effects<InversionMessage> effects) =>
-        state.Stored == state.Heard ? Done(self, state, effects) : state;
+    private InversionProcess OnWriteBackAck(int self, InversionProcess state, Effects<InversionMessage> effects) =>
+        state.Stored == state.Heard ? CompleteRead(self, state, effects) : state;
 
-    private InversionProcess Done(int self, InversionProcess state, Effects<InversionMessage> effects)
+    private InversionProcess CompleteRead(int self, InversionProcess state, Effects<InversionMessage> effects)
     {
         effects.Return(state.HasNew ? 1 : 0);
         if (self == FirstReader)
@@ -205,9 +205,9 @@ internal sealed class InversionNode(InversionRules rules)
         return state with { Stage = ReaderStage.Done };
     }
 
-    private InversionProcess Acknowledged(InversionProcess state, Effects<InversionMessage> effects)
+    private InversionProcess OnWriteAck(InversionProcess state, Effects<InversionMessage> effects)
     {
-        if (!IsEnough(state.Stored))
+        if (!IsWriteQuorum(state.Stored))
         {
             return state;
         }

@@ -42,7 +42,7 @@ internal sealed class InversionTrace
     /// <summary>Builds the trace of a run, with a new-then-old inversion if one is possible.</summary>
     public static Trace Of(InversionModel model, ulong seed)
     {
-        var pairs = model.Inverted.IsEmpty ? Kept(model) : model.Inverted;
+        var pairs = model.Inverted.IsEmpty ? GetSafePairs(model) : model.Inverted;
         var (first, second) = pairs[new Xoshiro256(seed).Below(pairs.Length)];
         return Run(model, first, second).Trace;
     }
@@ -51,7 +51,7 @@ internal sealed class InversionTrace
     /// Returns the pairs that best show why the invariant holds: if possible, those in which the second read sees the
     /// new value only because the first wrote it back.
     /// </summary>
-    private static ImmutableArray<(ulong First, ulong Second)> Kept(InversionModel model)
+    private static ImmutableArray<(ulong First, ulong Second)> GetSafePairs(InversionModel model)
     {
         var firstIsNew = model.Pairs.Where(pair => model.ReadsNew(pair.First)).ToImmutableArray();
         var byWriteBack = firstIsNew.Where(pair => !model.ReadsNew(pair.Second)).ToImmutableArray();

@@ -145,9 +145,9 @@ public sealed class QuorumInversionScenario : IPlayableScenario
     private static string Reason(InversionModel model)
     {
         var holding = model.Progress == 1 ? "1 replica has" : $"{model.Progress} replicas have";
-        return $"{holding} the write: of {Counted(model.Pairs.Length)}, {model.Inverted.Length} "
+        return $"{holding} the write: of {FormatPairs(model.Pairs.Length)}, {model.Inverted.Length} "
             + $"{(model.Inverted.Length == 1 ? "reads" : "read")} the new value and then the old.";
     }
 
-    private static string Counted(int pairs) => pairs == 1 ? "1 pair of read sets" : $"{pairs} pairs of read sets";
+    private static string FormatPairs(int pairs) => pairs == 1 ? "1 pair of read sets" : $"{pairs} pairs of read sets";
 }

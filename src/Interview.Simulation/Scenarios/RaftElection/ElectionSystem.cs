@@ -23,19 +23,19 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
 
     public override ImmutableArray<Promise<ElectionState>> Promises =>
     [
-        new("one-leader", state => state.Standing.Count(one => Leads(state, one)) <= 1, _ => "Two servers lead."),
+        new("one-leader", state => state.Standing.Count(value => Leads(state, value)) <= 1, _ => "Two servers lead."),
         new(
             "leader-complete",
-            state => state.Standing.All(one => !Leads(state, one) || _isComplete[one]),
+            state => state.Standing.All(value => !Leads(state, value) || _isComplete[value]),
             _ => "The leader lacks a committed entry."),
         new(
             "quick-election",
-            state => !IsOver(state) || state.Standing.Any(one => Leads(state, one)),
+            state => !IsOver(state) || state.Standing.Any(value => Leads(state, value)),
             _ => "The round ends without a leader."),
     ];
 
     /// <summary>Two candidates can split an even number of voters; an odd number takes three.</summary>
-    private int MostStanding => model.IsQuick || model.DelayMs == 0 ? 1 : 2 + (model.Up.Length % 2);
+    private int MaxCandidates => model.IsQuick || model.DelayMs == 0 ? 1 : 2 + (model.Up.Length % 2);
 
     public override IEnumerable<StateChange> Shown(ElectionState state, int lane) =>
     [
@@ -46,14 +46,15 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
 
     public override IEnumerable<GuardedCommand<ElectionState>> Commands(ElectionState state)
     {
-        if (state.Standing.Any(one => Leads(state, one)))
+        if (state.Standing.Any(value => Leads(state, value)))
         {
             return [];
         }
 
         return
         [
-            .. model.Up.Where(server => state.Standing.IndexOf(server) < 0).Select(server => Stand(state, server)),
+            .. model.Up.Where(server => state.Standing.IndexOf(server) < 0)
+                .Select(server => StartElection(state, server)),
             .. state.Standing.SelectMany(candidate => model.Up
                 .Where(voter => (state.UnderWay & Bit(candidate, voter)) != 0)
                 .SelectMany(voter => Request(state, candidate, voter))),
@@ -78,7 +79,7 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
         : state.Standing.IndexOf(server) >= 0 ? "candidate"
         : "follower";
 
-    private GuardedCommand<ElectionState> Stand(ElectionState state, int server)
+    private GuardedCommand<ElectionState> StartElection(ElectionState state, int server)
     {
         var name = $"{RaftElectionModel.Name(server)} times out and stands in term {_term}";
         if (WhyNot(state, server) is { } reason)
@@ -86,7 +87,7 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
             return Cannot(name, state, reason);
         }
 
-        var others = model.Up.Where(one => one != server).ToArray();
+        var others = model.Up.Where(value => value != server).ToArray();
         var next = state with
         {
             Standing = state.Standing.Add(server),
@@ -95,7 +96,7 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
         };
         return Can(name, next, telling =>
         {
-            telling.Say(server, TraceEventKind.Timer, Sentence(name));
+            telling.AddEvent(server, TraceEventKind.Timer, Sentence(name));
             foreach (var voter in others)
             {
                 telling.Send(
@@ -112,8 +113,8 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
         0 => null,
         _ when model.DelayMs == 0 => "The candidate's request arrives immediately.",
         _ when model.IsQuick => "Over 99% of first rounds have a winner, and this run is one of them.",
-        var count when count == MostStanding => "There are already enough candidates to split the vote.",
-        _ when state.Standing.Any(one => (state.UnderWay & Bit(one, server)) == 0) =>
+        var count when count == MaxCandidates => "There are already enough candidates to split the vote.",
+        _ when state.Standing.Any(value => (state.UnderWay & Bit(value, server)) == 0) =>
             "It has heard from a candidate and reset its election timer.",
         _ => null,
     };

@@ -12,7 +12,7 @@ namespace Interview.Simulation.Scenarios.RaftElection;
 internal sealed class FirstRounds(RaftElectionModel model)
 {
     private readonly int[] _up = [.. model.Up];
-    private readonly List<int> _standing = [];
+    private readonly List<int> _candidates = [];
 
     /// <summary>Whose logs each voter accepts. Precomputed, because 7 servers have 13,699 candidate orders.</summary>
     private readonly bool[][] _accepts =
@@ -22,7 +22,7 @@ internal sealed class FirstRounds(RaftElectionModel model)
     ];
 
     /// <summary>Returns the probability, from 0 to 1, that no server gets a majority.</summary>
-    public Explained<double> WithoutWinner()
+    public Explained<double> GetSplitProbability()
     {
         var share = Math.Min(1, (double)model.DelayMs / model.Timeouts.WindowMs);
         var (chance, terms) = (0.0, new List<string>());
@@ -53,7 +53,7 @@ internal sealed class FirstRounds(RaftElectionModel model)
     /// <summary>Counts the orderings of a given number of candidates, and those without a winner.</summary>
     private (int Orders, int Lost) Count(int size)
     {
-        if (_standing.Count == size)
+        if (_candidates.Count == size)
         {
             return (1, HasWinner() ? 0 : 1);
         }
@@ -61,15 +61,15 @@ internal sealed class FirstRounds(RaftElectionModel model)
         var (orders, lost) = (0, 0);
         foreach (var server in _up)
         {
-            if (_standing.Contains(server))
+            if (_candidates.Contains(server))
             {
                 continue;
             }
 
-            _standing.Add(server);
+            _candidates.Add(server);
             var (more, moreLost) = Count(size);
             (orders, lost) = (orders + more, lost + moreLost);
-            _standing.RemoveAt(_standing.Count - 1);
+            _candidates.RemoveAt(_candidates.Count - 1);
         }
 
         return (orders, lost);
@@ -78,7 +78,7 @@ internal sealed class FirstRounds(RaftElectionModel model)
     private bool HasWinner()
     {
         var majority = model.Majority;
-        Span<int> votes = stackalloc int[_standing.Count];
+        Span<int> votes = stackalloc int[_candidates.Count];
         foreach (var voter in _up)
         {
             if (ChoiceOf(voter) is { } place && ++votes[place] >= majority)
@@ -96,14 +96,14 @@ internal sealed class FirstRounds(RaftElectionModel model)
     private int? ChoiceOf(int voter)
     {
         int? accepted = null;
-        for (var place = 0; place < _standing.Count; place++)
+        for (var place = 0; place < _candidates.Count; place++)
         {
-            if (_standing[place] == voter)
+            if (_candidates[place] == voter)
             {
                 return place;
             }
 
-            accepted ??= _accepts[voter][_standing[place]] ? place : null;
+            accepted ??= _accepts[voter][_candidates[place]] ? place : null;
         }
 
         return accepted;

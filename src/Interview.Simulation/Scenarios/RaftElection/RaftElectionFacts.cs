@@ -45,7 +45,7 @@ internal static class RaftElectionFacts
     private const int Trials = 20_000;
     private const int Rounds = 4_000;
 
-    public static void State(RaftElectionModel model, ulong seed, RunBuilder run)
+    public static void AddFacts(RaftElectionModel model, ulong seed, RunBuilder run)
     {
         var (timeouts, delay) = (model.Timeouts, model.DelayMs);
         var random = new Xoshiro256(seed);

@@ -17,7 +17,7 @@ internal sealed record RaftElectionModel(
     public const int ShortestMs = 150;
 
     /// <summary>The share of split votes that elections must stay below.</summary>
-    private const double MostSplit = .01;
+    private const double MaxSplitRate = .01;
 
     private static readonly ImmutableArray<RaftLog> DifferentLogs =
     [
@@ -33,7 +33,7 @@ internal sealed record RaftElectionModel(
     public ImmutableArray<int> Up => [.. Enumerable.Range(FirstUp, Servers - FirstUp)];
 
     /// <summary>The servers that can win a majority if they ask every live server.</summary>
-    public ImmutableArray<int> PossibleLeaders => [.. Up.Where(one => VotersOf(one).Length >= Majority)];
+    public ImmutableArray<int> PossibleLeaders => [.. Up.Where(value => VotersOf(value).Length >= Majority)];
 
     /// <summary>Whether a term has at most one leader: majorities overlap, and a server votes once per term.</summary>
     public bool OneLeader => 2 * Majority > Servers;
@@ -67,7 +67,7 @@ internal sealed record RaftElectionModel(
     /// <summary>The chance that the first round has no winner, with these logs and servers.</summary>
     public Explained<double> Split { get; private init; }
 
-    public bool IsQuick => Split.Value < MostSplit;
+    public bool IsQuick => Split.Value < MaxSplitRate;
 
     public string WhyQuick
     {
@@ -75,7 +75,7 @@ internal sealed record RaftElectionModel(
         {
             ImmutableArray<int> behind = [.. Up.Except(PossibleLeaders)];
             var result = $"With d = {DelayMs} ms and w = {SpokenFigure.Of(Timeouts.WindowMs, 0)} ms, "
-                + $"{SpokenFigure.RoundedPercent(Split.Value, MostSplit)} of the first rounds have no winner, "
+                + $"{SpokenFigure.RoundedPercent(Split.Value, MaxSplitRate)} of the first rounds have no winner, "
                 + $"{(IsQuick ? "under" : "not under")} 1%.";
             return behind.IsEmpty ? result : $"{result} With its log, {Names(behind)} can't win a round.";
         }
@@ -92,7 +92,7 @@ internal sealed record RaftElectionModel(
             new ElectionTimeouts(servers - firstUp, ShortestMs, settings.Whole(RaftElectionScenario.Window)),
             settings.Whole(RaftElectionScenario.Delay),
             settings.Whole(RaftElectionScenario.Candidate) - 1);
-        return model with { Split = new FirstRounds(model).WithoutWinner() };
+        return model with { Split = new FirstRounds(model).GetSplitProbability() };
     }
 
     /// <summary>

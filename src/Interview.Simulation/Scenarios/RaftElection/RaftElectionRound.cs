@@ -8,14 +8,14 @@ namespace Interview.Simulation.Scenarios.RaftElection;
 /// <param name="Votes">The candidate that each server voted for, or -1 for none.</param>
 internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> Standing, ImmutableArray<int> Votes)
 {
-    private const int MostDraws = 5_000;
+    private const int MaxDraws = 5_000;
 
     /// <summary>Samples a round, preferring one without a winner if split votes are too frequent.</summary>
     public static RaftElectionRound Find(RaftElectionModel model, ulong seed)
     {
         var random = new Xoshiro256(seed);
         var round = Draw(model, random);
-        for (var draw = 1; draw < MostDraws && !model.IsQuick && round.Winner(model) >= 0; draw++)
+        for (var draw = 1; draw < MaxDraws && !model.IsQuick && round.Winner(model) >= 0; draw++)
         {
             round = Draw(model, random);
         }
@@ -72,7 +72,7 @@ internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> S
         // Requests take equally long, so they arrive in the order in which they were sent.
         foreach (var (candidate, _) in standing)
         {
-            if (standing.Any(one => one.Server == voter))
+            if (standing.Any(item => item.Server == voter))
             {
                 return voter;
             }

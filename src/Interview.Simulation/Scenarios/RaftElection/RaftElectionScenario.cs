@@ -101,7 +101,7 @@ public sealed class RaftElectionScenario : IPlayableScenario
     {
         var model = RaftElectionModel.Of(settings);
         var run = new RunBuilder(this, settings, seed);
-        RaftElectionFacts.State(model, seed, run);
+        RaftElectionFacts.AddFacts(model, seed, run);
         run.Verdict("one-leader", model.OneLeader, model.WhyOneLeader);
         run.Verdict("leader-complete", model.LeaderComplete, model.WhyComplete);
         run.Verdict("quick-election", model.IsQuick, model.WhyQuick);

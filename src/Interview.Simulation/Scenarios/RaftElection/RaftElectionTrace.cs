@@ -7,7 +7,7 @@ namespace Interview.Simulation.Scenarios.RaftElection;
 internal sealed class RaftElectionTrace
 {
     /// <summary>Above this many requests, the trace omits those between candidates and says so.</summary>
-    private const int MostRequests = 30;
+    private const int MaxRequests = 30;
 
     private readonly RaftElectionModel _model;
     private readonly RaftElectionRound _round;
@@ -27,7 +27,7 @@ internal sealed class RaftElectionTrace
     {
         var run = new RaftElectionTrace(model, RaftElectionRound.Find(model, seed));
         run.Lose();
-        run.Stand();
+        run.RunElection();
         run.Count();
         return run._trace.Build();
     }
@@ -46,7 +46,7 @@ internal sealed class RaftElectionTrace
     }
 
     /// <summary>Adds timeouts and votes in time order. Requests and responses take one delay each.</summary>
-    private void Stand()
+    private void RunElection()
     {
         var requests = new Dictionary<(int From, int To), int>();
         var arrivals = new List<(long At, int Order, Action Tell)>();
@@ -54,26 +54,26 @@ internal sealed class RaftElectionTrace
         foreach (var (candidate, at) in _round.Standing)
         {
             arrivals.Add((at, 0, () => Send(candidate, at, requests)));
-            foreach (var voter in Asked(candidate))
+            foreach (var voter in GetShownVoters(candidate))
             {
                 arrivals.Add((at + delay, 1, () => Answer(candidate, voter, at + delay, requests[(candidate, voter)])));
             }
         }
 
-        foreach (var (_, _, tell) in arrivals.OrderBy(one => one.At).ThenBy(one => one.Order))
+        foreach (var (_, _, tell) in arrivals.OrderBy(arrival => arrival.At).ThenBy(arrival => arrival.Order))
         {
             tell();
         }
     }
 
-    private bool ShowsAll => _round.Standing.Length * (_model.Up.Length - 1) <= MostRequests;
+    private bool ShowsAll => _round.Standing.Length * (_model.Up.Length - 1) <= MaxRequests;
 
     /// <summary>Returns the voters shown for a candidate: all live peers, unless the trace is abridged.</summary>
-    private IEnumerable<int> Asked(int candidate) => _model.Up.Where(voter =>
+    private IEnumerable<int> GetShownVoters(int candidate) => _model.Up.Where(voter =>
         voter != candidate
         && (ShowsAll
             || candidate == _round.Standing[0].Server
-            || _round.Standing.All(one => one.Server != voter)));
+            || _round.Standing.All(item => item.Server != voter)));
 
     private void Send(int candidate, long at, Dictionary<(int From, int To), int> requests)
     {
@@ -86,7 +86,7 @@ internal sealed class RaftElectionTrace
             $"{name} has heard no leader for {when} ms, stands in term {_term} and votes for itself.",
             new StateChange("term", $"{_term}"),
             new StateChange("vote", name));
-        foreach (var voter in Asked(candidate))
+        foreach (var voter in GetShownVoters(candidate))
         {
             requests[(candidate, voter)] = _trace.Add(
                 candidate, TraceEventKind.Send, $"{name} asks {RaftElectionModel.Name(voter)} for its vote.");
@@ -140,8 +140,8 @@ internal sealed class RaftElectionTrace
 
         var kind = _model.IsQuick ? TraceEventKind.Local : TraceEventKind.Violation;
         var counts = _round.Standing
-            .Select(one => one.Server)
-            .Select(one => $"{RaftElectionModel.Name(one)} has {_round.Votes.Count(vote => vote == one)}");
+            .Select(item => item.Server)
+            .Select(value => $"{RaftElectionModel.Name(value)} has {_round.Votes.Count(vote => vote == value)}");
         _trace.Add(
             _round.Standing[0].Server,
             kind,

@@ -41,7 +41,7 @@ internal sealed class Figure8System : RaftGroupSystem
     ];
 
     public override IEnumerable<GuardedCommand<RaftGroup>> Commands(RaftGroup state) =>
-        [.. Calling(state), Order(state), Crash(state), Return(state)];
+        [.. ListRpcCommands(state), SendCommand(state), Crash(state), Return(state)];
 
     protected override string? WhyNotCopy(RaftGroup group, int leader, int follower) =>
         leader > 0 ? null
@@ -56,12 +56,12 @@ internal sealed class Figure8System : RaftGroupSystem
         group.IsUp(0) ? "S1 leads term 4." : null;
 
     private static int Leader(RaftGroup group) => group.Servers.Index()
-        .First(one => one.Item is { Role: RaftRole.Leader, Term: LastTerm }).Index;
+        .First(item => item.Item is { Role: RaftRole.Leader, Term: LastTerm }).Index;
 
     /// <summary>Determines whether a server's log reaches an index. While S1 leads, the entries are S1's.</summary>
     private static bool Has(RaftGroup group, int server, int entry) => group.Servers[server].Log.LastIndex >= entry;
 
-    private GuardedCommand<RaftGroup> Order(RaftGroup group)
+    private GuardedCommand<RaftGroup> SendCommand(RaftGroup group)
     {
         const string Name = "S1 gets a command";
         var refusal = !group.IsUp(0) ? "S1 is down."
@@ -72,7 +72,7 @@ internal sealed class Figure8System : RaftGroupSystem
         var command = Calls.Node.Options.Clients[0].Operations[0] with { Client = Client, Serial = 1 };
         return refusal is not null
             ? Cannot(Name, group, refusal)
-            : Can(Name, group with { Servers = Calls.Order(group.Servers, 0, command), Asked = 0 }, telling =>
+            : Can(Name, group with { Servers = Calls.Submit(group.Servers, 0, command), Asked = 0 }, telling =>
                 telling.Exchange(Client, 0, "C1 sends S1 a command.", "S1 stores it as entry 3, of term 4."));
     }
 

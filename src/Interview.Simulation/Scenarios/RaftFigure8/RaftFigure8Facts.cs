@@ -33,7 +33,7 @@ internal static class RaftFigure8Facts
     public static readonly ImmutableArray<FactDefinition> Definitions =
         [Logs, Copies, Committed, Votes, Voters, CanWin, Replaced];
 
-    public static void State(RaftFigure8Story story, RunBuilder run)
+    public static void AddFacts(RaftFigure8Story story, RunBuilder run)
     {
         var majority = RaftRules.Majority(story.Before.Length);
         var s5 = story.Before[4].Log;

@@ -81,9 +81,9 @@ public sealed class RaftFigure8Scenario : IPlayableScenario
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
-        var story = RaftFigure8Story.Tell(settings);
+        var story = RaftFigure8Story.Run(settings);
         var run = new RunBuilder(this, settings, seed);
-        RaftFigure8Facts.State(story, run);
+        RaftFigure8Facts.AddFacts(story, run);
         run.Verdict("committed-stays", story.CommittedStays, story.Why);
         return run.Build(story.Trace);
     }

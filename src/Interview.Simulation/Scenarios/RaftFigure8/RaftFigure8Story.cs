@@ -44,7 +44,7 @@ internal sealed record RaftFigure8Story(
         _ => $"No leader called the entry of term 2 committed, and S5 gets {Voters.Length} of {Servers} votes.",
     };
 
-    public static RaftFigure8Story Tell(Settings settings)
+    public static RaftFigure8Story Run(Settings settings)
     {
         var story = new RaftStory(RaftStory.Cluster(OptionsOf(settings))).Crash(4);
         story.Fire(0, RaftNode.HeartbeatTimer).Exchange(0, 1);
@@ -57,7 +57,7 @@ internal sealed record RaftFigure8Story(
         if (settings.IsOn(RaftFigure8Scenario.NewEntryReaches))
         {
             story.Exchange(0, 1);
-            Reach(story);
+            ReplicateToS3(story);
         }
 
         var before = ServersOf(story);
@@ -70,14 +70,14 @@ internal sealed record RaftFigure8Story(
         }
 
         var after = ServersOf(story);
-        var told = new RaftFigure8Story(before, voters, after, story.Trace);
-        return told.CommittedStays ? told : told with { Trace = told.WithViolation() };
+        var result = new RaftFigure8Story(before, voters, after, story.Trace);
+        return result.CommittedStays ? result : result with { Trace = result.WithViolation() };
     }
 
     public static string Names(IEnumerable<int> servers) => string.Join(' ', servers.Select(i => $"S{i + 1}"));
 
     /// <summary>Replicates S1's log to S3, which rejects the first append if it also lacks the old entry.</summary>
-    private static void Reach(RaftStory story)
+    private static void ReplicateToS3(RaftStory story)
     {
         while (story[2].Log.LastIndex < story[0].Log.LastIndex)
         {
@@ -117,7 +117,7 @@ internal sealed record RaftFigure8Story(
             TraceEventKind.Violation,
             "S2 has lost the entry of term 2, which S1 had called committed.",
             Cause: null,
-            Next(Trace.Events.Last(one => one.Lane == 1).Stamp))),
+            Next(Trace.Events.Last(other => other.Lane == 1).Stamp))),
     };
 
     private static ImmutableArray<int> Next(ImmutableArray<int> stamp) => stamp.SetItem(1, stamp[1] + 1);

@@ -44,7 +44,7 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
     ];
 
     public override IEnumerable<GuardedCommand<RaftGroup>> Commands(RaftGroup state) =>
-        [Order(state), .. Calling(state), Answer(state), Crash(state)];
+        [SendCommand(state), .. ListRpcCommands(state), Answer(state), Crash(state)];
 
     protected override string? WhyNotCopy(RaftGroup group, int leader, int follower) =>
         leader > 0 ? null
@@ -60,12 +60,12 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
 
     /// <summary>Returns the leader that succeeds S1, or null if there is none.</summary>
     private static int? NextLeader(RaftGroup group) => group.Servers.Index()
-        .Where(one => one.Item is { Role: RaftRole.Leader, Term: LastTerm })
-        .Select(one => (int?)one.Index)
+        .Where(item => item.Item is { Role: RaftRole.Leader, Term: LastTerm })
+        .Select(item => (int?)item.Index)
         .FirstOrDefault();
 
     /// <summary>Sends the client's command to S1, or retries it at the next leader if S1 never responded.</summary>
-    private GuardedCommand<RaftGroup> Order(RaftGroup group)
+    private GuardedCommand<RaftGroup> SendCommand(RaftGroup group)
     {
         var target = group.Asked < 0 ? 0 : NextLeader(group);
         var name = $"C1 sends \"add 1\" to {(target is { } known ? Name(known) : "the next leader")}";
@@ -79,7 +79,7 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
 
         var server = target!.Value;
         var command = Calls.Node.Options.Clients[0].Operations[0] with { Client = Client, Serial = 1 };
-        var servers = Calls.Order(group.Servers, server, command);
+        var servers = Calls.Submit(group.Servers, server, command);
         var entry = servers[server].Log.LastIndex;
         return Can(name, group with { Servers = servers, Asked = server }, telling => telling.Exchange(
             Client, server, Sentence(name), $"{Name(server)} stores it as entry {entry}."));

@@ -32,7 +32,7 @@ internal static class RaftLeaderCrashFacts
 
     public static readonly ImmutableArray<string> Fates = ["kept", "gone", "depends on the leader"];
 
-    public static void State(RaftLeaderCrashModel model, RunBuilder run)
+    public static void AddFacts(RaftLeaderCrashModel model, RunBuilder run)
     {
         var majority = RaftRules.Majority(RaftLeaderCrashStory.Servers);
         var votes = model.Stories
@@ -54,8 +54,8 @@ internal static class RaftLeaderCrashFacts
                     $"{model.Copies} {(model.Copies >= majority ? ">=" : "<")} {majority}"))
             .Fact(
                 Runs.Name,
-                new WholeValue(model.MostRuns),
-                new FormulaStep(model.WhyOnce, $"at most {model.MostRuns}"));
+                new WholeValue(model.MaxRuns),
+                new FormulaStep(model.WhyOnce, $"at most {model.MaxRuns}"));
     }
 
     private static string Word(RaftLeaderCrashModel model) => model.Keepers.Length switch

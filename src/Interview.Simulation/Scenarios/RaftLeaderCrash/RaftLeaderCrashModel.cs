@@ -15,7 +15,7 @@ internal sealed record RaftLeaderCrashModel(
 
     public ImmutableArray<RaftLeaderCrashStory> Keepers => [.. Leaders.Where(story => story.HasCommand)];
 
-    public int MostRuns => Leaders.Max(story => story.Runs);
+    public int MaxRuns => Leaders.Max(story => story.Runs);
 
     public bool AcknowledgedSurvives => !IsAcknowledged || Keepers.Length == Leaders.Length;
 
@@ -27,11 +27,11 @@ internal sealed record RaftLeaderCrashModel(
         : $"The command was not acknowledged; {Keepers.Length} of {Leaders.Length} possible leaders "
             + $"{(Keepers.Length == 1 ? "has" : "have")} it.";
 
-    public string WhyOnce => (IsAcknowledged, MostRuns) switch
+    public string WhyOnce => (IsAcknowledged, MaxRuns) switch
     {
         (true, _) => "The client got its answer and does not ask again.",
         (_, > 1) => $"The client asks again, and where the next leader has the command already ({Names(Keepers)}) it "
-            + $"runs {MostRuns} times.",
+            + $"runs {MaxRuns} times.",
         _ when HasSerial => "The client asks again with the same serial number, and the command runs once.",
         _ => "The client asks again, and no possible leader has the command yet: it runs once.",
     };
@@ -48,7 +48,7 @@ internal sealed record RaftLeaderCrashModel(
             serial,
             [
                 .. Enumerable.Range(1, RaftLeaderCrashStory.Servers - 1)
-                    .Select(candidate => RaftLeaderCrashStory.Tell(copies, acknowledged, serial, candidate)),
+                    .Select(candidate => RaftLeaderCrashStory.Run(copies, acknowledged, serial, candidate)),
             ]);
     }
 

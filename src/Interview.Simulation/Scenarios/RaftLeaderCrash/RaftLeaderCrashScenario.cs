@@ -81,9 +81,9 @@ public sealed class RaftLeaderCrashScenario : IPlayableScenario
     {
         var model = RaftLeaderCrashModel.Of(settings);
         var run = new RunBuilder(this, settings, seed);
-        RaftLeaderCrashFacts.State(model, run);
+        RaftLeaderCrashFacts.AddFacts(model, run);
         run.Verdict("acknowledged-survives", model.AcknowledgedSurvives, model.WhySurvives);
-        run.Verdict("runs-once", model.MostRuns <= 1, model.WhyOnce);
+        run.Verdict("runs-once", model.MaxRuns <= 1, model.WhyOnce);
         var shown = model.Shown;
         return run.Build(shown.Trace);
     }

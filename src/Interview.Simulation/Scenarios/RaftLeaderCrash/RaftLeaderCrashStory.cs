@@ -22,7 +22,7 @@ internal sealed record RaftLeaderCrashStory(
 
     public bool Wins => Voters.Length >= RaftRules.Majority(Servers);
 
-    public static RaftLeaderCrashStory Tell(int copies, bool acknowledged, bool serial, int candidate)
+    public static RaftLeaderCrashStory Run(int copies, bool acknowledged, bool serial, int candidate)
     {
         var story = new RaftStory(RaftStory.Cluster(OptionsOf(serial))).Deliver(Client, 0);
         for (var copy = 1; copy < copies; copy++)
@@ -86,7 +86,8 @@ internal sealed record RaftLeaderCrashStory(
 
         story.Deliver(Client, leader);
         var missing = RaftRules.Majority(Servers) - 1;
-        foreach (var follower in voters.Where(one => one != leader).OrderByDescending(one => story[one].Log.LastIndex))
+        foreach (var follower in voters.Where(voter => voter != leader)
+            .OrderByDescending(voter => story[voter].Log.LastIndex))
         {
             while (missing > 0 && !story[follower].Log.Equals(story[leader].Log))
             {
@@ -112,7 +113,7 @@ internal sealed record RaftLeaderCrashStory(
 
     private static Trace WithViolation(Trace trace, int leader, int runs)
     {
-        var stamp = trace.Events.Last(one => one.Lane == leader).Stamp;
+        var stamp = trace.Events.Last(other => other.Lane == leader).Stamp;
         return trace with
         {
             Events = trace.Events.Add(new TraceEvent(

@@ -68,33 +68,33 @@ internal sealed class RateLimitModel
     }
 
     /// <summary>Returns the maximum requests that all counters admit in any interval of the given length.</summary>
-    public long Bound(int seconds) => Counters * MostIn(seconds * 1000L).Value;
+    public long Bound(int seconds) => Counters * GetMaxAdmitted(seconds * 1000L).Value;
 
-    public void State(RunBuilder run)
+    public void AddFacts(RunBuilder run)
     {
-        var (span, minute) = (MostIn(_spanSeconds * 1000L), MostIn(MinuteMs));
+        var (span, minute) = (GetMaxAdmitted(_spanSeconds * 1000L), GetMaxAdmitted(MinuteMs));
         var one = Before + After;
         run.Fact(
             RateLimitScenario.Boundary,
-            Number.Shown(Counters * one),
+            Number.ToFactValue(Counters * one),
             new("One counter, request by request.", $"{Before} at 0:59 + {After} at 1:00 = {one}"),
             All(one));
         var even = EvenStream();
         run.Fact(
             RateLimitScenario.Even,
-            Number.Shown(Counters * even),
+            Number.ToFactValue(Counters * even),
             new($"One counter, {SpokenFigure.Of(2 * Limit)} requests over 2 s, one by one.", $"{even} pass"),
             All(even));
-        run.Fact(RateLimitScenario.Bound, Number.Shown(Counters * span.Value), [.. span.Steps, All(span.Value)]);
-        run.Fact(RateLimitScenario.BoundMinute, Number.Shown(BoundMinute), [.. minute.Steps, All(minute.Value)]);
+        run.Fact(RateLimitScenario.Bound, Number.ToFactValue(Counters * span.Value), [.. span.Steps, All(span.Value)]);
+        run.Fact(RateLimitScenario.BoundMinute, Number.ToFactValue(BoundMinute), [.. minute.Steps, All(minute.Value)]);
         run.Fact(
             RateLimitScenario.OneWindow,
-            Number.Shown((long)Counters * Limit),
+            Number.ToFactValue((long)Counters * Limit),
             new FormulaStep("Each counter allows the whole limit.", $"{Counters} x {Limit} = {Counters * Limit}"));
         run.Verdict(RateLimitScenario.AtMostLimit, Holds, Reason);
     }
 
-    private Explained<long> MostIn(long spanMs) => Fresh switch
+    private Explained<long> GetMaxAdmitted(long spanMs) => Fresh switch
     {
         FixedWindow window => window.MostIn(spanMs),
         SlidingLog log => log.MostIn(spanMs),

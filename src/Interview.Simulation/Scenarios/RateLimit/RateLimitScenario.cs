@@ -130,7 +130,7 @@ public sealed class RateLimitScenario : IScenario
     {
         var model = new RateLimitModel(settings);
         var run = new RunBuilder(this, settings, seed);
-        model.State(run);
+        model.AddFacts(run);
         return run.Build(RateLimitTrace.Of(model));
     }
 }

@@ -8,11 +8,11 @@ namespace Interview.Simulation.Scenarios.RateLimit;
 internal static class RateLimitTrace
 {
     private const int Clients = 0;
-    private const int MostShown = 4;
+    private const int MaxShown = 4;
 
     public static Trace Of(RateLimitModel model)
     {
-        var shown = Math.Min(MostShown, model.Counters);
+        var shown = Math.Min(MaxShown, model.Counters);
         var trace = new TraceBuilder(
         [
             new Lane("clients", "client"),

@@ -33,7 +33,7 @@ internal static class ReadYourWritesFacts
 
     private static readonly WordValue None = new("none");
 
-    public static void State(RunBuilder run, ReadYourWritesModel model, ulong seed)
+    public static void AddFacts(RunBuilder run, ReadYourWritesModel model, ulong seed)
     {
         var range = Range(model);
         FactValue first = model.StaleReads is [var one, ..] ? new WholeValue(one) : None;
@@ -42,7 +42,7 @@ internal static class ReadYourWritesFacts
             .Fact(FirstStale.Name, first, range)
             .Fact(LastStale.Name, last, range)
             .Fact(LeaderReads.Name, new WholeValue(model.LeaderReads), ReplicaFrom(model));
-        StateLateChance(run, model, seed);
+        AddLateChance(run, model, seed);
     }
 
     private static FormulaStep ReplicaFrom(ReadYourWritesModel model) => model.ReplicaFrom is { } from
@@ -66,7 +66,7 @@ internal static class ReadYourWritesFacts
     }
 
     /// <summary>P(lag > w) = exp(-w / mean) for an exponential lag.</summary>
-    private static void StateLateChance(RunBuilder run, ReadYourWritesModel model, ulong seed)
+    private static void AddLateChance(RunBuilder run, ReadYourWritesModel model, ulong seed)
     {
         var (mean, window) = (model.Lag, model.Window);
         var chance = mean == 0 ? 0 : Math.Exp(-(double)window / mean);

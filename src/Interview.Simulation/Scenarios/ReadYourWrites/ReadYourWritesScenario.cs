@@ -87,7 +87,7 @@ public sealed class ReadYourWritesScenario : IPlayableScenario
     {
         var model = new ReadYourWritesModel(settings);
         var run = new RunBuilder(this, settings, seed);
-        ReadYourWritesFacts.State(run, model, seed);
+        ReadYourWritesFacts.AddFacts(run, model, seed);
         return run
             .Verdict(OwnWriteSeen, model.Verdict.Holds, Reason(model))
             .Build(ReadYourWritesTrace.Of(model, seed));

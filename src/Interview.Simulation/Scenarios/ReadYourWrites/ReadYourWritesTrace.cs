@@ -32,7 +32,7 @@ internal sealed class ReadYourWritesTrace
     {
         var run = new ReadYourWritesTrace(model, seed);
         run.Write();
-        foreach (var second in run.Shown())
+        foreach (var second in run.GetShownSeconds())
         {
             run.Replicate(second);
             run.Read(second);
@@ -46,7 +46,7 @@ internal sealed class ReadYourWritesTrace
     /// <summary>
     /// Returns the seconds around each change: the start, the switch to replicas, replication, and the end.
     /// </summary>
-    private IEnumerable<int> Shown()
+    private IEnumerable<int> GetShownSeconds()
     {
         int[] changes = [0, _model.ReplicaFrom ?? 0, _model.Lag, ReadYourWritesModel.Reads];
         return changes.SelectMany(change => new[] { change - 1, change })
@@ -103,9 +103,9 @@ internal sealed class ReadYourWritesTrace
         }
 
         var isStale = _model.StaleReads.Contains(second);
-        _trace.Receive(server, asked, $"{Capital(serverName)} looks up the profile.");
+        _trace.Receive(server, asked, $"{Capitalize(serverName)} looks up the profile.");
         var profile = isStale ? "the old profile" : "the new profile";
-        var answered = _trace.Add(server, TraceEventKind.Send, $"{Capital(serverName)} answers with {profile}.");
+        var answered = _trace.Add(server, TraceEventKind.Send, $"{Capitalize(serverName)} answers with {profile}.");
         _trace.Receive(Client, answered, $"The client sees {profile}.");
         if (isStale)
         {
@@ -118,5 +118,5 @@ internal sealed class ReadYourWritesTrace
         }
     }
 
-    private static string Capital(string name) => char.ToUpperInvariant(name[0]) + name[1..];
+    private static string Capitalize(string name) => char.ToUpperInvariant(name[0]) + name[1..];
 }

@@ -29,7 +29,7 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model) : GuardedSyst
 
     public override long? TimeOf(ReplicaReadState before, ReplicaReadState after) => before.Second * 1_000_000L;
 
-    public override void Begin(Telling telling)
+    public override void Begin(TraceWriter telling)
     {
         telling.Exchange(Client, Leader, "The client sends its new profile.", "The leader stores it as write 1.");
         telling.Exchange(Leader, Client, "The leader acknowledges write 1.", "The client is told so.");
@@ -60,11 +60,11 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model) : GuardedSyst
         var replicas = Enumerable.Range(0, Replicas);
         return
         [
-            .. replicas.Where(one => !state.Has(one)).Select(one => Copy(state, one)),
-            .. replicas.Select(one => Read(state, one)),
+            .. replicas.Where(replica => !state.Has(replica)).Select(replica => Copy(state, replica)),
+            .. replicas.Select(replica => Read(state, replica)),
             ReadLeader(state),
             .. Wait(state),
-            .. replicas.Where(one => state.Down != one).Select(one => Crash(state, one)),
+            .. replicas.Where(replica => state.Down != replica).Select(replica => Crash(state, replica)),
         ];
     }
 
@@ -87,7 +87,8 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model) : GuardedSyst
         var reason = state switch
         {
             _ when state.Down == replica => $"{at} is down.",
-            _ when Late(state) is { } late => $"The lag has elapsed: {Name(late)} receives the write first.",
+            _ when FindOverdueReplica(state) is { } late =>
+                $"The lag has elapsed: {Name(late)} receives the write first.",
             _ when !model.HasToken && model.IsByLeader(state.Second) => "The leader answers this read.",
             _ when model.IsSticky && replica != 0 && state.Down != 0 => "This client is pinned to R1.",
             _ => null,
@@ -125,7 +126,7 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model) : GuardedSyst
             : Cannot(Read, state, "Replicas answer this read.");
     }
 
-    private void Answer(Telling telling, int lane, bool isFresh)
+    private void Answer(TraceWriter telling, int lane, bool isFresh)
     {
         var profile = isFresh ? "the new profile" : "the old profile";
         telling.Exchange(
@@ -142,7 +143,7 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model) : GuardedSyst
         if (until is > 0 and < ReadYourWritesModel.Reads)
         {
             var name = $"the client waits until second {until}";
-            yield return Late(state) is { } late
+            yield return FindOverdueReplica(state) is { } late
                 ? Cannot(name, state, $"The lag has elapsed: {Name(late)} receives the write first.")
                 : Can(name, state with { Second = until }, Client, TraceEventKind.Local);
         }
@@ -157,10 +158,10 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model) : GuardedSyst
     }
 
     /// <summary>Returns a live replica whose copy of the write is overdue, or null if there is none.</summary>
-    private int? Late(ReplicaReadState state) => state.Second < model.Lag
+    private int? FindOverdueReplica(ReplicaReadState state) => state.Second < model.Lag
         ? null
         : Enumerable.Range(0, Replicas)
-            .Where(one => !state.Has(one) && state.Down != one)
-            .Select(one => (int?)one)
+            .Where(value => !state.Has(value) && state.Down != value)
+            .Select(value => (int?)value)
             .FirstOrDefault();
 }

@@ -7,21 +7,21 @@ internal static class ReconnectStormFacts
 {
     public const string NeverBack = "never back";
 
-    public static void State(RunBuilder run, ReconnectStormModel model)
+    public static void AddFacts(RunBuilder run, ReconnectStormModel model)
     {
-        run.Fact(ReconnectStormScenario.Peak, Number.Shown(model.Peak), PeakStep(model));
-        run.Fact(ReconnectStormScenario.Overloaded, Number.Shown(model.Overloaded), AdmittedStep(model));
+        run.Fact(ReconnectStormScenario.Peak, Number.ToFactValue(model.Peak), PeakStep(model));
+        run.Fact(ReconnectStormScenario.Overloaded, Number.ToFactValue(model.Overloaded), AdmittedStep(model));
         run.Fact(
             ReconnectStormScenario.Attempts,
-            Number.Shown(model.Attempts),
+            Number.ToFactValue(model.Attempts),
             new FormulaStep("Counted second by second.", SpokenFigure.Of(model.Attempts)));
         run.Fact(
             ReconnectStormScenario.Offline,
-            model.OfflineSeconds is { } seconds ? Number.Shown(seconds) : new WordValue(NeverBack),
+            model.OfflineSeconds is { } seconds ? Number.ToFactValue(seconds) : new WordValue(NeverBack),
             AdmittedStep(model));
         run.Fact(
             ReconnectStormScenario.Delay,
-            Number.Shown(model.DelaySeconds),
+            Number.ToFactValue(model.DelaySeconds),
             model.IsDrained
                 ? new FormulaStep(
                     "All phones, at half of the login service's capacity.",
@@ -63,5 +63,5 @@ internal static class ReconnectStormFacts
             $"{SpokenFigure.Of(model.Peak)} <= {SpokenFigure.Of(model.Capacity)}")
         : new FormulaStep(
             "Rejecting a login takes work, too. This is how many succeed in the busiest second.",
-            $"{SpokenFigure.Of(model.Admitted(model.Peak))} of {SpokenFigure.Of(model.Peak)}");
+            $"{SpokenFigure.Of(model.CountAdmitted(model.Peak))} of {SpokenFigure.Of(model.Peak)}");
 }

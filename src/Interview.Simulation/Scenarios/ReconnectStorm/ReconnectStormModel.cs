@@ -7,7 +7,7 @@ internal sealed class ReconnectStormModel
 {
     public const int Minute = 60;
 
-    private const int LongestRound = 60;
+    private const int MaxRoundSeconds = 60;
 
     private readonly string _reconnect;
     private readonly int _rejection;
@@ -67,7 +67,7 @@ internal sealed class ReconnectStormModel
     public bool IsBackInAMinute => OfflineSeconds <= Minute;
 
     /// <summary>Returns how many logins succeed, given the number of attempts in one second.</summary>
-    public int Admitted(int attempts) => attempts <= Capacity
+    public int CountAdmitted(int attempts) => attempts <= Capacity
         ? attempts
         : (int)(Math.Max(0, (100L * Capacity) - ((long)_rejection * attempts)) / (100 - _rejection));
 
@@ -87,16 +87,16 @@ internal sealed class ReconnectStormModel
         var (start, length, left, isStuck) = (0, FirstRound, Clients, false);
         while (left > 0 && !(isStuck && start >= Minute))
         {
-            var round = Try(start, length, left);
+            var round = RunRound(start, length, left);
             if (start < Minute)
             {
                 _rounds.Add(round);
             }
 
             // Later rounds with the same phones and the same spread would fail the same way.
-            isStuck = round.Admitted == 0 && (!IsSpread || length == LongestRound);
+            isStuck = round.Admitted == 0 && (!IsSpread || length == MaxRoundSeconds);
             (start, left) = (start + length, round.Left);
-            length = _reconnect == ReconnectStormScenario.EverySecond ? 1 : Math.Min(LongestRound, 2 * length);
+            length = _reconnect == ReconnectStormScenario.EverySecond ? 1 : Math.Min(MaxRoundSeconds, 2 * length);
         }
 
         if (left > 0)
@@ -105,13 +105,13 @@ internal sealed class ReconnectStormModel
         }
     }
 
-    private LoginRound Try(int start, int length, int phones)
+    private LoginRound RunRound(int start, int length, int phones)
     {
         var (seconds, admitted) = (IsSpread ? length : 1, 0);
         for (var i = 0; i < seconds; i++)
         {
             var attempts = (int)(((i + 1L) * phones / seconds) - ((long)i * phones / seconds));
-            var passed = Admitted(attempts);
+            var passed = CountAdmitted(attempts);
             admitted += passed;
             Peak = Math.Max(Peak, attempts);
             if (start + i < Minute)

@@ -99,7 +99,7 @@ public sealed class ReconnectStormScenario : IScenario
     {
         var model = new ReconnectStormModel(settings);
         var run = new RunBuilder(this, settings, seed);
-        ReconnectStormFacts.State(run, model);
+        ReconnectStormFacts.AddFacts(run, model);
         return run.Build(ReconnectStormTrace.Of(model));
     }
 }

@@ -9,7 +9,7 @@ internal sealed class ReconnectStormTrace
     private const int Phones = 0;
     private const int Login = 1;
     private const int Server = 2;
-    private const int MostRounds = 3;
+    private const int MaxRounds = 3;
     private const long Second = 1_000_000;
 
     private readonly ReconnectStormModel _model;
@@ -62,12 +62,12 @@ internal sealed class ReconnectStormTrace
             _trace.Add(Login, TraceEventKind.Violation, ReconnectStormFacts.PeakReason(_model));
         }
 
-        foreach (var round in rounds.Take(MostRounds).Skip(1))
+        foreach (var round in rounds.Take(MaxRounds).Skip(1))
         {
             Exchange(round);
         }
 
-        if (rounds.Length > MostRounds)
+        if (rounds.Length > MaxRounds)
         {
             Exchange(rounds[^1]);
         }

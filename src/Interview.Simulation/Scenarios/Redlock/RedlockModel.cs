@@ -45,13 +45,14 @@ internal sealed record RedlockModel(
     public bool SecondHolds => SecondGrants.Length >= Majority;
 
     /// <summary>Whether the jump makes S2 drop the key.</summary>
-    public bool JumpForgets => FirstHolds && JumpMs > 0 && !Faulty(1).IsHeldAt(ElapsedMs);
+    public bool JumpForgets => FirstHolds && JumpMs > 0 && !GetServerAfterFaults(1).IsHeldAt(ElapsedMs);
 
     /// <summary>The zero-based indexes of the servers that grant the lock to client 2.</summary>
     public ImmutableArray<int> SecondGrants =>
     [
         .. Enumerable.Range(0, Live)
-            .Where(server => Answers(server) && Faulty(server).Asked(Second, TtlMs, ElapsedMs).Holder == Second),
+            .Where(server =>
+                Answers(server) && GetServerAfterFaults(server).Asked(Second, TtlMs, ElapsedMs).Holder == Second),
     ];
 
     public int Holders => (FirstHolds ? 1 : 0) + (SecondHolds ? 1 : 0);
@@ -73,7 +74,7 @@ internal sealed record RedlockModel(
     public bool Answers(int server) => server != 0 || Restart != "delayed";
 
     /// <summary>Returns a server's state after client 1's attempt and the faults, as client 2 finds it.</summary>
-    private LockServer Faulty(int server)
+    private LockServer GetServerAfterFaults(int server)
     {
         var asked = server < FirstGrants ? LockServer.Empty.Asked(First, TtlMs, nowMs: 0) : LockServer.Empty;
         var kept = FirstHolds ? asked : asked.Released(First);

@@ -32,11 +32,11 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
 
     private int AllLive => (1 << (model.Live + 1)) - 2;
 
-    public override void Begin(Telling telling)
+    public override void Begin(TraceWriter telling)
     {
         for (var server = model.Live + 1; server <= model.Servers; server++)
         {
-            telling.Say(server, TraceEventKind.Crash, $"S{server} is down.");
+            telling.AddEvent(server, TraceEventKind.Crash, $"S{server} is down.");
         }
 
         Ask(telling, 1);
@@ -77,7 +77,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
 
     private bool HasFailed(RedlockState state) => IsOver(state) && !Holds(state, 1);
 
-    private void Ask(Telling telling, int client)
+    private void Ask(TraceWriter telling, int client)
     {
         for (var server = 1; server <= model.Live; server++)
         {
@@ -93,12 +93,12 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         var next = state with { HasAsked = true, Keys = keys, Pending = state.Pending.With(1, AllLive) };
         return !IsOver(state) ? Cannot(Name, state, "Client 1 is still collecting its answers.") : Can(Name, next, t =>
         {
-            foreach (var server in Enumerable.Range(1, model.Live).Where(one => keys[one] != state.Keys[one]))
+            foreach (var server in Enumerable.Range(1, model.Live).Where(value => keys[value] != state.Keys[value]))
             {
                 t.Exchange(0, server, $"Client 1 has no lock, and releases S{server}.", $"S{server} drops the key.");
             }
 
-            t.Say(LaneOf(2), "Client 2 wants the lock.");
+            t.AddEvent(LaneOf(2), "Client 2 wants the lock.");
             Ask(t, 2);
         });
     }
@@ -119,7 +119,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
                 : Needless(Can(lost, gone, telling =>
                 {
                     telling.Drop(server, $"{client} {server}", Sentence(lost));
-                    telling.Say(LaneOf(client), $"Client {client} gets no answer from S{server}.");
+                    telling.AddEvent(LaneOf(client), $"Client {client} gets no answer from S{server}.");
                 }));
         }
     }
@@ -162,7 +162,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
             return Can(
                 $"S{server} restarts",
                 next,
-                telling => telling.Say(server, TraceEventKind.Restart, $"S{server} restarts {how}."));
+                telling => telling.AddEvent(server, TraceEventKind.Restart, $"S{server} restarts {how}."));
         }
 
         var name = $"S{server} crashes";
@@ -175,7 +175,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
     {
         var expires = model.ElapsedMs + model.JumpMs >= model.TtlMs;
         var next = state with { HasJumped = true, Keys = expires ? state.Keys.With(server, 0) : state.Keys };
-        return Can($"the clock of S{server} jumps ahead", next, telling => telling.Say(
+        return Can($"the clock of S{server} jumps ahead", next, telling => telling.AddEvent(
             server,
             TraceEventKind.Timer,
             $"The clock of S{server} jumps {SpokenFigure.Of(model.JumpMs)} ms ahead, "

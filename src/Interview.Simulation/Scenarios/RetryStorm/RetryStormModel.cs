@@ -21,7 +21,7 @@ internal sealed class RetryStormModel
     private readonly bool _sheds;
 
     /// <summary>The number of retries that one failed request causes.</summary>
-    private readonly decimal _retriesOfOne;
+    private readonly decimal _retriesPerFailure;
 
     public RetryStormModel(Settings settings)
     {
@@ -32,11 +32,11 @@ internal sealed class RetryStormModel
             ? new RetryBudget(0.1m).LoadFactor(attempts)
             : new Explained<decimal>(attempts, [new("Every failed attempt is retried.", $"factor {attempts}")]);
         var layers = settings.Whole(RetryStormScenario.Layers);
-        _retriesOfOne = Enumerable.Repeat(factor.Value, layers).Aggregate(1m, (calls, each) => calls * each) - 1;
+        _retriesPerFailure = Enumerable.Repeat(factor.Value, layers).Aggregate(1m, (calls, each) => calls * each) - 1;
 
         // A server that sheds answers some requests even in the dip, and these aren't retried.
         var failing = _sheds && Load > DipCapacity ? Load - DipCapacity : Load;
-        StormLoad = Load + (failing * _retriesOfOne);
+        StormLoad = Load + (failing * _retriesPerFailure);
         var sign = StormLoad > Capacity ? ">" : "<=";
         var power = $"{Figure.Of((double)factor.Value)}^{layers}";
         StormSteps =
@@ -69,17 +69,17 @@ internal sealed class RetryStormModel
     {
         _ when Load <= DipCapacity =>
             $"Even in the dip, the server answers all {Load} requests, so none of them is retried.",
-        (true, false) => $"With retries {Spoken(StormLoad)} calls are offered, not more than the capacity "
+        (true, false) => $"With retries {FormatCalls(StormLoad)} calls are offered, not more than the capacity "
             + $"of {Capacity}: once the dip is over they are answered, and the goodput is {Load} again.",
         (true, true) => $"The server sheds what is over its capacity, so all {Load} requests get an answer as soon as "
             + "the dip is over, and the retries end.",
-        _ => $"After the dip the {Load} requests come with their retries as {Spoken(StormLoad)} calls, more "
+        _ => $"After the dip the {Load} requests come with their retries as {FormatCalls(StormLoad)} calls, more "
             + $"than the capacity of {Capacity}: all of them fail and are retried, so the goodput stays 0 although the "
             + "cause is gone.",
     };
 
     /// <summary>Formats a number of calls, precisely enough to compare it with the capacity.</summary>
-    public static string Spoken(decimal calls) => SpokenFigure.Rounded((double)calls, Capacity, DipCapacity);
+    public static string FormatCalls(decimal calls) => SpokenFigure.Rounded((double)calls, Capacity, DipCapacity);
 
     public int StepsWith(int goodput) => Steps.Count(step => step.Goodput == goodput);
 
@@ -89,7 +89,7 @@ internal sealed class RetryStormModel
         for (var step = 0; step <= LastStep; step++)
         {
             var capacity = step is >= DipFrom and < DipUntil ? DipCapacity : Capacity;
-            var offered = Load + (failed * _retriesOfOne);
+            var offered = Load + (failed * _retriesPerFailure);
             var goodput = offered <= capacity ? Load : _sheds ? Math.Min(Load, capacity) : 0;
             failed = Load - goodput;
             yield return new RetryStormStep(step, capacity, offered, goodput);

@@ -138,18 +138,18 @@ public sealed class RetryStormScenario : IScenario
         var calls = Retries.Amplification(attempts, settings.Whole(Layers));
         var mean = Retries.MeanAttempts(settings.Whole(Failure) / 100.0, attempts);
         return new RunBuilder(this, settings, seed)
-            .Fact(GoodputAtEnd, Number.Shown(model.Steps[^1].Goodput), model.StormSteps)
+            .Fact(GoodputAtEnd, Number.ToFactValue(model.Steps[^1].Goodput), model.StormSteps)
             .Fact(
                 TotalSuccesses,
-                Number.Shown(model.Total),
+                Number.ToFactValue(model.Total),
                 new FormulaStep(
                     "The goodput summed over all steps.",
                     $"{model.StepsWith(model.Load)} steps x {model.Load} + the other "
                     + $"{60 - model.StepsWith(model.Load)} "
                     + $"steps = {model.Total}"))
-            .Fact(Offered, Number.Shown(Number.Exactly(model.StormLoad), 2), model.StormSteps)
+            .Fact(Offered, Number.ToFactValue(Number.ToFraction(model.StormLoad), 2), model.StormSteps)
             .Fact(Recovers, new YesNoValue(model.Recovers), model.StormSteps)
-            .Fact(Amplification, Number.Shown((long)calls.Value), calls.Steps)
+            .Fact(Amplification, Number.ToFactValue((long)calls.Value), calls.Steps)
             .Fact(MeanAttempts, new DecimalValue(mean.Value, 2), mean.Steps)
             .Verdict(Returns, model.Recovers, model.Reason)
             .Build(RetryStormTrace.Of(model));

@@ -51,8 +51,8 @@ internal static class RetryStormTrace
 
     private static void Exchange(TraceBuilder trace, RetryStormModel model, RetryStormStep step)
     {
-        var offered = RetryStormModel.Spoken(step.Offered);
-        var repeated = RetryStormModel.Spoken(step.Offered - model.Load);
+        var offered = RetryStormModel.FormatCalls(step.Offered);
+        var repeated = RetryStormModel.FormatCalls(step.Offered - model.Load);
         var retries = step.Offered > model.Load
             ? $", {repeated} of them {(repeated == "1" ? "a retry" : "retries")}"
             : string.Empty;

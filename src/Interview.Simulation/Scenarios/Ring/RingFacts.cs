@@ -9,7 +9,7 @@ namespace Interview.Simulation.Scenarios.Ring;
 internal static class RingFacts
 {
     /// <summary>The maximum load on a node, as a multiple of its fair share.</summary>
-    public const double MostLoad = 1.5;
+    public const double MaxLoad = 1.5;
 
     public static readonly FactDefinition Moved = new(
         "moved", "Expected to move", "The share of all keys that moves, on average over all hash functions.",
@@ -43,13 +43,13 @@ internal static class RingFacts
             "Standard deviation of a node's share before the change, divided by its mean.", string.Empty),
     ];
 
-    public static void State(RunBuilder builder, RingPlacement placement, KeyMovement movement, ulong seed)
+    public static void AddFacts(RunBuilder builder, RingPlacement placement, KeyMovement movement, ulong seed)
     {
         var moved = Expected(placement);
         var largest = Largest(placement);
         var spread = Spread(placement);
         builder
-            .Fact(Moved.Name, new FractionValue(moved.Value), moved.Steps, Sampled(placement, seed))
+            .Fact(Moved.Name, new FractionValue(moved.Value), moved.Steps, Sample(placement, seed))
             .Fact(Reshuffles.Name, new YesNoValue(movement.Needless > 0), new FormulaStep(
                 "Sample keys that move between nodes that both stay.", $"{movement.Needless}"))
             .Fact(
@@ -58,8 +58,8 @@ internal static class RingFacts
                 new FormulaStep(
                     "Sample keys that change owners.",
                     $"{movement.Moved} / {movement.Keys} = {Figure.Percent(movement.Share.ToDouble(), 3)}"))
-            .Fact(Donors.Name, new WholeValue(movement.Donors), Listed("Keys that leave", movement.Given))
-            .Fact("receivers", new WholeValue(movement.Receivers), Listed("Keys that arrive at", movement.Received))
+            .Fact(Donors.Name, new WholeValue(movement.Donors), ListCounts("Keys that leave", movement.Given))
+            .Fact("receivers", new WholeValue(movement.Receivers), ListCounts("Keys that arrive at", movement.Received))
             .Fact("needless", new WholeValue(movement.Needless), new FormulaStep(
                 "Keys that move neither to an added node nor from a removed one.",
                 $"{movement.Needless} of {movement.Moved} moved keys"));
@@ -79,12 +79,12 @@ internal static class RingFacts
     }
 
     public static string Balance(string node, double load) =>
-        $"{node} the change, at most {SpokenFigure.Rounded(load, 1, MostLoad)} times the fair share.";
+        $"{node} the change, at most {SpokenFigure.Rounded(load, 1, MaxLoad)} times the fair share.";
 
     /// <summary>
     /// Estimates the moved share for modulo hashing only. Keys on one ring aren't independent trials.
     /// </summary>
-    private static Estimate? Sampled(RingPlacement placement, ulong seed) => placement.Scheme == "mod"
+    private static Estimate? Sample(RingPlacement placement, ulong seed) => placement.Scheme == "mod"
         ? HashingExpectation.SampleMovedByModulo(
             placement.NodesBefore, placement.NodesAfter, RingPlacement.Keys, new Xoshiro256(seed))
         : null;
@@ -166,9 +166,9 @@ internal static class RingFacts
             (double)most * nodes / owners.Length);
     }
 
-    private static FormulaStep Listed(string what, ImmutableArray<int> counts)
+    private static FormulaStep ListCounts(string what, ImmutableArray<int> counts)
     {
-        var named = counts.Index().Where(one => one.Item > 0).Select(one => $"n{one.Index} {one.Item}").ToArray();
+        var named = counts.Index().Where(item => item.Item > 0).Select(item => $"n{item.Index} {item.Item}").ToArray();
         var more = named.Length > 10 ? $" and {SpokenFigure.Count(named.Length - 10, "more node")}" : string.Empty;
         return new($"{what} each node.", $"{string.Join(", ", named.Take(10))}{more}");
     }

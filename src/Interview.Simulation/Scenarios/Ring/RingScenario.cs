@@ -82,11 +82,11 @@ public sealed class RingScenario : IScenario
         var placement = RingPlacement.Of(settings);
         var movement = placement.Movement();
         var builder = new RunBuilder(this, settings, seed);
-        RingFacts.State(builder, placement, movement, seed);
+        RingFacts.AddFacts(builder, placement, movement, seed);
         var (worst, load) = RingFacts.Fullest(placement);
         return builder
             .Verdict("only-needed", movement.Needless == 0, OnlyNeeded(movement))
-            .Verdict("balanced", load <= RingFacts.MostLoad, RingFacts.Balance(worst, load))
+            .Verdict("balanced", load <= RingFacts.MaxLoad, RingFacts.Balance(worst, load))
             .Build(RingTrace.Of(placement, movement, seed));
     }
 

@@ -9,7 +9,7 @@ namespace Interview.Simulation.Scenarios.Ring;
 /// <summary>Builds the trace of a few random keys moving, preferring unnecessary moves.</summary>
 internal static class RingTrace
 {
-    private const int Shown = 5;
+    private const int KeysShown = 5;
 
     public static Trace Of(RingPlacement placement, KeyMovement movement, ulong seed)
     {
@@ -44,7 +44,7 @@ internal static class RingTrace
                     || (placement.Before[key] != placement.Changed && placement.After[key] != placement.Changed)),
         ];
         random.Shuffle<int>(moved);
-        return [.. moved.Take(Shown).Order()];
+        return [.. moved.Take(KeysShown).Order()];
     }
 
     private static string Announcement(RingPlacement placement) => placement.Adds
@@ -54,9 +54,9 @@ internal static class RingTrace
     private static void Move(TraceBuilder trace, RingPlacement placement, int key, Func<int, int> laneOf)
     {
         var (from, to) = (placement.Before[key], placement.After[key]);
-        var told = trace.Add(
+        var notice = trace.Add(
             0, TraceEventKind.Send, $"The router tells n{from} that key-{key} now belongs to n{to}.");
-        trace.Receive(laneOf(from), told, $"n{from} looks up key-{key}.");
+        trace.Receive(laneOf(from), notice, $"n{from} looks up key-{key}.");
         var sent = trace.Add(laneOf(from), TraceEventKind.Send, $"n{from} sends key-{key} to n{to}.");
         trace.Receive(laneOf(to), sent, $"n{to} stores key-{key}.");
         trace.Name($"stores key-{key}");
@@ -79,7 +79,7 @@ internal static class RingTrace
         }
 
         var (worst, load) = RingFacts.Fullest(placement);
-        if (load > RingFacts.MostLoad)
+        if (load > RingFacts.MaxLoad)
         {
             trace.Add(0, TraceEventKind.Violation, RingFacts.Balance(worst, load));
         }

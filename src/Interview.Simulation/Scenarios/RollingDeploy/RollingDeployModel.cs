@@ -39,7 +39,7 @@ internal sealed class RollingDeployModel
         ? "Every pod finds the columns that it writes."
         : $"{Text(Table.Failed)} sign-ups fail, because their pod writes a column that doesn't exist.";
 
-    public void State(RunBuilder run)
+    public void AddFacts(RunBuilder run)
     {
         run.Fact(RollingDeployScenario.Lost, new WholeValue(Table.Lost), UntilReplaced(Table.Lost));
         run.Fact(RollingDeployScenario.Unseen, new WholeValue(Table.Unseen), UnseenSteps());

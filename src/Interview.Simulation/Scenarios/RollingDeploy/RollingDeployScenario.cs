@@ -104,7 +104,7 @@ public sealed class RollingDeployScenario : IScenario
     {
         var model = new RollingDeployModel(settings);
         var run = new RunBuilder(this, settings, seed);
-        model.State(run);
+        model.AddFacts(run);
         return run.Build(new RollingDeployTrace(model).Run());
     }
 }

@@ -12,7 +12,7 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
     private const int Table = 2;
 
     /// <summary>With more pods than this, the trace groups all but the first two and the last.</summary>
-    private const int MostToldAlone = 4;
+    private const int MaxUngroupedPods = 4;
 
     private readonly Rollout _rollout = new(model.Pods, model.Customers);
     private readonly TraceBuilder _trace = new(
@@ -65,7 +65,7 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
         {
             var unseen = _rollout.Table.Unseen;
             _rollout.Serve();
-            Tell(_running, model.Pods, unseen);
+            AddSignUps(_running, model.Pods, unseen);
         }
     }
 
@@ -74,7 +74,7 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
         var first = 0;
         while (first < model.Pods)
         {
-            var isTogether = model.Pods > MostToldAlone && first == 2;
+            var isTogether = model.Pods > MaxUngroupedPods && first == 2;
             var next = isTogether ? model.Pods - 1 : first + 1;
             Replace(first, next, version, isLast && next == model.Pods);
             first = next;
@@ -104,15 +104,15 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
             Pods, TraceEventKind.Local, $"{which} {version.Name} now.", new StateChange("replaced", $"{next}"));
         if (!isLast)
         {
-            Tell(_running, old, unseen);
-            Tell(version, replaced, unseen);
+            AddSignUps(_running, old, unseen);
+            AddSignUps(version, replaced, unseen);
         }
     }
 
     /// <summary>Adds the sign-ups of all pods that run one version to the trace.</summary>
     /// <param name="count">How many sign-ups there were.</param>
     /// <param name="unseenBefore">How many customers had seemed to have no number before them.</param>
-    private void Tell(DeployVersion version, int count, int unseenBefore)
+    private void AddSignUps(DeployVersion version, int count, int unseenBefore)
     {
         if (count == 0)
         {
@@ -121,13 +121,13 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
 
         var isStored = _rollout.Table.Accepts(version);
         var customers = count == 1 ? "1 customer" : $"{Figure.Grouped(count, 0)} customers";
-        var told = _trace.Deliver(
+        var eventIndex = _trace.Deliver(
             Pods, Table, $"Pods with {version.Name} sign up {customers}.",
             isStored ? "Their numbers are stored." : "That fails: the column doesn't exist.",
             Numbers(CustomerTable.Phone), Numbers(CustomerTable.Mobile));
         if (!isStored || _rollout.Table.Unseen > unseenBefore)
         {
-            _brokenAt = told + 1;
+            _brokenAt = eventIndex + 1;
         }
     }
 

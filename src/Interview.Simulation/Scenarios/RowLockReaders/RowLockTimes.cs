@@ -76,7 +76,7 @@ internal sealed class RowLockTimes
         var state = System.Initial;
         foreach (var turn in Run.Turns)
         {
-            if (System.Happenings(state, turn).Any(one => one.Kind == HappeningKind.Waits))
+            if (System.Happenings(state, turn).Any(happening => happening.Kind == HappeningKind.Waits))
             {
                 return true;
             }

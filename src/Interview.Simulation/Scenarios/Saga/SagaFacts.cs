@@ -10,7 +10,7 @@ internal sealed class SagaFacts(Settings settings, SagaRuns runs)
     private const int Trials = 5_000;
     private const int Digits = 3;
 
-    private readonly Fraction _rate = Number.Exactly(settings.Number(SagaScenario.FailureRate));
+    private readonly Fraction _rate = Number.ToFraction(settings.Number(SagaScenario.FailureRate));
     private readonly bool _retries = settings.IsOn(SagaScenario.Retry);
 
     private Fraction Success => Fraction.Of(_rate.Denominator - _rate.Numerator, _rate.Denominator);
@@ -20,7 +20,7 @@ internal sealed class SagaFacts(Settings settings, SagaRuns runs)
 
     private Fraction CleanChance => _retries ? Fraction.Of(1, 1) : Success.ToThe(runs.Compensations);
 
-    public void State(RunBuilder run, ulong seed)
+    public void AddFacts(RunBuilder run, ulong seed)
     {
         var (forward, back) = (runs.Forward, runs.Compensations);
         var total = Fraction.Of(back * MeanAttempts.Numerator, MeanAttempts.Denominator);
@@ -34,15 +34,15 @@ internal sealed class SagaFacts(Settings settings, SagaRuns runs)
             .Fact("compensations", new WholeValue(back))
             .Fact(
                 "mean-attempts",
-                Number.Shown(MeanAttempts, Digits),
+                Number.ToFactValue(MeanAttempts, Digits),
                 _retries
                     ? Step("Independent attempts until one succeeds: 1 / (1 - q).", $"1 / {Success} = {MeanAttempts}")
                     : Step("One attempt, with no retries.", $"1"))
             .Fact(
                 "total-attempts",
-                Number.Shown(total, Digits),
+                Number.ToFactValue(total, Digits),
                 Step("Attempts for all compensations together.", $"{back} x {MeanAttempts} = {total}"))
-            .Fact("clean-chance", Number.Shown(CleanChance, Digits), [CleanStep()], Sample(seed))
+            .Fact("clean-chance", Number.ToFactValue(CleanChance, Digits), [CleanStep()], Sample(seed))
             .Fact("outcome", new WordValue(runs.Outcome))
             .Fact("dirty-read", new YesNoValue(runs.IsMisled));
     }

@@ -11,7 +11,7 @@ internal sealed class SagaRuns
 {
     private const long LatencyMicroseconds = 5_000;
     private const long EndMicroseconds = 1_000_000;
-    private const int MostShown = 5;
+    private const int MaxShown = 5;
 
     private readonly SagaOptions _options;
     private readonly Trace _trace;
@@ -21,8 +21,8 @@ internal sealed class SagaRuns
         _options = OptionsOf(settings);
         var smooth = Run(_options with { FailureChance = 0 }, seed);
         SagaProcess[] ended = [.. smooth.States];
-        Forward = ended.OfType<SagaService>().Count(one => one.Effect != SagaEffect.Nothing);
-        Compensations = ended.OfType<SagaService>().Count(one => one.Effect == SagaEffect.Undone);
+        Forward = ended.OfType<SagaService>().Count(service => service.Effect != SagaEffect.Nothing);
+        Compensations = ended.OfType<SagaService>().Count(service => service.Effect == SagaEffect.Undone);
         IsMisled = SagaPromises.IsMisled(ended);
 
         // In the worst run the first compensation fails once, whatever the chance of that is.
@@ -81,13 +81,13 @@ internal sealed class SagaRuns
                 TraceEventKind.Local => happened.AtMicroseconds > 0,
                 _ => true,
             },
-            Broken());
+            FindViolation());
 
         bool IsHidden(TraceEvent? happened) =>
-            last > MostShown && happened is not null && happened.Lane >= 3 && happened.Lane <= last - 2;
+            last > MaxShown && happened is not null && happened.Lane >= 3 && happened.Lane <= last - 2;
     }
 
-    private (long AtMicroseconds, int Lane, string Text)? Broken() => (IsClean, IsMisled) switch
+    private (long AtMicroseconds, int Lane, string Text)? FindViolation() => (IsClean, IsMisled) switch
     {
         (false, _) => (EndMicroseconds, 0, string.Create(
             CultureInfo.InvariantCulture,

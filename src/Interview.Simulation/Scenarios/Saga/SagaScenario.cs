@@ -131,7 +131,7 @@ public sealed class SagaScenario : IPlayableScenario
     {
         var runs = new SagaRuns(settings, seed);
         var builder = new RunBuilder(this, settings, seed);
-        new SagaFacts(settings, runs).State(builder, seed);
+        new SagaFacts(settings, runs).AddFacts(builder, seed);
         return builder
             .Verdict(
                 "all-or-nothing",

@@ -7,37 +7,37 @@ internal static class SchemaChangeFacts
 {
     public const string Never = "never";
 
-    public static void State(RunBuilder run, SchemaChangeModel model)
+    public static void AddFacts(RunBuilder run, SchemaChangeModel model)
     {
         var worst = model.Worst;
         run.Fact(
             SchemaChangeScenario.Waiting,
-            Number.Shown(worst.Waiting),
+            Number.ToFactValue(worst.Waiting),
             new FormulaStep(
                 "All requests that arrive during the attempt with the longest queue.",
                 $"{SpokenFigure.Of(worst.Rate)} a second from {Seconds(worst.StartMs)} to {Seconds(worst.EndMs)} = "
                 + SpokenFigure.Of(worst.Waiting)));
         run.Fact(
             SchemaChangeScenario.LongestWait,
-            Number.Shown(model.Longest, 1),
-            new FormulaStep("The first queued request waits until the queue clears.", Spoken(model.Longest)));
+            Number.ToFactValue(model.Longest, 1),
+            new FormulaStep("The first queued request waits until the queue clears.", FormatDuration(model.Longest)));
         run.Fact(
             SchemaChangeScenario.Delayed,
-            Number.Shown(model.Delayed),
+            Number.ToFactValue(model.Delayed),
             new FormulaStep("The queued requests, summed over all attempts.", SpokenFigure.Of(model.Delayed)));
         run.Fact(
             SchemaChangeScenario.Tries,
-            Number.Shown(model.Changes * model.Tries.Length),
+            Number.ToFactValue(model.Changes * model.Tries.Length),
             new FormulaStep(
                 "Attempts per change, times the number of changes.", $"{model.Changes} x {model.Tries.Length}"));
         run.Fact(
             SchemaChangeScenario.LockAfter,
-            Number.Shown(model.LockAfter, 1),
+            Number.ToFactValue(model.LockAfter, 1),
             new FormulaStep(
-                "The first attempt that's still waiting when the report finishes.", Spoken(model.LockAfter)));
+                "The first attempt that's still waiting when the report finishes.", FormatDuration(model.LockAfter)));
         run.Fact(
             SchemaChangeScenario.NoConnectionAfter,
-            model.NoConnectionAfter is { } seconds ? Number.Shown(seconds, 2) : new WordValue(Never),
+            model.NoConnectionAfter is { } seconds ? Number.ToFactValue(seconds, 2) : new WordValue(Never),
             new FormulaStep(
                 "Each request that waits keeps a connection.",
                 $"{SpokenFigure.Of(model.Connections)} connections, {SpokenFigure.Of(worst.Rate)} requests a second"));
@@ -46,9 +46,9 @@ internal static class SchemaChangeFacts
 
     public static string Reason(SchemaChangeModel model) => model.Longest.Numerator.IsZero
         ? "No request has to wait."
-        : $"The longest wait is {Spoken(model.Longest)}, and the limit is 1 second.";
+        : $"The longest wait is {FormatDuration(model.Longest)}, and the limit is 1 second.";
 
-    private static string Spoken(Fraction seconds) =>
+    private static string FormatDuration(Fraction seconds) =>
         seconds.Numerator == seconds.Denominator ? "1 second" : $"{SpokenFigure.Of(seconds.ToDouble(), 2)} seconds";
 
     private static string Seconds(long milliseconds) => $"{SpokenFigure.Of(milliseconds / 1000.0, 3)} s";

@@ -117,7 +117,7 @@ public sealed class SchemaChangeScenario : IScenario
     {
         var model = new SchemaChangeModel(settings);
         var run = new RunBuilder(this, settings, seed);
-        SchemaChangeFacts.State(run, model);
+        SchemaChangeFacts.AddFacts(run, model);
         return run.Build(SchemaChangeTrace.Of(model));
     }
 }

@@ -11,7 +11,7 @@ internal sealed class SchemaChangeTrace
     private const int Migration = 1;
     private const int App = 2;
     private const int Table = 3;
-    private const int MostSingle = 4;
+    private const int MaxUngroupedRequests = 4;
     private const long Millisecond = 1000;
 
     private readonly SchemaChangeModel _model;
@@ -59,7 +59,7 @@ internal sealed class SchemaChangeTrace
     private void Plan(MigrationTry one)
     {
         _steps.Add((one.StartMs * Millisecond, () => Start(one)));
-        for (var place = 0; place < Math.Min(MostSingle, one.Waiting); place++)
+        for (var place = 0; place < Math.Min(MaxUngroupedRequests, one.Waiting); place++)
         {
             var number = place + 1;
             _steps.Add((one.ArrivesAtMicroseconds(place), () => Request(number)));
@@ -70,7 +70,7 @@ internal sealed class SchemaChangeTrace
             _steps.Add((one.ArrivesAtMicroseconds(_model.Connections), RunOutOfConnections));
         }
 
-        if (one.Waiting > MostSingle)
+        if (one.Waiting > MaxUngroupedRequests)
         {
             _steps.Add((one.ArrivesAtMicroseconds(one.Waiting - 1), () => RequestMore(one.Waiting)));
         }
@@ -96,7 +96,7 @@ internal sealed class SchemaChangeTrace
         $"All {SpokenFigure.Of(_model.Connections)} connections are in use, and the next request finds none.");
 
     private void RequestMore(long waiting) => Exchange(
-        App, Table, $"{SpokenFigure.Count(waiting - MostSingle, "more request")} lined up.",
+        App, Table, $"{SpokenFigure.Count(waiting - MaxUngroupedRequests, "more request")} lined up.",
         $"Now {SpokenFigure.Of(waiting)} requests are waiting.", new StateChange("waiting", SpokenFigure.Of(waiting)));
 
     private void End(MigrationTry one)

@@ -72,7 +72,7 @@ internal sealed class ShuffleShardingScenario : IScenario
         var reason = $"Requests fail for {SpokenFigure.Of((long)shards.Failing.Numerator)} in "
             + $"{SpokenFigure.Of((long)shards.Failing.Denominator)} of the other tenants, and 1 in 20 is allowed.";
         return new RunBuilder(this, settings, seed)
-            .Fact(Shards, Number.Shown(shards.Shards))
+            .Fact(Shards, Number.ToFactValue(shards.Shards))
             .Fact(
                 LoseAll,
                 new FractionValue(shards.LoseAll),

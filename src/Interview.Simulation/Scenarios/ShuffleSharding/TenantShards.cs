@@ -5,7 +5,7 @@ namespace Interview.Simulation.Scenarios.ShuffleSharding;
 /// <summary>The assignment of servers to tenants, and the impact when one tenant crashes all of its own.</summary>
 internal sealed class TenantShards(Settings settings)
 {
-    private const int MostShown = 10;
+    private const int MaxShown = 10;
 
     public int Servers { get; } = settings.Whole(ShuffleShardingScenario.Servers);
 
@@ -31,7 +31,7 @@ internal sealed class TenantShards(Settings settings)
     public Fraction Failing => Retries ? LoseAll : LoseAny;
 
     /// <summary>The number of servers in the trace.</summary>
-    public int Shown => Math.Min(Servers, MostShown);
+    public int Shown => Math.Min(Servers, MaxShown);
 
     /// <summary>The zero-based servers of four example tenants. The first tenant causes the crashes.</summary>
     public ImmutableArray<ImmutableArray<int>> Examples
@@ -43,7 +43,8 @@ internal sealed class TenantShards(Settings settings)
             var used = IsShuffled ? Shown : Shown / size * size;
             return
             [
-                .. starts.Select(start => Enumerable.Range(start, size).Select(one => one % used).ToImmutableArray()),
+                .. starts.Select(
+                    start => Enumerable.Range(start, size).Select(value => value % used).ToImmutableArray()),
             ];
         }
     }

@@ -31,7 +31,7 @@ internal static class StaleLeaderFacts
     private const string NoLease = "no lease";
     private const string Never = "never";
 
-    public static void State(StaleLeaderModel model, RunBuilder run)
+    public static void AddFacts(StaleLeaderModel model, RunBuilder run)
     {
         var step = new FormulaStep(
             model.Why,

@@ -100,7 +100,7 @@ public sealed class StaleLeaderScenario : IPlayableScenario
     {
         var model = StaleLeaderModel.Of(settings);
         var run = new RunBuilder(this, settings, seed);
-        StaleLeaderFacts.State(model, run);
+        StaleLeaderFacts.AddFacts(model, run);
         run.Verdict("linearizable-reads", !model.IsStale, model.Why);
         return run.Build(StaleLeaderTrace.Of(model));
     }

@@ -25,12 +25,12 @@ internal sealed partial class StaleLeaderSystem
             _ => Can("the writer learns that its write is done", rest with { IsAcknowledged = true }, telling =>
             {
                 telling.Receive(Writer, "message", "The writer gets the acknowledgement.");
-                telling.Say(Writer, TraceEventKind.Return, "The write is done.");
+                telling.AddEvent(Writer, TraceEventKind.Return, "The write is done.");
             }),
         };
     }
 
-    private void Store(Telling telling, StaleLeaderState state, int leader)
+    private void Store(TraceWriter telling, StaleLeaderState state, int leader)
     {
         var name = Lanes[leader].Id;
         telling.Receive(leader, "message", $"{name} stores the new value.");

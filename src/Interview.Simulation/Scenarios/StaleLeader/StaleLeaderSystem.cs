@@ -98,7 +98,7 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model) : Guarde
     private GuardedCommand<StaleLeaderState> Elect(StaleLeaderState now) => now.IsCut
         ? Can("S2 stands and asks S3 for its vote", now with { UnderWay = StaleLeaderMessage.VoteRequest }, telling =>
         {
-            telling.Say(New, TraceEventKind.Timer, $"S2 has heard no leader for {model.ElectedAt} ms and stands.");
+            telling.AddEvent(New, TraceEventKind.Timer, $"S2 has heard no leader for {model.ElectedAt} ms and stands.");
             telling.Send(New, "message", "S2 asks S3 for its vote in term 2.");
         })
         : Can("S2 hears S1 and does not stand", now, New, TraceEventKind.Local);
@@ -109,7 +109,7 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model) : Guarde
         return now.IsCut
             ? Can(Name, now with { IsCut = false }, telling =>
             {
-                telling.Say(Old, TraceEventKind.Heal, Sentence(Name));
+                telling.AddEvent(Old, TraceEventKind.Heal, Sentence(Name));
                 if (now.NewLeads)
                 {
                     telling.Exchange(New, Old, "S2 sends S1 a heartbeat of term 2.", "S1 steps down.");
@@ -131,7 +131,7 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model) : Guarde
             now with { UnderWay = StaleLeaderMessage.Write },
             telling =>
             {
-                telling.Say(Writer, TraceEventKind.Invoke, "The writer writes the new value.");
+                telling.AddEvent(Writer, TraceEventKind.Invoke, "The writer writes the new value.");
                 telling.Send(Writer, "message", $"The writer sends the new value to {leader}.");
             });
     }
@@ -149,13 +149,13 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model) : Guarde
         var isStale = answer == StaleLeaderModel.OldValue && now.IsAcknowledged;
         return Can("the reader asks S1", now with { Answer = answer, IsStale = isStale }, telling =>
         {
-            telling.Say(Reader, TraceEventKind.Invoke, "The reader reads.");
+            telling.AddEvent(Reader, TraceEventKind.Invoke, "The reader reads.");
             telling.Exchange(Reader, Old, "The reader asks S1 for the value.", LeadsAsOld(now)
                 ? "S1 believes that it leads."
                 : "S1 knows that it no longer leads, and asks S2.");
             if (answer == StaleLeaderModel.NoAnswer)
             {
-                telling.Say(Reader, TraceEventKind.Return, $"The reader gets no answer: {model.WhyNot}.");
+                telling.AddEvent(Reader, TraceEventKind.Return, $"The reader gets no answer: {model.WhyNot}.");
             }
             else
             {

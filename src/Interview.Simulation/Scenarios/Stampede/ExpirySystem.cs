@@ -18,7 +18,7 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
     private const int Clients = 0;
     private const int Cache = 1;
     private const int Store = 2;
-    private const int MostTold = 5;
+    private const int MaxModeledRequests = 5;
 
     public override ExpiryState Initial { get; } = new(
         IsExpired: false, 0, 0, HasOthers: false, IsFresh: false);
@@ -41,9 +41,9 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
 
     private bool IsEarly => model.Policy == StampedeScenario.XFetch;
 
-    private int MostLoad => (int)Math.Min(int.MaxValue, Math.Ceiling(model.StoreLoad));
+    private int MaxLoad => (int)Math.Min(int.MaxValue, Math.Ceiling(model.StoreLoad));
 
-    private int Told => (int)Math.Min(MostTold, model.Misses.Value);
+    private int ModeledRequests => (int)Math.Min(MaxModeledRequests, model.Misses.Value);
 
     public override IEnumerable<StateChange> Shown(ExpiryState state, int lane) => lane switch
     {
@@ -72,12 +72,12 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
 
     /// <summary>Returns the store's concurrent computations, using the peak once the other keys arrive.</summary>
     private int Load(ExpiryState state) =>
-        state.HasOthers ? MostLoad : Math.Min(state.Computing, MostLoad);
+        state.HasOthers ? MaxLoad : Math.Min(state.Computing, MaxLoad);
 
     private IEnumerable<GuardedCommand<ExpiryState>> Request(ExpiryState state)
     {
         var (request, after) = ($"request {state.Requests + 1}", state with { Requests = state.Requests + 1 });
-        if (state.Requests == Told || state.HasOthers)
+        if (state.Requests == ModeledRequests || state.HasOthers)
         {
             yield return Cannot("another request comes", state, "No more requests arrive before the value is cached.");
         }
@@ -94,7 +94,7 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
 
             if (!state.IsExpired || (state.Computing > 0 && model.Policy != StampedeScenario.None && !IsEarly))
             {
-                yield return Served(state, request, after);
+                yield return Serve(state, request, after);
             }
         }
 
@@ -111,7 +111,7 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
             Clients, Store, Sentence(name), "The store begins to compute the value."));
     }
 
-    private GuardedCommand<ExpiryState> Served(ExpiryState state, string request, ExpiryState next)
+    private GuardedCommand<ExpiryState> Serve(ExpiryState state, string request, ExpiryState next)
     {
         var name = (state.IsExpired, model.Policy) switch
         {

@@ -17,10 +17,10 @@ public sealed record StampedeCurve(
     EarlyRefresh Rule, double RemainingSeconds, ImmutableArray<double> Seconds, ImmutableArray<int> Unprotected,
     ImmutableArray<int> OneAtATime, ImmutableArray<int> Early)
 {
-    private const int PlacesInCompute = 24;
+    private const int ComputeIntervals = 24;
 
     /// <summary>A key can be refreshed 10,000 times per lifetime, but more chart points add nothing.</summary>
-    private const int MostRefreshesShown = 200;
+    private const int MaxRefreshesShown = 200;
 
     /// <summary>Computes the number of recomputations over time under each caching policy.</summary>
     /// <param name="settings">Settings of the scenario <c>stampede</c>.</param>
@@ -34,24 +34,25 @@ public sealed record StampedeCurve(
         var delta = model.Refreshes.Rule.ComputeSeconds;
         ImmutableArray<double> times =
         [
-            .. Shown(refreshes).Append(Math.Min(-delta, refreshes[0] - (delta / 4))).Append(1.5 * delta)
-                .Concat(Enumerable.Range(0, PlacesInCompute + 1)
-                    .Select(i => model.RecomputeMs * i / (1000.0 * PlacesInCompute)))
+            .. Downsample(refreshes).Append(Math.Min(-delta, refreshes[0] - (delta / 4))).Append(1.5 * delta)
+                .Concat(Enumerable.Range(0, ComputeIntervals + 1)
+                    .Select(i => model.RecomputeMs * i / (1000.0 * ComputeIntervals)))
                 .Distinct().Order(),
         ];
         return new(
             model.Refreshes.Rule, settings.Whole(StampedeScenario.Remaining) / 1000.0, times,
-            [.. times.Select(time => time < 0 ? 0 : Math.Min(Come(model.Rate, time), (int)model.Misses.Value))],
+            [.. times.Select(
+                time => time < 0 ? 0 : Math.Min(CountArrivals(model.Rate, time), (int)model.Misses.Value))],
             [.. times.Select(time => time < 0 ? 0 : 1)],
             [.. times.Select(time => CountUpTo(refreshes, time))]);
     }
 
     /// <summary>Downsamples the refreshes evenly, keeping the first and the last.</summary>
-    private static IEnumerable<double> Shown(double[] refreshes) =>
-        refreshes.Length <= MostRefreshesShown
+    private static IEnumerable<double> Downsample(double[] refreshes) =>
+        refreshes.Length <= MaxRefreshesShown
             ? refreshes
-            : Enumerable.Range(0, MostRefreshesShown)
-                .Select(i => refreshes[(int)((long)i * (refreshes.Length - 1) / (MostRefreshesShown - 1))]);
+            : Enumerable.Range(0, MaxRefreshesShown)
+                .Select(i => refreshes[(int)((long)i * (refreshes.Length - 1) / (MaxRefreshesShown - 1))]);
 
     /// <summary>Counts the values in a sorted array that are at or below a limit.</summary>
     private static int CountUpTo(double[] ascending, double limit)
@@ -67,5 +68,5 @@ public sealed record StampedeCurve(
     }
 
     /// <summary>Counts the requests that arrive by a given time after the expiry, including one at time 0.</summary>
-    private static int Come(int rate, double seconds) => (int)Math.Floor((rate * seconds) + 1e-9) + 1;
+    private static int CountArrivals(int rate, double seconds) => (int)Math.Floor((rate * seconds) + 1e-9) + 1;
 }

@@ -12,7 +12,7 @@ internal sealed class StampedeModel
     public const string AllAtOnce = "all at once";
 
     private const int Trials = 20_000;
-    private const int DrawsOfAWrongLife = 50;
+    private const int MaxResamples = 50;
 
     private readonly double _remaining;
     private readonly ExpirySpread _spread;
@@ -60,20 +60,20 @@ internal sealed class StampedeModel
     /// <summary>The peak number of keys recomputed concurrently. Without jitter, that's all keys.</summary>
     public int KeysAtOnce => _spread.Seconds.Value == 0
         ? Keys
-        : BusiestMoment.Keys(Keys, RecomputeMs / 1000.0 / _spread.Seconds.Value);
+        : PeakOverlap.Keys(Keys, RecomputeMs / 1000.0 / _spread.Seconds.Value);
 
     /// <summary>The peak number of concurrent computations in the store.</summary>
     public double StoreLoad => KeysAtOnce * Recomputes;
 
     /// <summary>Whether the value is computed once per expiry, to within one in a million on average.</summary>
-    public bool IsOne => Recomputes <= 1 + 1e-6;
+    public bool IsComputedOnce => Recomputes <= 1 + 1e-6;
 
     public bool Survives => StoreLoad <= Store;
 
-    public void State(RunBuilder run, ulong seed)
+    public void AddFacts(RunBuilder run, ulong seed)
     {
         var chance = Refreshes.Rule.Chance(_remaining);
-        run.Fact(StampedeScenario.Recomputes, Number.Shown(Recomputes, 2), RecomputeSteps());
+        run.Fact(StampedeScenario.Recomputes, Number.ToFactValue(Recomputes, 2), RecomputeSteps());
         run.Fact(StampedeScenario.Waiting, Waiting(), WaitingSteps());
         run.Fact(
             StampedeScenario.RefreshChance,
@@ -86,20 +86,20 @@ internal sealed class StampedeModel
             new FormulaStep(
                 "At least one request refreshes the value before it expires.",
                 $"1 - product of (1 - exp(-t / (beta x delta))) over the requests = {Figure.Of(_early.EarlyShare)}"));
-        run.Fact(StampedeScenario.Spread, Number.Shown(_spread.Seconds.Value, 2), _spread.Seconds.Steps);
+        run.Fact(StampedeScenario.Spread, Number.ToFactValue(_spread.Seconds.Value, 2), _spread.Seconds.Steps);
         run.Fact(
             StampedeScenario.Expiries,
-            _spread.PerSecond.Value is { } rate ? Number.Shown(rate, 2) : new WordValue(AllAtOnce),
+            _spread.PerSecond.Value is { } rate ? Number.ToFactValue(rate, 2) : new WordValue(AllAtOnce),
             _spread.PerSecond.Steps);
         run.Fact(
             StampedeScenario.StoreLoad,
-            Number.Shown(StoreLoad, 2),
+            Number.ToFactValue(StoreLoad, 2),
             new FormulaStep(
                 _spread.Seconds.Value == 0
                     ? "All keys expire together, and each is recomputed this many times."
                     : "The p99 number of overlapping keys, times the recomputations per key.",
                 $"{Figure.Of(KeysAtOnce)} x {Figure.Of(Recomputes)} = {Figure.Of(StoreLoad)}"));
-        run.Verdict(StampedeScenario.OneRecompute, IsOne, OneReason());
+        run.Verdict(StampedeScenario.OneRecompute, IsComputedOnce, OneReason());
         run.Verdict(StampedeScenario.StoreSurvives, Survives, StoreReason());
     }
 
@@ -110,7 +110,7 @@ internal sealed class StampedeModel
     public double[] DrawRefreshes(Xoshiro256 random)
     {
         var refreshes = Refreshes.Refreshes(random);
-        for (var tries = 0; tries < DrawsOfAWrongLife && refreshes.Length == 1 && !IsOne; tries++)
+        for (var tries = 0; tries < MaxResamples && refreshes.Length == 1 && !IsComputedOnce; tries++)
         {
             refreshes = Refreshes.Refreshes(random);
         }
@@ -119,13 +119,13 @@ internal sealed class StampedeModel
     }
 
     /// <summary>Formats a computation count, precisely enough to compare it with 1 and the store's capacity.</summary>
-    public string Spoken(double values) => SpokenFigure.Rounded(values, 1, Store);
+    public string FormatCount(double values) => SpokenFigure.Rounded(values, 1, Store);
 
     private FactValue Waiting() => Policy switch
     {
-        StampedeScenario.StaleWhileRefresh => Number.Shown(0),
+        StampedeScenario.StaleWhileRefresh => Number.ToFactValue(0),
         StampedeScenario.XFetch => new DecimalValue((1 - _early.EarlyShare) * Misses.Value, 2),
-        _ => Number.Shown(Misses.Value),
+        _ => Number.ToFactValue(Misses.Value),
     };
 
     private ImmutableArray<FormulaStep> WaitingSteps() => Policy switch
@@ -152,18 +152,18 @@ internal sealed class StampedeModel
     };
 
     /// <summary>The formatted number of requests that arrive during a recomputation.</summary>
-    private string Meanwhile => SpokenFigure.Of(Misses.Value);
+    private string MissesText => SpokenFigure.Of(Misses.Value);
 
     private string Milliseconds => $"{SpokenFigure.Of(RecomputeMs)} ms";
 
     private string OneReason() => Policy switch
     {
-        StampedeScenario.None when !IsOne =>
-            $"The value takes {Milliseconds} to compute, and all {Meanwhile} requests that come meanwhile compute "
+        StampedeScenario.None when !IsComputedOnce =>
+            $"The value takes {Milliseconds} to compute, and all {MissesText} requests that come meanwhile compute "
             + "it too.",
-        StampedeScenario.XFetch when !IsOne =>
+        StampedeScenario.XFetch when !IsComputedOnce =>
             $"Early refresh needs no lock, so while one request refreshes others decide to as well: "
-            + $"{Spoken(Recomputes)} recomputations on average instead of {Meanwhile}.",
+            + $"{FormatCount(Recomputes)} recomputations on average instead of {MissesText}.",
         StampedeScenario.SingleFlight =>
             $"One request computes the value, and in these {Milliseconds}, "
             + $"{SpokenFigure.Count(Misses.Value - 1, "other request")} must wait for it.",
@@ -180,8 +180,8 @@ internal sealed class StampedeModel
                 + $"{SpokenFigure.Rounded(_spread.Seconds.Value)} s, {SpokenFigure.Rounded(rate)} each second"
             : $"{SpokenFigure.Of(Keys)} keys expire at the same moment";
         var most = _spread.Seconds.Value == 0 || Keys == 1 ? "" : "up to ";
-        var each = SpokenFigure.Count(IsOne ? "1" : Spoken(Recomputes), "recomputation");
-        return $"{keys}, with {each} each: the store computes {most}{SpokenFigure.Count(Spoken(StoreLoad), "value")} "
+        var each = SpokenFigure.Count(IsComputedOnce ? "1" : FormatCount(Recomputes), "recomputation");
+        return $"{keys}, with {each} each: the store computes {most}{SpokenFigure.Count(FormatCount(StoreLoad), "value")} "
             + $"at the same time, {(Survives ? "not more" : "more")} than the "
             + $"{SpokenFigure.Of(Store)} it can.";
     }

@@ -141,7 +141,7 @@ public sealed class StampedeScenario : IPlayableScenario
     {
         var model = new StampedeModel(settings);
         var run = new RunBuilder(this, settings, seed);
-        model.State(run, seed);
+        model.AddFacts(run, seed);
         return run.Build(StampedeTrace.Of(model, seed));
     }
 

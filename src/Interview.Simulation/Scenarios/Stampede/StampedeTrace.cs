@@ -38,7 +38,7 @@ internal sealed class StampedeTrace
         {
             run._trace.Add(
                 Store, TraceEventKind.Violation,
-                $"With all keys, the store computes {model.Spoken(model.StoreLoad)} values at the worst moment; it can "
+                $"With all keys, the store computes {model.FormatCount(model.StoreLoad)} values at the worst moment; it can "
                 + $"compute {SpokenFigure.Of(model.Store)}.");
         }
 
@@ -57,7 +57,7 @@ internal sealed class StampedeTrace
 
         Others(computing);
         _trace.AtMicroseconds = _model.RecomputeMs * Millisecond;
-        if (!_model.IsOne)
+        if (!_model.IsComputedOnce)
         {
             _trace.Add(
                 Cache, TraceEventKind.Violation,
@@ -110,7 +110,7 @@ internal sealed class StampedeTrace
         }
 
         _trace.AtMicroseconds = _model.RecomputeMs * Millisecond;
-        if (!_model.IsOne)
+        if (!_model.IsComputedOnce)
         {
             _trace.Add(
                 Cache, TraceEventKind.Violation,

@@ -31,15 +31,16 @@ internal sealed class CommitRun
         }
 
         _crashed = run.Now;
-        Voted = run.States.ToArray().OfType<Participant>().Count(one => one.IsInDoubt || !one.HoldsLocks);
+        Voted = run.States.ToArray().OfType<Participant>()
+            .Count(participant => participant.IsInDoubt || !participant.HoldsLocks);
         run = run.Fork(seed, HasCrash
-            ? [ScheduledFault.Crash(_crashed, 0), ScheduledFault.Restart(Back, 0)]
+            ? [ScheduledFault.Crash(_crashed, 0), ScheduledFault.Restart(RecoveredAt, 0)]
             : []);
         (_waiting, BlockedMicroseconds) = Wait(run);
-        run.RunUntil(Back + DownMicroseconds);
+        run.RunUntil(RecoveredAt + DownMicroseconds);
         var participants = run.States.ToArray().OfType<Participant>().ToArray();
         Agrees = CommitSafety.AllAgree(participants);
-        IsCommitted = Array.TrueForAll(participants, one => one.Phase == ParticipantPhase.Committed);
+        IsCommitted = Array.TrueForAll(participants, participant => participant.Phase == ParticipantPhase.Committed);
         _trace = run.Trace()!;
     }
 
@@ -60,7 +61,7 @@ internal sealed class CommitRun
 
     public bool IsCommitted { get; }
 
-    private long Back => _crashed + DownMicroseconds;
+    private long RecoveredAt => _crashed + DownMicroseconds;
 
     public static CommitOptions OptionsOf(Settings settings) => new(settings.Whole(TwoPhaseCommitScenario.Participants))
     {
@@ -101,10 +102,10 @@ internal sealed class CommitRun
                 TraceEventKind.Local => happened.AtMicroseconds > 0,
                 _ => true,
             };
-        }, Broken());
+        }, FindViolation());
     }
 
-    private (long AtMicroseconds, int Lane, string Text)? Broken()
+    private (long AtMicroseconds, int Lane, string Text)? FindViolation()
     {
         if (_waiting.IsEmpty)
         {
@@ -113,7 +114,7 @@ internal sealed class CommitRun
 
         var names = string.Join(", ", _waiting.Select(process => _trace.Lanes[process].Id));
         return (
-            Back - 1,
+            RecoveredAt - 1,
             _waiting[0],
             $"Until the coordinator is back, {names} can neither commit nor abort, and the locks stay.");
     }
@@ -125,10 +126,10 @@ internal sealed class CommitRun
     private (ImmutableArray<int> Waiting, long Microseconds) Wait(TimedRun<CommitProcess, CommitMessage> run)
     {
         var (waiting, blocked) = (InDoubt(run), 0L);
-        while (run.Now < Back && run.Step())
+        while (run.Now < RecoveredAt && run.Step())
         {
-            blocked = waiting.IsEmpty ? blocked : Math.Min(run.Now, Back) - _crashed;
-            waiting = run.Now < Back ? InDoubt(run) : waiting;
+            blocked = waiting.IsEmpty ? blocked : Math.Min(run.Now, RecoveredAt) - _crashed;
+            waiting = run.Now < RecoveredAt ? InDoubt(run) : waiting;
         }
 
         return (waiting, blocked);

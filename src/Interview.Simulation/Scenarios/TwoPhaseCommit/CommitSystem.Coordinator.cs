@@ -51,13 +51,13 @@ internal sealed partial class CommitSystem
     };
 
     /// <summary>Recovers or replaces the coordinator, which aborts if its log has no decision.</summary>
-    private IEnumerable<GuardedCommand<CommitState>> Return(CommitState state)
+    private IEnumerable<GuardedCommand<CommitState>> Recover(CommitState state)
     {
         var decision = state.Decision == CommitPart.Committed ? CommitPart.Committed : CommitPart.Aborted;
-        var told = state.Parts.Index()
-            .Where(one => one.Item >= CommitPart.Committed || state.Mail[one.Index] == CommitMail.Decision)
-            .Sum(one => 1 << one.Index);
-        var next = state with { IsDown = false, Decision = decision, Told = told };
+        var notified = state.Parts.Index()
+            .Where(item => item.Item >= CommitPart.Committed || state.Mail[item.Index] == CommitMail.Decision)
+            .Sum(item => 1 << item.Index);
+        var next = state with { IsDown = false, Decision = decision, Told = notified };
         var who = _isReplicated ? "another coordinator takes over" : "C starts again";
         var log = state.Decision == CommitPart.Committed
             ? "finds the decision to commit"
@@ -65,7 +65,7 @@ internal sealed partial class CommitSystem
         yield return Can($"{who}, {log}", next, Coordinator, TraceEventKind.Restart);
     }
 
-    private static GuardedCommand<CommitState> Tell(CommitState state, int i) => Can(
+    private static GuardedCommand<CommitState> SendDecision(CommitState state, int i) => Can(
         $"C tells {Name(i)} the decision",
         With(state, i, CommitMail.Decision) with { Told = state.Told | (1 << i) },
         telling => telling.Send(Coordinator, Name(i), $"C tells {Name(i)} the decision: {Word(state.Decision)}."));

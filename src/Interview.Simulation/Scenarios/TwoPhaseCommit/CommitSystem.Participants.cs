@@ -6,7 +6,7 @@ namespace Interview.Simulation.Scenarios.TwoPhaseCommit;
 /// <content>What a participant can do.</content>
 internal sealed partial class CommitSystem
 {
-    private IEnumerable<GuardedCommand<CommitState>> OfParticipant(CommitState state, int i)
+    private IEnumerable<GuardedCommand<CommitState>> GetParticipantCommands(CommitState state, int i)
     {
         var name = Name(i);
         switch (state.Mail[i])
@@ -36,14 +36,14 @@ internal sealed partial class CommitSystem
                 break;
         }
 
-        foreach (var command in Alone(state, i))
+        foreach (var command in GetOutageCommands(state, i))
         {
             yield return command;
         }
 
         if (!state.IsDown && state.Decision != CommitPart.Working && (state.Told & (1 << i)) == 0)
         {
-            yield return Tell(state, i);
+            yield return SendDecision(state, i);
         }
     }
 
@@ -63,7 +63,7 @@ internal sealed partial class CommitSystem
         state with { Mail = state.Mail.With(i, mail) };
 
     /// <summary>Returns a participant's options while the coordinator is down.</summary>
-    private IEnumerable<GuardedCommand<CommitState>> Alone(CommitState state, int i)
+    private IEnumerable<GuardedCommand<CommitState>> GetOutageCommands(CommitState state, int i)
     {
         var aborts = $"{Name(i)} aborts on its own";
         if (!state.IsDown || state.Mail[i] is not (CommitMail.None or CommitMail.Answered))
@@ -86,7 +86,7 @@ internal sealed partial class CommitSystem
     private GuardedCommand<CommitState> AskPeers(CommitState state, int i)
     {
         var name = $"{Name(i)} asks the other participants";
-        var helper = Enumerable.Range(0, _count).Where(one => state.Parts[one] != CommitPart.InDoubt).ToArray();
+        var helper = Enumerable.Range(0, _count).Where(value => state.Parts[value] != CommitPart.InDoubt).ToArray();
         if (!_peersTalk || helper.Length == 0)
         {
             return Cannot(name, state, _peersTalk
@@ -94,7 +94,7 @@ internal sealed partial class CommitSystem
                 : "With these settings, participants can't contact each other.");
         }
 
-        var peer = helper.MaxBy(one => state.Parts[one]);
+        var peer = helper.MaxBy(value => state.Parts[value]);
         var learnt = state.Parts[peer] == CommitPart.Committed ? CommitPart.Committed : CommitPart.Aborted;
         return Can(name, state with { Parts = state.Parts.With(i, learnt).With(peer, learnt) }, telling =>
         {

@@ -64,9 +64,9 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
 
     public override IEnumerable<GuardedCommand<CommitState>> Commands(CommitState state) =>
     [
-        .. Enumerable.Range(0, _count).SelectMany(i => OfParticipant(state, i)),
+        .. Enumerable.Range(0, _count).SelectMany(i => GetParticipantCommands(state, i)),
         .. Decide(state),
-        .. state.IsDown ? Return(state) : [Crash(state)],
+        .. state.IsDown ? Recover(state) : [Crash(state)],
     ];
 
     private static string Word(CommitPart part) => part switch
@@ -80,7 +80,7 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
     private static string Name(int participant) => $"P{participant + 1}";
 
     private static IEnumerable<string> InDoubt(CommitState state) =>
-        state.Parts.Index().Where(one => one.Item == CommitPart.InDoubt).Select(one => Name(one.Index));
+        state.Parts.Index().Where(item => item.Item == CommitPart.InDoubt).Select(item => Name(item.Index));
 
     /// <summary>Determines whether a participant is blocked until the coordinator recovers.</summary>
     private bool IsStuck(CommitState state) =>

@@ -9,13 +9,13 @@ namespace Interview.Simulation.Scenarios.TwoPhaseCommit;
 /// <remarks>The crash points are the same, but the decision is logged once all have confirmed the pre-commit.</remarks>
 internal static class ThreePhaseOutcome
 {
-    private const long LongEnough = 5_000_000;
+    private const long SettleMicroseconds = 5_000_000;
 
     /// <summary>Returns the outcome if the coordinator crashes permanently.</summary>
-    public static string OfCrash(Settings settings) => Of(settings, (at, _) => ScheduledFault.Crash(at, 0));
+    public static string RunCrash(Settings settings) => Of(settings, (at, _) => ScheduledFault.Crash(at, 0));
 
     /// <summary>Returns the outcome if the coordinator and first participant are partitioned from the rest.</summary>
-    public static string OfCut(Settings settings) => Of(
+    public static string RunPartition(Settings settings) => Of(
         settings, (at, processes) => ScheduledFault.Partition(at, Partitions.Split(processes, 0, 1)));
 
     private static string Of(Settings settings, Func<long, int, ScheduledFault> fault)
@@ -33,7 +33,7 @@ internal static class ThreePhaseOutcome
             run = run.Fork(seed: 1, [fault(run.Now, participants + 1)]);
         }
 
-        run.RunUntil(run.Now + LongEnough);
+        run.RunUntil(run.Now + SettleMicroseconds);
         return !ThreePhaseNode.AllAgree(run.States) ? "some commit and some abort"
             : run.States[1].Phase == ThreePhase.Committed ? "commit"
             : "abort";

@@ -121,8 +121,8 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
             .Fact("outcome", new WordValue(run.IsCommitted ? "commit" : "abort"))
             .Fact("voted", new WholeValue(run.Voted))
             .Fact("blocked", new WholeValue((int)blocked))
-            .Fact("three-phase", new WordValue(ThreePhaseOutcome.OfCrash(settings)))
-            .Fact("three-phase-cut", new WordValue(ThreePhaseOutcome.OfCut(settings)))
+            .Fact("three-phase", new WordValue(ThreePhaseOutcome.RunCrash(settings)))
+            .Fact("three-phase-cut", new WordValue(ThreePhaseOutcome.RunPartition(settings)))
             .Verdict(
                 "atomic",
                 run.Agrees,

@@ -17,7 +17,7 @@ internal sealed class ClockTrace(UniqueIdsModel model)
     {
         var start = UniqueIdsModel.ChangeMs - _shownMs;
         Create(start, start, isAgain: false);
-        At(UniqueIdsModel.ChangeMs);
+        SetTime(UniqueIdsModel.ChangeMs);
         if (model.SetBackMs == 0)
         {
             Create(UniqueIdsModel.ChangeMs, UniqueIdsModel.ChangeMs, isAgain: false);
@@ -42,7 +42,7 @@ internal sealed class ClockTrace(UniqueIdsModel model)
 
     private static StateChange Clock(int showsMs) => new("clock", $"{UniqueIdsModel.Text(showsMs)} ms");
 
-    private void At(int milliseconds) => _trace.AtMicroseconds = milliseconds * 1000L;
+    private void SetTime(int milliseconds) => _trace.AtMicroseconds = milliseconds * 1000L;
 
     /// <summary>Adds the orders created in the displayed interval: the first alone, then the rest as a group.</summary>
     /// <param name="atMs">The real start time.</param>
@@ -50,7 +50,7 @@ internal sealed class ClockTrace(UniqueIdsModel model)
     /// <param name="isAgain">Whether the clock is repeating earlier readings.</param>
     private void Create(int atMs, int showsMs, bool isAgain)
     {
-        At(atMs);
+        SetTime(atMs);
         var (count, last) = (_shownMs * model.Rate, showsMs + _shownMs - 1);
         var sent = _trace.Add(
             Server, TraceEventKind.Send, $"The server saves an order with the ID {showsMs}-1-0.", Clock(showsMs));
@@ -59,7 +59,7 @@ internal sealed class ClockTrace(UniqueIdsModel model)
             Twice(isAgain ? 1 : 0));
         if (count > 1)
         {
-            At(atMs + _shownMs - 1);
+            SetTime(atMs + _shownMs - 1);
             var others = _trace.Add(
                 Server, TraceEventKind.Send,
                 $"More orders follow, up to {last}-1-{model.Rate - 1}. In total, that's {UniqueIdsModel.Text(count)}.",
@@ -75,7 +75,7 @@ internal sealed class ClockTrace(UniqueIdsModel model)
         _trace.Add(
             Server, TraceEventKind.Local,
             $"The server has already used {UniqueIdsModel.ChangeMs - 1} ms, so it waits until its clock shows more.");
-        At(UniqueIdsModel.ChangeMs + model.SetBackMs);
+        SetTime(UniqueIdsModel.ChangeMs + model.SetBackMs);
         var sent = _trace.Add(
             Server, TraceEventKind.Send, $"The server saves an order with the ID {UniqueIdsModel.ChangeMs}-1-0.",
             Clock(UniqueIdsModel.ChangeMs));

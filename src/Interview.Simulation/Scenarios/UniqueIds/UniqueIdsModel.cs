@@ -14,7 +14,7 @@ internal sealed class UniqueIdsModel
 
     private const double OneInABillion = 1e-9;
     private const int SmallestPowerWrittenOut = -10;
-    private const string RaisedDigits = "⁰¹²³⁴⁵⁶⁷⁸⁹";
+    private const string SuperscriptDigits = "⁰¹²³⁴⁵⁶⁷⁸⁹";
 
     public UniqueIdsModel(Settings settings)
     {
@@ -25,7 +25,7 @@ internal sealed class UniqueIdsModel
         Bits = settings.Whole(UniqueIdsScenario.Bits);
         Servers = settings.Whole(UniqueIdsScenario.Servers);
         Block = settings.Whole(UniqueIdsScenario.Block);
-        Odds = Scheme == UniqueIdsScenario.Random ? OddsOfEqualPair() : Twice > 0 ? 1 : 0;
+        Odds = Scheme == UniqueIdsScenario.Random ? OddsOfEqualPair() : Duplicates > 0 ? 1 : 0;
     }
 
     public string Scheme { get; }
@@ -48,7 +48,7 @@ internal sealed class UniqueIdsModel
     public bool Holds => Odds < OneInABillion;
 
     /// <summary>The number of duplicate IDs. For random IDs, the expected number of colliding pairs.</summary>
-    public double Twice => Scheme switch
+    public double Duplicates => Scheme switch
     {
         UniqueIdsScenario.Clock => Rate * SetBackMs,
         UniqueIdsScenario.SameNumber => Rate * RunMs,
@@ -57,21 +57,21 @@ internal sealed class UniqueIdsModel
         _ => 0,
     };
 
-    public int OutOfOrder => Scheme == UniqueIdsScenario.Blocks ? OutOfOrderInBlocks() : (int)Twice;
+    public int OutOfOrder => Scheme == UniqueIdsScenario.Blocks ? OutOfOrderInBlocks() : (int)Duplicates;
 
     public string Reason => Scheme switch
     {
         UniqueIdsScenario.Clock when SetBackMs == 0 => "The clock never shows a time again, so each ID is new.",
         UniqueIdsScenario.Clock =>
             $"The clock shows {SpokenFigure.Count(SetBackMs, "millisecond")} a second time, so "
-            + $"{SpokenFigure.Count(Text(Twice), "ID")} {(Text(Twice) == "1" ? "is" : "are")} created twice.",
+            + $"{SpokenFigure.Count(Text(Duplicates), "ID")} {(Text(Duplicates) == "1" ? "is" : "are")} created twice.",
         UniqueIdsScenario.ClockChecked => "The server uses no millisecond twice, so each ID is new.",
         UniqueIdsScenario.SameNumber =>
-            $"Both servers have the number 1, so {Text(Twice)} IDs are created on one and then on the other.",
+            $"Both servers have the number 1, so {Text(Duplicates)} IDs are created on one and then on the other.",
         UniqueIdsScenario.Random =>
             $"Among {SpokenFigure.Count(Ids, "ID")}, the odds that two are the same are {OddsText}.",
         UniqueIdsScenario.Blocks => "No number is in two blocks, so each ID is new.",
-        _ => $"Each region counts from 1, so {Text(Twice)} of {SpokenFigure.Count(Ids, "ID")} had been created "
+        _ => $"Each region counts from 1, so {Text(Duplicates)} of {SpokenFigure.Count(Ids, "ID")} had been created "
             + "before.",
     };
 
@@ -97,11 +97,11 @@ internal sealed class UniqueIdsModel
     /// <summary>Formats a count with thousands separators, such as <c>1,000</c>.</summary>
     public static string Text(double count) => Figure.Grouped(count, 0);
 
-    public void State(RunBuilder run)
+    public void AddFacts(RunBuilder run)
     {
         run.Fact(UniqueIdsScenario.Created, new WholeValue(Created), CreatedStep());
-        run.Fact(UniqueIdsScenario.Twice, Shown(Twice), TwiceStep());
-        run.Fact(UniqueIdsScenario.Odds, Shown(Odds), OddsStep());
+        run.Fact(UniqueIdsScenario.Twice, ToFactValue(Duplicates), DuplicatesStep());
+        run.Fact(UniqueIdsScenario.Odds, ToFactValue(Odds), OddsStep());
         run.Fact(
             UniqueIdsScenario.Pause,
             new WholeValue(PauseMs),
@@ -116,19 +116,19 @@ internal sealed class UniqueIdsModel
     /// <summary>
     /// Converts a number to a fact value with at least three significant digits, or scientific notation if it's tiny.
     /// </summary>
-    private static FactValue Shown(double number)
+    private static FactValue ToFactValue(double number)
     {
         var power = number > 0 ? (int)Math.Floor(Math.Log10(number)) : 0;
         return power < SmallestPowerWrittenOut
             ? new WordValue(InPowersOfTen(number))
-            : Number.Shown(number, Math.Max(4, 2 - power));
+            : Number.ToFactValue(number, Math.Max(4, 2 - power));
     }
 
     private static string InPowersOfTen(double number)
     {
         var parts = number.ToString("E1", CultureInfo.InvariantCulture).Split('E');
         var power = int.Parse(parts[1], CultureInfo.InvariantCulture).ToString(CultureInfo.InvariantCulture);
-        var raised = power.Select(character => character == '-' ? '⁻' : RaisedDigits[character - '0']);
+        var raised = power.Select(character => character == '-' ? '⁻' : SuperscriptDigits[character - '0']);
         return $"{parts[0]} × 10{string.Concat(raised)}";
     }
 
@@ -164,19 +164,19 @@ internal sealed class UniqueIdsModel
         _ => new("The configured number.", $"{Created}"),
     };
 
-    private FormulaStep TwiceStep() => Scheme switch
+    private FormulaStep DuplicatesStep() => Scheme switch
     {
         UniqueIdsScenario.Clock => new(
             "The IDs created in each millisecond that the clock repeats.",
-            $"{SetBackMs} x {Rate} = {Figure.Of(Twice)}"),
+            $"{SetBackMs} x {Rate} = {Figure.Of(Duplicates)}"),
         UniqueIdsScenario.SameNumber => new(
-            "All IDs from the second server.", $"{RunMs} x {Rate} = {Figure.Of(Twice)}"),
+            "All IDs from the second server.", $"{RunMs} x {Rate} = {Figure.Of(Duplicates)}"),
         UniqueIdsScenario.Random => new(
             "All pairs, times the odds that the two are equal.",
-            $"{Ids} x ({Ids} - 1) / 2^({Bits} + 1) = {Figure.Of(Twice)}"),
+            $"{Ids} x ({Ids} - 1) / 2^({Bits} + 1) = {Figure.Of(Duplicates)}"),
         UniqueIdsScenario.RegionCounter => new(
             "All IDs except those from the region with the highest counter.",
-            $"{Ids} - {LargestCount} = {Figure.Of(Twice)}"),
+            $"{Ids} - {LargestCount} = {Figure.Of(Duplicates)}"),
         _ => new("Nothing is reused.", "0"),
     };
 

@@ -130,7 +130,7 @@ public sealed class UniqueIdsScenario : IScenario
     {
         var model = new UniqueIdsModel(settings);
         var run = new RunBuilder(this, settings, seed);
-        model.State(run);
+        model.AddFacts(run);
         return run.Build(UniqueIdsTrace.Of(model));
     }
 }

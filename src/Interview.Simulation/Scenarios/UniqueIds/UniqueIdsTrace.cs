@@ -14,8 +14,8 @@ internal static class UniqueIdsTrace
         {
             UniqueIdsScenario.Clock or UniqueIdsScenario.ClockChecked => new ClockTrace(model).Run(),
             UniqueIdsScenario.SameNumber => SameNumber(model),
-            UniqueIdsScenario.Random => Drawn(model),
-            _ => InTurns(model),
+            UniqueIdsScenario.Random => TraceRandom(model),
+            _ => TraceRoundRobin(model),
         };
         if (!model.Holds)
         {
@@ -40,11 +40,11 @@ internal static class UniqueIdsTrace
             trace, First + 1,
             $"Server B continues with the IDs of server A, up to {UniqueIdsModel.RunMs - 1}-1-{model.Rate - 1}.",
             "Other orders already have these IDs.",
-            model.Twice);
+            model.Duplicates);
         return trace;
     }
 
-    private static TraceBuilder Drawn(UniqueIdsModel model)
+    private static TraceBuilder TraceRandom(UniqueIdsModel model)
     {
         var trace = new TraceBuilder([new Lane("database", "database"), new Lane("server", "server")]);
         Save(
@@ -62,14 +62,14 @@ internal static class UniqueIdsTrace
     }
 
     /// <summary>Builds the trace of servers creating IDs round-robin.</summary>
-    private static TraceBuilder InTurns(UniqueIdsModel model)
+    private static TraceBuilder TraceRoundRobin(UniqueIdsModel model)
     {
         var isBlocks = model.Scheme == UniqueIdsScenario.Blocks;
         var name = isBlocks ? "server" : "region";
         var trace = new TraceBuilder(
         [
             new Lane("database", "database"),
-            .. Enumerable.Range(1, model.Servers).Select(one => new Lane($"{name} {one}", name)),
+            .. Enumerable.Range(1, model.Servers).Select(value => new Lane($"{name} {value}", name)),
         ]);
         for (var one = 0; one < Math.Min(model.Servers, model.Ids); one++)
         {
@@ -98,8 +98,8 @@ internal static class UniqueIdsTrace
         trace, First, $"They take turns until there are {UniqueIdsModel.Text(model.Ids)} orders.",
         isBlocks
             ? $"{UniqueIdsModel.Text(model.OutOfOrder)} of them got a smaller ID than an earlier order."
-            : $"For {UniqueIdsModel.Text(model.Twice)} of them, another order already has the ID.",
-        model.Twice);
+            : $"For {UniqueIdsModel.Text(model.Duplicates)} of them, another order already has the ID.",
+        model.Duplicates);
 
     private static void Grant(TraceBuilder trace, int lane, string who, int first, int block)
     {

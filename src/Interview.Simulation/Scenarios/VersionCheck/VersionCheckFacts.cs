@@ -25,7 +25,7 @@ internal static class VersionCheckFacts
     private static readonly WordValue TooMany = new("only for 2 to 4 writers");
     private static readonly WordValue WithoutEnd = new("without end");
 
-    public static void State(RunBuilder builder, ScheduleSpace? space, LockstepRounds rounds, int thinkMs)
+    public static void AddFacts(RunBuilder builder, ScheduleSpace? space, LockstepRounds rounds, int thinkMs)
     {
         if (space is null)
         {
@@ -37,13 +37,13 @@ internal static class VersionCheckFacts
                 "schedules", new WholeValue((int)space.Total), Interleavings.Count(rounds.Writers, 2).Steps);
         }
 
-        builder.Fact("all-succeed", Succeeding(space, rounds.Writers), Counted(space, rounds.Writers));
-        for (var count = 1; count <= VersionCheckScenario.MostScheduled; count++)
+        builder.Fact("all-succeed", Succeeding(space, rounds.Writers), ExplainCount(space, rounds.Writers));
+        for (var count = 1; count <= VersionCheckScenario.MaxScheduledWriters; count++)
         {
             builder.Fact(
                 string.Create(CultureInfo.InvariantCulture, $"succeed-{count}"),
                 Succeeding(space, count),
-                Counted(space, count));
+                ExplainCount(space, count));
         }
 
         builder
@@ -71,7 +71,7 @@ internal static class VersionCheckFacts
         ? TooMany
         : new WholeValue((int)space.CountWhere(state => state.Counters[0] == count));
 
-    private static ImmutableArray<FormulaStep> Counted(ScheduleSpace? space, int count) => space is null
+    private static ImmutableArray<FormulaStep> ExplainCount(ScheduleSpace? space, int count) => space is null
         ? []
         :
         [

@@ -17,7 +17,7 @@ public sealed class VersionCheckScenario : IPlayableScenario
     internal const string Lockstep = "lockstep";
     internal const string Blind = "blind";
     internal const string Unlimited = "unlimited";
-    internal const int MostScheduled = 4;
+    internal const int MaxScheduledWriters = 4;
 
     /// <inheritdoc/>
     public string Id => "version-check";
@@ -99,7 +99,7 @@ public sealed class VersionCheckScenario : IPlayableScenario
     {
         var all = settings.Whole(Writers);
         var rounds = new LockstepRounds(all, RetriesOf(settings), settings.Text(Resend) != Blind);
-        var writers = Math.Min(all, MostScheduled);
+        var writers = Math.Min(all, MaxScheduledWriters);
         var system = SystemOf(
             writers, triesAgain: settings.Text(Arrival) == Lockstep && rounds.Successes == all);
         return system.ToModel(
@@ -112,17 +112,17 @@ public sealed class VersionCheckScenario : IPlayableScenario
     {
         var writers = settings.Whole(Writers);
         var rounds = new LockstepRounds(writers, RetriesOf(settings), settings.Text(Resend) != Blind);
-        var space = writers <= MostScheduled ? ScheduleSpace.Of(SystemOf(writers)) : null;
+        var space = writers <= MaxScheduledWriters ? ScheduleSpace.Of(SystemOf(writers)) : null;
         var isLockstep = settings.Text(Arrival) == Lockstep;
         var builder = new RunBuilder(this, settings, seed);
-        VersionCheckFacts.State(builder, space, rounds, settings.Whole(Think));
+        VersionCheckFacts.AddFacts(builder, space, rounds, settings.Whole(Think));
         builder
             .Verdict(
                 "based-on-newest", holds: true, "A write matches only the version that it read, so no change is lost.")
             .Verdict(
                 "all-stored",
                 isLockstep && rounds.Successes == writers,
-                isLockstep ? OfRounds(rounds) : OfSchedules(space, writers));
+                isLockstep ? ExplainRounds(rounds) : ExplainSchedules(space, writers));
         if (isLockstep || space is null)
         {
             var attempts = isLockstep ? rounds : rounds with { Retries = 0, ReadsAgain = true };
@@ -147,13 +147,13 @@ public sealed class VersionCheckScenario : IPlayableScenario
         ? null
         : int.Parse(settings.Text(Retries), CultureInfo.InvariantCulture);
 
-    private static string OfRounds(LockstepRounds rounds) => rounds.ReadsAgain
+    private static string ExplainRounds(LockstepRounds rounds) => rounds.ReadsAgain
         ? FormattableString.Invariant(
             $"In lockstep {rounds.Successes} of {rounds.Writers} writers can succeed, one in each round.")
         : FormattableString.Invariant($"In lockstep 1 of {rounds.Writers} writers succeeds, in the first round; ")
             + "a version that is sent again never matches.";
 
-    private static string OfSchedules(ScheduleSpace? space, int writers) => space is null
+    private static string ExplainSchedules(ScheduleSpace? space, int writers) => space is null
         ? FormattableString.Invariant($"Each of {writers} writers fails if another one's change is stored between ")
             + "its read and its write, and none retries."
         : $"In {SpokenFigure.Of((long)space.Wrong)} of {SpokenFigure.Of((long)space.Total)} schedules some writer "

@@ -16,7 +16,7 @@ internal static class VersionCheckTrace
         var store = shown;
         var trace = new TraceBuilder(
         [
-            .. Enumerable.Range(1, shown).Select(i => new Lane(Named(i), "writer")),
+            .. Enumerable.Range(1, shown).Select(i => new Lane(GetWriterName(i), "writer")),
             new Lane("store", "row with a version"),
         ]);
         if (rounds.Writers > shown)
@@ -54,13 +54,13 @@ internal static class VersionCheckTrace
     {
         var version = round.ToString(CultureInfo.InvariantCulture);
         trace.Add(
-            writer, TraceEventKind.Local, $"{Named(writer + 1)} reads version {version}.",
+            writer, TraceEventKind.Local, $"{GetWriterName(writer + 1)} reads version {version}.",
             new StateChange("version", version));
     }
 
     private static void Attempt(TraceBuilder trace, int store, int writer, int version, bool matches)
     {
-        var (name, old) = (Named(writer + 1), version.ToString(CultureInfo.InvariantCulture));
+        var (name, old) = (GetWriterName(writer + 1), version.ToString(CultureInfo.InvariantCulture));
         var next = (version + 1).ToString(CultureInfo.InvariantCulture);
         var sent = trace.Add(writer, TraceEventKind.Send, $"{name} writes where the version is {old}.");
         if (matches)
@@ -94,7 +94,7 @@ internal static class VersionCheckTrace
         }
     }
 
-    private static string Named(int number) => Invariant($"W{number}");
+    private static string GetWriterName(int number) => Invariant($"W{number}");
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

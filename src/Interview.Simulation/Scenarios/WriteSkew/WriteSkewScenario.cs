@@ -114,7 +114,7 @@ public sealed class WriteSkewScenario : IPlayableScenario
             : ProgramRun.InTurn(system);
         return new RunBuilder(this, settings, seed)
             .Fact("schedules", new WholeValue((int)space.Total), Interleavings.Count(settings.Whole(Doctors), 2).Steps)
-            .Fact("violations", new WholeValue((int)space.Wrong), Counted("on call = 0", $"{space.Wrong}"))
+            .Fact("violations", new WholeValue((int)space.Wrong), ExplainCount("on call = 0", $"{space.Wrong}"))
             .Fact(
                 "violation-share",
                 new FractionValue(share),
@@ -124,7 +124,7 @@ public sealed class WriteSkewScenario : IPlayableScenario
                         $"{space.Wrong} / {space.Total} = {share}"),
                 ],
                 space.Sample(Trials, new Xoshiro256(seed), state => !system.KeepsPromise(state)))
-            .Fact("aborted", new WholeValue((int)aborted), Counted("a refusal", $"{aborted}"))
+            .Fact("aborted", new WholeValue((int)aborted), ExplainCount("a refusal", $"{aborted}"))
             .Fact("waits", new WholeValue((int)space.CountRunsWith(HappeningKind.Waits)))
             .Verdict(
                 "one-on-call",
@@ -137,6 +137,6 @@ public sealed class WriteSkewScenario : IPlayableScenario
             .Build(run.Trace, run.Choices);
     }
 
-    private static FormulaStep Counted(string what, string count) =>
+    private static FormulaStep ExplainCount(string what, string count) =>
         new("Every interleaving is counted.", $"#({what}) = {count}");
 }

@@ -25,7 +25,7 @@ internal sealed class CircuitTeamAccess
             return true;
         }
 
-        var memberships = await teams.Of(userId ?? Guid.Empty);
+        var memberships = await teams.ListForUser(userId ?? Guid.Empty);
         return _requirements.TrueForAll(
             required => memberships.Any(team => team.Id == required.TeamId && team.Role.Allows(required.Right)));
     }

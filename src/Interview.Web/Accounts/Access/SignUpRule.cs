@@ -35,7 +35,7 @@ internal sealed class SignUpRule
     public bool NeedsCompany => _words.Contains(Company, StringComparer.Ordinal);
 
     /// <summary>Whether users can sign up with a password. Domain restrictions require email confirmation.</summary>
-    public bool TakesPasswords => IsOpen || (!IsClosed && !NeedsCompany && _sendsEmails);
+    public bool AllowsPasswords => IsOpen || (!IsClosed && !NeedsCompany && _sendsEmails);
 
     /// <summary>The providers by which people can sign up. Only OpenID Connect verifies an address.</summary>
     public IEnumerable<string> Providers => _providers
@@ -87,7 +87,7 @@ internal sealed class SignUpRule
             return "it can be open, closed, company, or domains such as @corp.example.";
         }
 
-        if (!TakesPasswords && !Providers.Any())
+        if (!AllowsPasswords && !Providers.Any())
         {
             return NeedsCompany
                 ? "that needs a provider with OpenID Connect: set Providers:NAME:Authority."

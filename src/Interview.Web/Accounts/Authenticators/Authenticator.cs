@@ -20,7 +20,7 @@ internal sealed class Authenticator(
 {
     private const int RecoveryCodeCount = 10;
 
-    private readonly IDataProtector _offers = protection.CreateProtector("Interview.AuthenticatorKey");
+    private readonly IDataProtector _protector = protection.CreateProtector("Interview.AuthenticatorKey");
 
     /// <summary>
     /// Creates an authenticator key. It's saved to the account only after a code proves that the app has it; until
@@ -33,7 +33,7 @@ internal sealed class Authenticator(
     {
         try
         {
-            return offer is not null && _offers.Unprotect(offer).Split(' ') is [var owner, var secret]
+            return offer is not null && _protector.Unprotect(offer).Split(' ') is [var owner, var secret]
                 && owner == account.Id.ToString()
                     ? BuildKey(account, secret)
                     : null;
@@ -81,5 +81,5 @@ internal sealed class Authenticator(
     }
 
     private AuthenticatorKey BuildKey(Account account, string secret) =>
-        new(secret, account.Email ?? "you", _offers.Protect($"{account.Id} {secret}"));
+        new(secret, account.Email ?? "you", _protector.Protect($"{account.Id} {secret}"));
 }

@@ -29,7 +29,7 @@ internal sealed class AccountEmails(
             BuildLink("Sign in", "/account/sign-in"),
             "If you forgot your password, you can reset it there."),
         account,
-        EmailQueue.LifetimeMost);
+        EmailQueue.MaxLifetime);
 
     /// <summary>Emails a link for choosing a new password.</summary>
     public Task SendPasswordReset(Guid account, string address, string page) => outbox.Send(
@@ -63,7 +63,7 @@ internal sealed class AccountEmails(
             "Emails about your account go to the new address from now on. If it wasn't you, reply to this email: "
             + "it reaches the people who run this site."),
         account,
-        EmailQueue.LifetimeMost);
+        EmailQueue.MaxLifetime);
 
     /// <inheritdoc cref="EmailOutbox.SimulateSend"/>
     public Task SimulateSend() => outbox.SimulateSend();

@@ -15,7 +15,7 @@ internal sealed partial class EmailDeliveryService(
     /// <inheritdoc/>
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        if (outbox.IsOpen)
+        if (outbox.IsConfigured)
         {
             return base.StartAsync(cancellationToken);
         }

@@ -11,18 +11,19 @@ internal sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IE
     /// <summary>An attempt ends well before another node can claim its email.</summary>
     private static readonly TimeSpan SendTimeout = EmailQueue.Lease / 2;
 
-    private readonly Channel<bool> _news = Channel.CreateBounded<bool>(1);
-    private int _lost;
-    private long _lostAt;
+    private readonly Channel<bool> _signal = Channel.CreateBounded<bool>(1);
+    private int _failedCount;
+    private long _failedAt;
 
     /// <summary>Whether an email transport is configured.</summary>
-    public bool IsOpen => delivery is not null;
+    public bool IsConfigured => delivery is not null;
 
     /// <summary>The number of emails that were rejected or abandoned in this process.</summary>
-    public int Lost => Volatile.Read(ref _lost);
+    public int FailedCount => Volatile.Read(ref _failedCount);
 
     /// <summary>The time since an email was last rejected or abandoned, or null if none was.</summary>
-    public TimeSpan? LostAgo => Lost > 0 ? Stopwatch.GetElapsedTime(Volatile.Read(ref _lostAt)) : null;
+    public TimeSpan? TimeSinceFailure =>
+        FailedCount > 0 ? Stopwatch.GetElapsedTime(Volatile.Read(ref _failedAt)) : null;
 
     /// <summary>A notice that tells developers where emails go, or null if there's nothing to report.</summary>
     public string? Note => delivery?.Note;
@@ -30,7 +31,7 @@ internal sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IE
     /// <inheritdoc cref="EmailQueue.Add"/>
     public async Task Send(Email email, Guid? account, TimeSpan lifetime)
     {
-        if (!IsOpen)
+        if (!IsConfigured)
         {
             throw new InvalidOperationException("No mail server is set.");
         }
@@ -40,13 +41,13 @@ internal sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IE
     }
 
     /// <summary>Takes as long as a real send, so that response times don't reveal who has an account.</summary>
-    public Task SimulateSend() => queue.Pretend();
+    public Task SimulateSend() => queue.SimulateAdd();
 
     /// <summary>Signals that the database may have new emails.</summary>
-    public void Signal() => _news.Writer.TryWrite(true);
+    public void Signal() => _signal.Writer.TryWrite(true);
 
     /// <summary>Completes when the database may have new emails.</summary>
-    public Task WaitForSignal(CancellationToken cancel) => _news.Reader.ReadAsync(cancel).AsTask();
+    public Task WaitForSignal(CancellationToken cancel) => _signal.Reader.ReadAsync(cancel).AsTask();
 
     /// <summary>Sends the due emails one at a time. Returns false if sending should pause.</summary>
     /// <param name="cancel">Takes effect only between emails, because an interrupted email might arrive twice.</param>
@@ -55,11 +56,11 @@ internal sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IE
         while (!cancel.IsCancellationRequested && await queue.Take(CancellationToken.None) is { } due)
         {
             var (state, goesOn) = await TrySend(due);
-            await queue.Note(due.Id, state, CancellationToken.None);
+            await queue.RecordOutcome(due.Id, state, CancellationToken.None);
             if (state is EmailState.Refused or EmailState.GivenUp)
             {
-                Volatile.Write(ref _lostAt, Stopwatch.GetTimestamp());
-                Interlocked.Increment(ref _lost);
+                Volatile.Write(ref _failedAt, Stopwatch.GetTimestamp());
+                Interlocked.Increment(ref _failedCount);
             }
 
             if (!goesOn)

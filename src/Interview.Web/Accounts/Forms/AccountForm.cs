@@ -26,7 +26,7 @@ public abstract class AccountForm : DeferredComponent
     protected string Next => LocalUrl.GetOrDefault(ReturnUrl, "/account");
 
     /// <summary>The query string that passes the return URL to another form.</summary>
-    protected string WithNext => ReturnUrl is null ? "" : $"?returnUrl={Uri.EscapeDataString(Next)}";
+    protected string ReturnUrlQuery => ReturnUrl is null ? "" : $"?returnUrl={Uri.EscapeDataString(Next)}";
 
     [Inject]
     private NavigationManager Navigation { get; set; } = null!;
@@ -44,7 +44,7 @@ public abstract class AccountForm : DeferredComponent
     protected void RedirectTo(string address) => Navigation.NavigateTo(address);
 
     /// <summary>After a valid first factor, continues to the second factor or the return URL.</summary>
-    protected void Continue() => RedirectTo(Signing.NextStep is { } step ? step + WithNext : Next);
+    protected void Continue() => RedirectTo(Signing.NextStep is { } step ? step + ReturnUrlQuery : Next);
 
     /// <summary>Continues unless the sign-in wasn't allowed.</summary>
     protected void Continue(SignInResult result)

@@ -42,8 +42,8 @@ internal sealed class AccountMerge(
         await FindFirstPrincipal() is { } first
         && first.GetVisitorId() != Context.User.GetVisitorId()
         && await check.IsValid(first)
-        && await users.User(first.GetVisitorId()!.Value) is { } summary
-        && await users.User(Context.User.GetVisitorId()!.Value) is { } other
+        && await users.Find(first.GetVisitorId()!.Value) is { } summary
+        && await users.Find(Context.User.GetVisitorId()!.Value) is { } other
             ? [summary, other]
             : [];
 

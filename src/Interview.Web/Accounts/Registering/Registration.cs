@@ -71,7 +71,7 @@ internal sealed class Registration(
     /// </summary>
     public async Task<IdentityResult> Create(string email, string password, bool isConfirmed)
     {
-        if (!signUp.TakesPasswords || !signUp.Allows(email))
+        if (!signUp.AllowsPasswords || !signUp.Allows(email))
         {
             return Refused; // the link may be older than the setting
         }

@@ -25,10 +25,10 @@ internal sealed class AccountSignIn : SignInManager<Account>
 {
     private readonly SignIns _signIns;
     private readonly SavedSettings _settings;
-    private readonly CookieValidator _check;
+    private readonly CookieValidator _cookieValidator;
     private readonly KnownBrowser _browser;
     private readonly UsedCodes _codes;
-    private readonly JoinRules _joining;
+    private readonly JoinRules _joinRules;
     private readonly SecondFactorRule _rule;
     private readonly SecondFactorSetup _setup;
     private readonly CompanySignInRule _company;
@@ -56,8 +56,8 @@ internal sealed class AccountSignIn : SignInManager<Account>
         TimeProvider time)
         : base(accounts, context, claims, options, logger, schemes, confirmation)
     {
-        (_signIns, _settings, _check, _browser) = (signIns, settings, check, browser);
-        (_codes, _joining, _rule, _setup, _time) = (codes, joining, rule, setup, time);
+        (_signIns, _settings, _cookieValidator, _browser) = (signIns, settings, check, browser);
+        (_codes, _joinRules, _rule, _setup, _time) = (codes, joining, rule, setup, time);
         _company = company;
         _emailSync = emailSync;
         AuthenticationScheme = CookieAuthenticationDefaults.AuthenticationScheme;
@@ -121,12 +121,12 @@ internal sealed class AccountSignIn : SignInManager<Account>
         if (login is not null)
         {
             await _emailSync.Update(user, login);
-            await _joining.Apply(signIn, login.LoginProvider, login.ProviderKey, login.Principal.FindVerifiedEmail());
+            await _joinRules.Apply(signIn, login.LoginProvider, login.ProviderKey, login.Principal.FindVerifiedEmail());
         }
 
         Logger.SignedIn(user.Id, signIn);
-        _check.Invalidate(user.Id);
-        _check.Invalidate(before);
+        _cookieValidator.Invalidate(user.Id);
+        _cookieValidator.Invalidate(before);
         Appearance.WriteCookie(Context, await _settings.Get(user.Id));
         if (user.Email is { } email)
         {
@@ -178,7 +178,7 @@ internal sealed class AccountSignIn : SignInManager<Account>
 
         if (_rule.IsOn && loginProvider is null && !await IsTwoFactorEnabledAsync(user))
         {
-            _check.Invalidate(user.Id); // a visitor who registers has the same id, and is none from now on
+            _cookieValidator.Invalidate(user.Id); // a visitor who registers has the same id, and is none from now on
             await _setup.Begin(user);
             NextStep = SecondFactorSetup.Page;
             return SignInResult.TwoFactorRequired;

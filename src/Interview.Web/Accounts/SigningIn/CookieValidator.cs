@@ -18,7 +18,7 @@ internal sealed class CookieValidator(SignIns signIns, SecondFactorRule rule) : 
 {
     private static readonly TimeSpan CacheDuration = TimeSpan.FromMinutes(1);
 
-    private readonly MemoryCache _known = new(new MemoryCacheOptions());
+    private readonly MemoryCache _cache = new(new MemoryCacheOptions());
 
     /// <summary>Whether the cookie's visitor is still a visitor, or its sign-in is still valid.</summary>
     public async ValueTask<bool> IsValid(ClaimsPrincipal user)
@@ -34,14 +34,14 @@ internal sealed class CookieValidator(SignIns signIns, SecondFactorRule rule) : 
         }
 
         var signIn = user.GetSignInId();
-        var answers = _known.GetOrCreate(id, entry =>
+        var answers = _cache.GetOrCreate(id, entry =>
         {
             entry.AbsoluteExpirationRelativeToNow = CacheDuration;
             return new ConcurrentDictionary<Guid, bool>();
         })!;
         if (!answers.TryGetValue(signIn ?? Guid.Empty, out var holds))
         {
-            holds = await signIns.Holds(id, signIn);
+            holds = await signIns.IsValid(id, signIn);
             answers[signIn ?? Guid.Empty] = holds;
         }
 
@@ -53,7 +53,7 @@ internal sealed class CookieValidator(SignIns signIns, SecondFactorRule rule) : 
     {
         if (learner is { } id)
         {
-            _known.Remove(id);
+            _cache.Remove(id);
         }
     }
 
@@ -90,5 +90,5 @@ internal sealed class CookieValidator(SignIns signIns, SecondFactorRule rule) : 
         }
     }
 
-    public void Dispose() => _known.Dispose();
+    public void Dispose() => _cache.Dispose();
 }

@@ -22,8 +22,8 @@ internal sealed class SignInCircuitHandler(
     : CircuitHandler
 {
     private Task _lastTurn = Task.CompletedTask;
-    private ClaimsPrincipal? _opener;
-    private bool _holds = true; // the request that opened the circuit was checked
+    private ClaimsPrincipal? _initialUser;
+    private bool _isAuthorized = true; // the request that opened the circuit was checked
 
     /// <inheritdoc/>
     public override Func<CircuitInboundActivityContext, Task> CreateInboundActivityHandler(
@@ -50,9 +50,9 @@ internal sealed class SignInCircuitHandler(
     {
         // A reconnect brings the user of its own request, but the page still acts for the one who opened it.
         var user = (await authentication.GetAuthenticationStateAsync()).User;
-        _opener ??= user;
-        return user.GetVisitorId() == _opener.GetVisitorId()
-            && user.GetSignInId() == _opener.GetSignInId()
+        _initialUser ??= user;
+        return user.GetVisitorId() == _initialUser.GetVisitorId()
+            && user.GetSignInId() == _initialUser.GetSignInId()
             && await Check(user);
     }
 
@@ -61,14 +61,14 @@ internal sealed class SignInCircuitHandler(
     {
         try
         {
-            _holds = await check.IsValid(user) && await teamAccess.IsGranted(user.GetVisitorId(), teams);
+            _isAuthorized = await check.IsValid(user) && await teamAccess.IsGranted(user.GetVisitorId(), teams);
         }
         catch (Exception reason) when (DatabaseUnavailableException.IsOutage(reason))
         {
             // The next message checks again.
         }
 
-        return _holds;
+        return _isAuthorized;
     }
 
     private Task Reload()

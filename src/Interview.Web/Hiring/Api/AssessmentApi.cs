@@ -20,7 +20,7 @@ internal static class AssessmentApi
     private static Task<Results<Ok<ApiPage<ApiAssessment>>, ProblemHttpResult>> List(
         CallerIdentity caller, [AsParameters] PageQuery query, Assessments assessments, CancellationToken cancel) =>
         query.LoadPage<Guid, Assessment, ApiAssessment>(
-            (after, size) => assessments.Page(caller.Key, caller.Team, after, size, cancel),
+            (after, size) => assessments.ListPage(caller.Key, caller.Team, after, size, cancel),
             assessment => assessment.Id,
             ApiAssessment.Of,
             "team");

@@ -37,7 +37,7 @@ internal static class CandidateApi
         Candidates candidates,
         CancellationToken cancel) =>
         query.LoadPage<int, Candidate, ApiCandidate>(
-            (after, size) => candidates.Page(caller.Key, caller.Team, assessment, after, size, cancel),
+            (after, size) => candidates.ListPage(caller.Key, caller.Team, assessment, after, size, cancel),
             candidate => candidate.Number,
             ApiCandidate.Of,
             "assessment");

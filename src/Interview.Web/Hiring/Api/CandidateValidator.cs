@@ -35,7 +35,8 @@ internal static class CandidateValidator
 
         if (!NewCandidate.IsExternalId(person?.ExternalId))
         {
-            yield return new(index, "externalId", $"Send an ID of up to {NewCandidate.ExternalIdMost} characters.");
+            yield return new(
+                index, "externalId", $"Send an ID of up to {NewCandidate.MaxExternalIdLength} characters.");
         }
     }
 

@@ -34,7 +34,7 @@ internal static class ResultApi
         HttpRequest request,
         CancellationToken cancel) =>
         query.LoadPage<int, CandidateResult, ApiResult>(
-            (after, size) => results.Page(caller.Key, caller.Team, assessment, after, size, cancel),
+            (after, size) => results.ListPage(caller.Key, caller.Team, assessment, after, size, cancel),
             result => result.Candidate.Number,
             result => ApiResult.Of(
                 result, bank, site.ToAbsolute(GetReportUrl(caller.Team, assessment, result.Candidate.Id), request)),

@@ -14,7 +14,7 @@ internal static class SetApi
     private static Task<Results<Ok<ApiPage<ApiSet>>, ProblemHttpResult>> List(
         CallerIdentity caller, [AsParameters] PageQuery query, QuestionSets sets, CancellationToken cancel) =>
         query.LoadPage<Guid, SetSummary, ApiSet>(
-            (after, size) => sets.Page(caller.Key, caller.Team, after, size, cancel),
+            (after, size) => sets.ListPage(caller.Key, caller.Team, after, size, cancel),
             set => set.Id,
             set => new ApiSet(set.Id, set.Title, set.Version, set.ChangedAt),
             "team");

@@ -76,7 +76,7 @@ internal static class AssessmentEndpoints
     private static async Task<IResult> RequestDeletion(
         string key, [FromForm] string? _, DeletionRequests requests, HttpContext context)
     {
-        await requests.Ask(key, context.RequestAborted);
+        await requests.Submit(key, context.RequestAborted);
         return TypedResults.LocalRedirect($"{GetUrl(key)}#data-heading");
     }
 
@@ -90,7 +90,7 @@ internal static class AssessmentEndpoints
     {
         if (context.User.GetVisitorId() is { } browser)
         {
-            await seats.Note(browser, candidate, kind, size, context.RequestAborted);
+            await seats.RecordEvidence(browser, candidate, kind, size, context.RequestAborted);
         }
 
         return TypedResults.NoContent();

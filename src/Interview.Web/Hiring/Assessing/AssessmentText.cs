@@ -28,7 +28,7 @@ internal static class AssessmentText
 
     /// <summary>The extra minutes that a candidate can choose beyond what the team granted.</summary>
     public static IEnumerable<int> ListExtraTimeOptions(AssessmentOffer offer) =>
-        offer.Terms.ExtraChoices().Where(extra => offer.Terms.Minutes + extra > offer.Minutes);
+        offer.Terms.ListExtraMinutes().Where(extra => offer.Terms.Minutes + extra > offer.Minutes);
 
     /// <summary>Explains how the candidate can get extra time.</summary>
     public static string DescribeExtraTime(AssessmentOffer offer) =>

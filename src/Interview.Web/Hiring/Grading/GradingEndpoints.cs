@@ -16,7 +16,7 @@ internal static class GradingEndpoints
     }
 
     private static async Task<IResult> SaveGrade(
-        Guid organization, Guid assessment, [AsParameters] GradeInput sent, BlindMarking marking, HttpContext context)
+        Guid organization, Guid assessment, [AsParameters] GradeInput sent, BlindGrading marking, HttpContext context)
     {
         if (!Guid.TryParse(sent.Attempt, out var attempt) || sent.ToGrade() is not { } mark)
         {
@@ -25,9 +25,9 @@ internal static class GradingEndpoints
 
         var next =
             $"{GetAssessmentUrl(organization, assessment)}/mark?question={Uri.EscapeDataString(sent.Question ?? "")}";
-        return await marking.Mark(context.GetMemberId(), organization, assessment, attempt, mark)
+        return await marking.SaveGrade(context.GetMemberId(), organization, assessment, attempt, mark)
             ? TypedResults.LocalRedirect(next)
-            : (await marking.Piles(context.GetMemberId(), organization, assessment) is not null)
+            : (await marking.ListByQuestion(context.GetMemberId(), organization, assessment) is not null)
                 .RedirectOrNotFound($"{next}&late=yes");
     }
 
@@ -36,16 +36,16 @@ internal static class GradingEndpoints
         Guid assessment,
         [FromForm] string? member,
         [FromForm] string? marks,
-        MarkingTeams teams,
+        GradingTeams teams,
         HttpContext context)
     {
         var isDone = Guid.TryParse(member, out var marker)
-            && await teams.Ask(context.GetMemberId(), organization, assessment, marker, marks == "on");
+            && await teams.SetGrader(context.GetMemberId(), organization, assessment, marker, marks == "on");
         return isDone.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/marking");
     }
 
     private static async Task<IResult> SetReviewers(
-        Guid organization, Guid assessment, [FromForm] string? reviewers, MarkingTeams teams, HttpContext context)
+        Guid organization, Guid assessment, [FromForm] string? reviewers, GradingTeams teams, HttpContext context)
     {
         var isDone = reviewers is "1" or "2"
             && await teams.SetOneReviewer(context.GetMemberId(), organization, assessment, reviewers == "1");

@@ -29,7 +29,7 @@ public sealed partial class ApiKeySection
     /// <inheritdoc/>
     protected override Task OnInitializedAsync() => LoadData();
 
-    private async Task LoadData() => _keys = await Keys.Of(User, TeamId) ?? [];
+    private async Task LoadData() => _keys = await Keys.ListForTeam(User, TeamId) ?? [];
 
     private async Task Create()
     {
@@ -38,7 +38,7 @@ public sealed partial class ApiKeySection
             .Aggregate(ApiScopes.None, (all, scope) => all | scope);
         _key = await Keys.Create(User, TeamId, Name ?? "", scopes);
         _problem = _key is null
-            ? $"Enter a name and choose what the key can do. A team can have up to {ApiKeys.Most} keys."
+            ? $"Enter a name and choose what the key can do. A team can have up to {ApiKeys.MaxKeys} keys."
             : null;
         await LoadData();
     }

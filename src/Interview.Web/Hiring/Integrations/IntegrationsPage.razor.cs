@@ -31,7 +31,7 @@ public sealed partial class IntegrationsPage
     private string BaseUrl => Address.ToAbsolute("/", Context.Request).TrimEnd('/');
 
     /// <inheritdoc/>
-    protected override async Task LoadData() => _connections = await Connections.Of(User, Id);
+    protected override async Task LoadData() => _connections = await Connections.ListForTeam(User, Id);
 
     private TrackerConnection? FindConnection(Tracker tracker) =>
         _connections?.FirstOrDefault(connection => connection.Tracker == tracker);
@@ -51,7 +51,7 @@ public sealed partial class IntegrationsPage
         }
 
         _key = await Connections.Connect(User, Id, tracker, BaseUrl, secret);
-        _problem = _key is null ? $"A team can have up to {ApiKeys.Most} API keys. Revoke one first." : null;
+        _problem = _key is null ? $"A team can have up to {ApiKeys.MaxKeys} API keys. Revoke one first." : null;
         await LoadData();
     }
 }

@@ -40,8 +40,8 @@ public sealed partial class WebhookSection
 
     private async Task LoadData()
     {
-        _webhooks = await Webhooks.Of(User, TeamId) ?? [];
-        _deliveries = await Webhooks.Deliveries(User, TeamId) ?? [];
+        _webhooks = await Webhooks.ListForTeam(User, TeamId) ?? [];
+        _deliveries = await Webhooks.ListDeliveries(User, TeamId) ?? [];
     }
 
     private async Task Add()
@@ -55,6 +55,6 @@ public sealed partial class WebhookSection
             return;
         }
 
-        _problem = $"Enter a URL that starts with https://. A team can have up to {WebhookEndpoints.Most}.";
+        _problem = $"Enter a URL that starts with https://. A team can have up to {WebhookEndpoints.MaxEndpoints}.";
     }
 }

@@ -59,7 +59,7 @@ internal static class CandidateEndpoints
     private static async Task<IResult> ClosePublicLink(
         Guid organization, Guid assessment, [FromForm] string? _, Assessments assessments, HttpContext context)
     {
-        var isDone = await assessments.CloseToAll(context.GetMemberId(), organization, assessment);
+        var isDone = await assessments.RevokePublicLink(context.GetMemberId(), organization, assessment);
         return isDone.RedirectOrNotFound($"/teams/{organization}/assessments/{assessment}/invite");
     }
 }

@@ -20,14 +20,14 @@ internal sealed class InvitationSender(
     TimeProvider time)
 {
     /// <summary>Whether emails can be sent.</summary>
-    public bool CanSend => outbox.IsOpen;
+    public bool CanSend => outbox.IsConfigured;
 
     /// <summary>The absolute URL for a link's secret.</summary>
     public string GetUrl(string key, HttpRequest request) => site.ToAbsolute(AssessmentEndpoints.GetUrl(key), request);
 
     /// <summary>The kinds of question that an assessment can ask.</summary>
     public async Task<IReadOnlyList<string>> ListKinds(Guid user, Guid team, Assessment assessment) =>
-        (await sets.Version(user, team, assessment.Set, assessment.Version))?.ListKinds() ?? [];
+        (await sets.GetVersion(user, team, assessment.Set, assessment.Version))?.ListKinds() ?? [];
 
     /// <summary>Creates the offer that a newly invited candidate would see, without the question count.</summary>
     public AssessmentOffer CreateOffer(Organization team, AssessmentTerms terms, IReadOnlyList<string> kinds) =>
@@ -107,7 +107,8 @@ internal sealed class InvitationSender(
         var address = team.Members.FirstOrDefault(member => member.Id == user)?.Email ?? "";
         var email = CandidateEmails.BuildInvitation(offer, person, CandidateEmails.PreviewLinkText);
         var isSent = CanSend
-            && await copies.Sample(user, team.Id, email with { Address = address, Subject = $"Test: {email.Subject}" });
+            && await copies.SendSample(
+                user, team.Id, email with { Address = address, Subject = $"Test: {email.Subject}" });
         outbox.Signal();
         return isSent
             ? $"It's on its way to {address}. Nothing went to candidates."

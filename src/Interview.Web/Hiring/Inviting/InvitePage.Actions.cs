@@ -71,10 +71,10 @@ public sealed partial class InvitePage
     {
         DraftCleanupMiddleware.Keep(Context);
         var copy = new ImportedSet(null, _selection!.Draft.Title, _selection.Draft.Definition, []);
-        return await Imports.Save(User, Id, copy) is { } set ? Redirect($"{Start}/sets/{set}") : RefusedMessage;
+        return await Imports.Save(User, Id, copy) is { } set ? Redirect($"{TeamUrl}/sets/{set}") : RefusedMessage;
     }
 
-    private async Task<string?> SaveSettings() => await Assessments.Change(User, Id, _assessment!.Id, _terms)
+    private async Task<string?> SaveSettings() => await Assessments.UpdateTerms(User, Id, _assessment!.Id, _terms)
         ? Redirect(AssessmentUrl)
         : TermsForm.LockedMessage;
 
@@ -86,7 +86,7 @@ public sealed partial class InvitePage
         }
 
         return await Assessments.PublishAndCreate(User, Id, NewAssessment) is { } id
-            ? Redirect($"{Start}/assessments/{id}/invite")
+            ? Redirect($"{TeamUrl}/assessments/{id}/invite")
             : RefusedMessage;
     }
 
@@ -130,7 +130,7 @@ public sealed partial class InvitePage
             return others.Count > 0 ? await Invite(others) : "Everyone on this list is already invited.";
         }
 
-        _candidates = await Candidates.Of(User, Id, _assessment!.Id) ?? [];
+        _candidates = await Candidates.ListForAssessment(User, Id, _assessment!.Id) ?? [];
         _alreadyInvited = known;
         return null;
     }

@@ -60,7 +60,7 @@ public sealed partial class InvitePage
 
     private bool SendsEmails => Invitations.CanSend && _form.WantsEmails;
 
-    private string AssessmentUrl => $"{Start}/assessments/{AssessmentId ?? _sent?.Assessment}";
+    private string AssessmentUrl => $"{TeamUrl}/assessments/{AssessmentId ?? _sent?.Assessment}";
 
     private AssessmentOffer Offer => Invitations.CreateOffer(Team!, _terms, _kinds);
 
@@ -111,7 +111,7 @@ public sealed partial class InvitePage
 
     private async Task LoadNewAssessment()
     {
-        _sets = await Sets.Of(User, Id) ?? [];
+        _sets = await Sets.ListForTeam(User, Id) ?? [];
         var value = SentSet ?? SetQuery ?? GetDefaultSelection();
         if (Templates.Find(value) is { } template)
         {

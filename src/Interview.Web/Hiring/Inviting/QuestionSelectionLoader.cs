@@ -35,7 +35,7 @@ internal sealed class QuestionSelectionLoader(QuestionSets sets, QuestionBank ba
             };
         }
 
-        if (await sets.Version(user, team.Id, id, number) is not { } published)
+        if (await sets.GetVersion(user, team.Id, id, number) is not { } published)
         {
             return null;
         }

@@ -97,21 +97,22 @@ public sealed class TermsForm
     {
         { Title: "" } => "Enter a title.",
         _ when !EmailedNames.IsPlain(terms.Title) => "Use a title without a link.",
-        { Title.Length: > QuestionSets.TitleMost } => $"Use a title of up to {QuestionSets.TitleMost} characters.",
+        { Title.Length: > QuestionSets.MaxTitleLength } =>
+            $"Use a title of up to {QuestionSets.MaxTitleLength} characters.",
         { Minutes: < 1 or > 24 * 60 } => "Set a time limit from 1 minute to 24 hours.",
         _ when terms.OpensAt >= terms.ClosesAt => "The assessment has to close after it opens.",
         { DaysToStart: < 1 or > AssessmentTerms.MaxDaysToStart } =>
             $"Give candidates 1 to {AssessmentTerms.MaxDaysToStart} days to start.",
         _ when terms.ClosesAt >= terms.KeepUntil => "Keep the answers until after the assessment closes.",
-        { ContactName.Length: > 0 and var length } when length > AssessmentTerms.ContactMost
+        { ContactName.Length: > 0 and var length } when length > AssessmentTerms.MaxContactLength
             || !EmailedNames.IsPlain(terms.ContactName) => "Give the contact a short name, without a link.",
-        { ContactEmail.Length: > 0 and var length } when length > AssessmentTerms.ContactMost
+        { ContactEmail.Length: > 0 and var length } when length > AssessmentTerms.MaxContactLength
             || EmailAddress.Parse(terms.ContactEmail) is null =>
                 "Give the contact an email address like name@example.org.",
-        _ when !EmailedNames.IsText(terms.Welcome, AssessmentTerms.WelcomeMost) =>
-            $"Keep your sentence to {AssessmentTerms.WelcomeMost} characters, without a link.",
-        _ when !EmailedNames.IsText(terms.EmailText, AssessmentTerms.EmailTextMost) =>
-            $"Keep the email to {Numbers.FormatCount(AssessmentTerms.EmailTextMost)} characters, "
+        _ when !EmailedNames.IsText(terms.Welcome, AssessmentTerms.MaxWelcomeLength) =>
+            $"Keep your sentence to {AssessmentTerms.MaxWelcomeLength} characters, without a link.",
+        _ when !EmailedNames.IsText(terms.EmailText, AssessmentTerms.MaxEmailTextLength) =>
+            $"Keep the email to {Numbers.FormatCount(AssessmentTerms.MaxEmailTextLength)} characters, "
                 + $"with no link but {{link}}.",
         _ => null,
     };

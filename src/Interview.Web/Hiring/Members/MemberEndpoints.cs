@@ -33,11 +33,12 @@ internal static class MemberEndpoints
         Guid member,
         [FromForm] string? all,
         [FromForm] Guid[]? assessment,
-        GivenAssessments given,
+        ViewerAccess given,
         HttpContext context)
     {
         var isDone =
-            await given.Give(context.GetMemberId(), organization, member, all == "on" ? null : assessment ?? []);
+            await given.SetAssessments(
+                context.GetMemberId(), organization, member, all == "on" ? null : assessment ?? []);
         return isDone.RedirectOrNotFound($"/teams/{organization}/members");
     }
 

@@ -55,17 +55,17 @@ public sealed partial class MembersPage
     /// <inheritdoc/>
     protected override async Task LoadData()
     {
-        _invitations = await Teams.Invitations(User, Id) ?? [];
-        _assessments = await Assessments.Of(User, Id) ?? [];
-        _leftovers = await Leftovers.Of(User, Id) ?? [];
-        _rules = await Joining.Of(User, Id) ?? [];
-        _offers = await Joining.Offers(User, Id) ?? [];
+        _invitations = await Teams.ListInvitations(User, Id) ?? [];
+        _assessments = await Assessments.ListForTeam(User, Id) ?? [];
+        _leftovers = await Leftovers.ListForTeam(User, Id) ?? [];
+        _rules = await Joining.ListForTeam(User, Id) ?? [];
+        _offers = await Joining.ListEligibleCompanies(User, Id) ?? [];
     }
 
     private async Task Invite()
     {
         _role = FormText.ParseEnum<TeamRole>(InvitedRole) ?? TeamRole.Viewer;
-        if (!Outbox.IsOpen || string.IsNullOrWhiteSpace(Colleague))
+        if (!Outbox.IsConfigured || string.IsNullOrWhiteSpace(Colleague))
         {
             _link = await Teams.Invite(User, Id, _role) is { } key ? GetJoinUrl(key) : null;
         }
@@ -83,7 +83,7 @@ public sealed partial class MembersPage
 
     private async Task SendInvitationEmail(string address)
     {
-        if (await Copies.Colleague(
+        if (await Copies.InviteMember(
             User, Id, _role, key => MemberInvitationEmail.Build(Team!.Name, _role, address, GetJoinUrl(key)))
             is { } invited)
         {

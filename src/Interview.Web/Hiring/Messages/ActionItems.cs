@@ -11,23 +11,23 @@ namespace Interview.Web.Hiring.Messages;
 /// A member's pending work. The team home page and emails use the same text, which never names a candidate.
 /// </summary>
 internal sealed class ActionItems(
-    Assessments assessments, BlindMarking marking, OpenReviews reviews, DecisionMessages decisions, Estimates estimates)
+    Assessments assessments, BlindGrading marking, OpenReviews reviews, DecisionMessages decisions, Estimates estimates)
 {
     /// <summary>Lists answers to grade, items to approve or change, decisions to send, and estimates.</summary>
     public async Task<IReadOnlyList<ActionItem>> ListForUser(Guid user, Guid team, CancellationToken cancel = default)
     {
         var start = $"/teams/{team}";
-        var unsent = await decisions.Unsent(user, team, cancel);
-        var all = unsent is { Count: > 0 } ? await assessments.Of(user, team, cancel) ?? [] : [];
+        var unsent = await decisions.CountUnsent(user, team, cancel);
+        var all = unsent is { Count: > 0 } ? await assessments.ListForTeam(user, team, cancel) ?? [] : [];
         return
         [
-            .. (await marking.Waiting(user, team, cancel) ?? []).Select(marks => new ActionItem(
+            .. (await marking.ListPending(user, team, cancel) ?? []).Select(marks => new ActionItem(
                 News.MarksDue,
                 marks.Assessment,
                 $"Grade {FormatCount(marks.Answers, "answer")}",
                 marks.Title,
                 $"{start}/assessments/{marks.Assessment}/mark")),
-            .. (await reviews.Of(user, team, cancel) ?? []).Select(review => ToActionItem(review, start)),
+            .. (await reviews.ListForMember(user, team, cancel) ?? []).Select(review => ToActionItem(review, start)),
             .. from assessment in all
                let count = unsent?.GetValueOrDefault(assessment.Id) ?? 0
                where count > 0

@@ -45,12 +45,12 @@ public sealed partial class DecisionsPage
     private NavigationManager Navigation { get; set; } = null!;
 
     private string DeliveryText =>
-        Outbox.IsOpen ? "by email, and on their own page" : "on their own page, as this site doesn't send emails";
+        Outbox.IsConfigured ? "by email, and on their own page" : "on their own page, as this site doesn't send emails";
 
     private string FormName => Input?.LegacyForm?.ToString() ?? "send";
 
     /// <inheritdoc/>
-    protected override async Task LoadResults() => _list = await Messages.Of(User, Id, AssessmentId);
+    protected override async Task LoadResults() => _list = await Messages.ListForAssessment(User, Id, AssessmentId);
 
     private bool IsChosen(DecidedCandidate candidate) =>
         Input?.IsSelected(candidate.Decision, candidate.Id) ?? (Only is null || Only == $"{candidate.Id}");
@@ -70,7 +70,7 @@ public sealed partial class DecisionsPage
         {
             _error = letters.Count == 0
                 ? "Check at least one candidate."
-                : $"Write a message of up to {Numbers.FormatCount(DecisionMessages.MessageMost)} characters, "
+                : $"Write a message of up to {Numbers.FormatCount(DecisionMessages.MaxMessageLength)} characters, "
                     + "without a link.";
             return;
         }
@@ -86,7 +86,7 @@ public sealed partial class DecisionsPage
                 return;
             }
 
-            told += sent.Told;
+            told += sent.NotifiedCount;
             Outbox.Signal();
         }
 
@@ -96,8 +96,8 @@ public sealed partial class DecisionsPage
     private DecisionLetter BuildLetter(Decision decision, IEnumerable<Guid> candidates) =>
         new(decision, GetMessage(decision), [.. candidates])
         {
-            IsKept = Input!.KeepsMessages,
-            Write = Outbox.IsOpen ? to => BuildEmail(to, GetMessage(decision)) : null,
+            SavesAsTemplate = Input!.KeepsMessages,
+            Write = Outbox.IsConfigured ? to => BuildEmail(to, GetMessage(decision)) : null,
         };
 
     private Email BuildEmail(Addressee to, string message) => CandidateEmails.BuildDecision(

@@ -18,7 +18,7 @@ internal sealed class ResultActionItems(AssessmentReports reports)
         var errands = new List<ActionItem>();
         foreach (var assessment in newestFirst.Where(item => item.Started > 0).Take(MaxAssessments))
         {
-            if (await reports.Standing(user, team, assessment.Id) is { } standing)
+            if (await reports.GetStanding(user, team, assessment.Id) is { } standing)
             {
                 errands.AddRange(ListForAssessment(assessment, standing, $"/teams/{team}/assessments/{assessment.Id}"));
             }

@@ -11,7 +11,7 @@ namespace Interview.Web.Hiring.Messages;
 
 /// <summary>Sends teams' background emails: digests for members, and reminders for candidates.</summary>
 internal sealed class TeamEmails(
-    NewsDigests digests,
+    NotificationDigests digests,
     CandidateReminders reminders,
     ActionItems errands,
     Organizations teams,
@@ -24,7 +24,7 @@ internal sealed class TeamEmails(
     private const int MaxItemsPerEmail = 20;
 
     /// <summary>Whether a mail server and the site's URL are both configured.</summary>
-    public bool CanSend => outbox.IsOpen && site.Address is not null;
+    public bool CanSend => outbox.IsConfigured && site.Address is not null;
 
     /// <summary>
     /// Queues the due emails. If email isn't available, discards notifications so that they don't accumulate.
@@ -80,7 +80,7 @@ internal sealed class TeamEmails(
     {
         var start = $"/teams/{digest.Organization}";
         var statuses = digest.Notices.Where(notice => DescribeStatus(notice) is not null).Join(
-            await assessments.Of(digest.User, digest.Organization, cancel) ?? [],
+            await assessments.ListForTeam(digest.User, digest.Organization, cancel) ?? [],
             notice => notice.Subject,
             assessment => assessment.Id,
             (notice, assessment) => new ActionItem(
@@ -89,7 +89,7 @@ internal sealed class TeamEmails(
                 DescribeStatus(notice)!,
                 assessment.Terms.Title,
                 $"{start}/assessments/{assessment.Id}"));
-        var asked = (await requests.Of(digest.User, digest.Organization, cancel) ?? [])
+        var asked = (await requests.ListOpen(digest.User, digest.Organization, cancel) ?? [])
             .GroupBy(request => request.Assessment)
             .Select(same => new ActionItem(
                 News.DeletionAsked,

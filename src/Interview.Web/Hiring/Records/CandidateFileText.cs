@@ -91,7 +91,7 @@ internal static class CandidateFileText
 
     private static string DescribeGrade(FiledMark mark) => string.Join('\n', (string[])
     [
-        $"Found {mark.Found} of the rubric's {mark.Most} points.",
+        $"Found {mark.Found} of the rubric's {mark.MaxPoints} points.",
         .. mark.Points.Select(point => $"• {point}"),
         mark.Comment ?? "",
     ]).TrimEnd();

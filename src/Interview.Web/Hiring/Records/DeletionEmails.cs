@@ -34,7 +34,7 @@ internal sealed partial class DeletionEmails(
 
     /// <inheritdoc/>
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        outbox.IsOpen && site.Address is not null ? base.ExecuteAsync(stoppingToken) : Task.CompletedTask;
+        outbox.IsConfigured && site.Address is not null ? base.ExecuteAsync(stoppingToken) : Task.CompletedTask;
 
     /// <inheritdoc/>
     protected override async Task RunOnce(CancellationToken cancel)

@@ -25,36 +25,37 @@ internal static class RecordEndpoints
         Guid organization, string format, Guid? assessment, AuditLog log, Organizations teams, HttpContext context) =>
         IsSupportedFormat(format)
         && await teams.Find(context.GetMemberId(), organization) is { } team
-        && await log.Take(context.GetMemberId(), organization, assessment) is { } entries
+        && await log.Export(context.GetMemberId(), organization, assessment) is { } entries
             ? ToFileResult(RecordTables.BuildAuditTable(entries, team), format, context)
             : TypedResults.NotFound();
 
     private static async Task<IResult> DownloadTable(
         Guid organization, Guid assessment, string format, PointTables tables, AuditLog log, HttpContext context) =>
         IsSupportedFormat(format)
-        && await tables.Of(context.GetMemberId(), organization, assessment, context.RequestAborted) is { } table
-        && await log.NoteDownload(context.GetMemberId(), organization, assessment, Download.Table)
+        && await tables.GetForAssessment(
+            context.GetMemberId(), organization, assessment, context.RequestAborted) is { } table
+        && await log.RecordDownload(context.GetMemberId(), organization, assessment, Download.Table)
             ? ToFileResult(RecordTables.BuildPointsTable(table), format, context)
             : TypedResults.NotFound();
 
     private static async Task<IResult> DownloadFile(
         Guid organization, Guid candidate, string? copy, CandidateFiles files, HttpContext context) => ToFileResult(
-        await files.Take(
+        await files.Export(
             context.GetMemberId(), organization, candidate, copy is null ? FileCopy.Team : FileCopy.Candidate),
         context);
 
     private static async Task<IResult> DownloadOwnFile(
         string key, CandidateFiles files, HttpContext context) => ToFileResult(
-        context.User.GetVisitorId() is { } browser ? await files.Own(browser, key, context.RequestAborted) : null,
+        context.User.GetVisitorId() is { } browser ? await files.FindOwn(browser, key, context.RequestAborted) : null,
         context);
 
     private static async Task<IResult> RecordDemographics(
-        string key, [FromForm] string? gender, [FromForm] string? origin, GroupAnswers groups)
+        string key, [FromForm] string? gender, [FromForm] string? origin, DemographicSurveys groups)
     {
         var answers = new[] { (Name: nameof(gender), Group: gender), (Name: nameof(origin), Group: origin) }
             .Where(answer => !string.IsNullOrEmpty(answer.Group))
             .ToDictionary(answer => answer.Name, answer => answer.Group!, StringComparer.Ordinal);
-        await groups.Give(key, answers);
+        await groups.Submit(key, answers);
         return TypedResults.LocalRedirect($"{AssessmentEndpoints.GetUrl(key)}#groups-heading");
     }
 

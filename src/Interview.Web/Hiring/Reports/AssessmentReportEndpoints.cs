@@ -31,7 +31,7 @@ internal static class AssessmentReportEndpoints
         HttpContext context)
     {
         var isDone = sent.ToGrades() is { } marks
-            && await reviews.Mark(
+            && await reviews.Submit(
                 context.GetMemberId(), organization, candidate, marks, FormText.NormalizeLines(comment));
         return isDone.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/candidates/{candidate}/report");
     }
@@ -96,7 +96,7 @@ internal static class AssessmentReportEndpoints
         }
 
         var basis = new SetDraft(set.Title, set.Draft);
-        var changed = basis with { Definition = set.Draft.With(question, successor) };
+        var changed = basis with { Definition = set.Draft.ReplaceQuestion(question, successor) };
         var saving = await sets.Merge(context.GetMemberId(), organization, id, basis, changed);
         return (saving is not null).RedirectOrNotFound($"/teams/{organization}/sets/{id}");
     }

@@ -15,7 +15,7 @@ public abstract class AssessmentResultsPageBase : TeamPage
     protected Assessment? Assessment { get; private set; }
 
     /// <summary>The assessment's base URL.</summary>
-    protected string Address => $"{Start}/assessments/{AssessmentId}";
+    protected string Address => $"{TeamUrl}/assessments/{AssessmentId}";
 
     /// <summary>The service that computes assessment results and statistics.</summary>
     [Inject]

@@ -95,8 +95,8 @@ internal static class CandidateInterviewEndpoints
     {
         var (user, given) = (context.GetMemberId(), FormText.ParseEnum<OpenerMark>(mark));
         var isDone = FormText.ParseInt(place) is { } number
-            && await openers.InRoom(user, session) is { } room
-            && await openers.Mark(user, room.Organization, room.Candidate, session, number, given);
+            && await openers.GetForInterview(user, session) is { } room
+            && await openers.SaveGrade(user, room.Organization, room.Candidate, session, number, given);
         return isDone.RedirectOrNotFound(RoomEndpoints.GetUrl(session));
     }
 

@@ -4,8 +4,8 @@ namespace Interview.Web.Hiring.Reports;
 
 /// <summary>The team's next step for a candidate.</summary>
 /// <param name="View">The list that the candidate is in.</param>
-/// <param name="Words">The display text.</param>
-public sealed record CandidateNextStep(RankingView View, string Words)
+/// <param name="Label">The display text.</param>
+public sealed record CandidateNextStep(RankingView View, string Label)
 {
     /// <summary>Returns a candidate's next step, as shown to team members.</summary>
     public static CandidateNextStep Of(RankedCandidate candidate) => candidate switch

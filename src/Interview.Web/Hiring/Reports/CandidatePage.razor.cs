@@ -74,15 +74,15 @@ public sealed partial class CandidatePage
         _time = (await Results.Find(User, Id, AssessmentId, CandidateId))?.Time;
         if (_time is not null)
         {
-            _report = await Reports.Report(User, Id, CandidateId);
-            _decisions = await Decisions.Of(User, Id, CandidateId) ?? [];
+            _report = await Reports.GetReport(User, Id, CandidateId);
+            _decisions = await Decisions.ListForCandidate(User, Id, CandidateId) ?? [];
             await LoadInterviews();
         }
     }
 
     private async Task LoadInterviews()
     {
-        foreach (var held in await Interviews.Of(User, Id, CandidateId) ?? [])
+        foreach (var held in await Interviews.ListForCandidate(User, Id, CandidateId) ?? [])
         {
             _interviews.Add(new ReportedInterview(held, await Reader.Build(held.Session, Context.RequestAborted)));
         }

@@ -16,13 +16,13 @@ internal sealed record ExportTable(
     public static ExportTable Of<T>(
         string name,
         string title,
-        IEnumerable<T> things,
+        IEnumerable<T> items,
         params (string Name, string Title, Func<T, object?> Cell)[] columns) =>
         new(
             name,
             title,
             [.. columns.Select(column => new ExportColumn(column.Name, column.Title))],
-            [.. things.Select(thing => columns.Select(column => column.Cell(thing)).ToImmutableArray())]);
+            [.. items.Select(thing => columns.Select(column => column.Cell(thing)).ToImmutableArray())]);
 }
 
 /// <summary>A column of an exported table.</summary>

@@ -14,10 +14,10 @@ internal sealed class ExportTables(
     public async Task<ImmutableArray<ExportTable>?> Load(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel)
     {
-        if (await reports.RankedCandidates(user, organization, assessment, cancel) is not { } ranking
-            || await attempts.Of(user, organization, assessment, cancel) is not { } times
-            || await reports.Statistics(user, organization, assessment, cancel) is not { } statistics
-            || await interviews.OfAssessment(user, organization, assessment, cancel) is not { } held)
+        if (await reports.GetRanking(user, organization, assessment, cancel) is not { } ranking
+            || await attempts.ListForAssessment(user, organization, assessment, cancel) is not { } times
+            || await reports.GetStatistics(user, organization, assessment, cancel) is not { } statistics
+            || await interviews.ListForAssessment(user, organization, assessment, cancel) is not { } held)
         {
             return null;
         }

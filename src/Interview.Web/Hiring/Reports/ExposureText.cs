@@ -18,7 +18,7 @@ internal static class ExposureText
         + exposure switch
         {
             { Leak: { } leak } => Describe(leak),
-            { Answers.Length: >= Exposure.AnswersLeast } => "There's no sign of a leak.",
+            { Answers.Length: >= Exposure.MinAnswers } => "There's no sign of a leak.",
             _ => "",
         };
 }

@@ -10,6 +10,6 @@ internal static class ItemConcern
     public static string? Describe(ItemReport item) =>
         item.Correction is { IsLeftOut: true } ? null
         : item.CommonMistake is not null ? "Your strongest candidates agree on another answer. Check the key."
-        : new QuizItemAnalysis(item.Question, item.Statistics).Review is { } review ? $"{review}."
+        : new QuizItemAnalysis(item.Question, item.Statistics).ReviewReason is { } review ? $"{review}."
         : null;
 }

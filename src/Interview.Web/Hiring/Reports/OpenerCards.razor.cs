@@ -43,12 +43,12 @@ public sealed partial class OpenerCards
 
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync() =>
-        _list = await Openers.Of(Context.GetMemberId(), TeamId, CandidateId);
+        _list = await Openers.GetForCandidate(Context.GetMemberId(), TeamId, CandidateId);
 
-    private static string DescribeResult(PaperItem item) =>
+    private static string DescribeResult(AttemptItem item) =>
         item.Score switch { null => "", >= 1 => ", correct", > 0 => ", partly correct", _ => ", missed" };
 
-    private bool IsChecked(PaperItem item) =>
+    private bool IsChecked(AttemptItem item) =>
         _problem is null
             ? _list!.Chosen.Any(paperItem => paperItem.Place == item.Place)
             : PostedIndexes.Contains(item.Place);
@@ -60,6 +60,6 @@ public sealed partial class OpenerCards
             Navigation.NavigateTo($"{Address}#openers");
         }
 
-        _problem = $"Check up to {Openers.Most} answers.";
+        _problem = $"Check up to {Openers.MaxCount} answers.";
     }
 }

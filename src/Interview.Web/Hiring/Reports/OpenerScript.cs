@@ -18,11 +18,11 @@ namespace Interview.Web.Hiring.Reports;
 /// </summary>
 /// <param name="Item">The answer.</param>
 /// <param name="Kind">What kind of answer it is, such as <c>a drill</c>.</param>
-/// <param name="How">How to ask, such as <c>Ask, with new numbers</c>.</param>
-/// <param name="Words">What the interviewer says. It gives away no answer.</param>
+/// <param name="Instruction">How to ask, such as <c>Ask, with new numbers</c>.</param>
+/// <param name="Prompt">What the interviewer says. It gives away no answer.</param>
 /// <param name="ListenFor">The elements of a good reply.</param>
 internal sealed partial record OpenerScript(
-    PaperItem Item, string Kind, string How, string Words, ImmutableArray<RichText> ListenFor)
+    AttemptItem Item, string Kind, string Instruction, string Prompt, ImmutableArray<RichText> ListenFor)
 {
     private const int VariantsToTry = 32;
     private const int MaxQuoteLength = 240;
@@ -37,7 +37,7 @@ internal sealed partial record OpenerScript(
     public string? Response => FindResponse(Item);
 
     /// <summary>Creates the follow-up for an answer. It's deterministic, so the report and the room agree.</summary>
-    public static OpenerScript Of(PaperItem item, QuestionBank bank) => item.Question switch
+    public static OpenerScript Of(AttemptItem item, QuestionBank bank) => item.Question switch
     {
         OpenQuestion open => CreateForWrittenAnswer(item, open, bank),
         DrillQuestion drill => new(item, "a drill", "Replay it, and ask", BuildDrillPrompt(drill), [drill.Explanation]),
@@ -69,7 +69,7 @@ internal sealed partial record OpenerScript(
         _ => "Couldn't explain it",
     };
 
-    private static string? FindResponse(PaperItem item) =>
+    private static string? FindResponse(AttemptItem item) =>
         item.Response is { } given ? item.Question.Read(given).Response : null;
 
     private static string BuildDrillPrompt(DrillQuestion drill) => drill switch
@@ -90,7 +90,7 @@ internal sealed partial record OpenerScript(
     /// <summary>
     /// Quotes the sentence that covers the most of the rubric, since the candidate's design depends on it.
     /// </summary>
-    private static OpenerScript CreateForWrittenAnswer(PaperItem item, OpenQuestion open, QuestionBank bank)
+    private static OpenerScript CreateForWrittenAnswer(AttemptItem item, OpenQuestion open, QuestionBank bank)
     {
         var text = FindResponse(item) is { } response ? open.Describe(response).Plain : "";
         var sentence = SentenceEndRegex().Split(text)

@@ -15,7 +15,7 @@ public sealed partial class QuestionStatisticsPage
 {
     private AssessmentStatistics? _statistics;
     private Dictionary<string, Question> _own = [];
-    private IReadOnlyDictionary<string, Exposure> _seen = ImmutableDictionary<string, Exposure>.Empty;
+    private IReadOnlyDictionary<string, Exposure> _exposures = ImmutableDictionary<string, Exposure>.Empty;
     private SetDefinition _draft = SetDefinition.Empty;
 
     [SupplyParameterFromQuery]
@@ -56,21 +56,22 @@ public sealed partial class QuestionStatisticsPage
             return;
         }
 
-        _statistics = await Reports.Statistics(User, Id, AssessmentId);
-        _seen = await Exposures.Of(User, Id, AssessmentId) ?? _seen;
+        _statistics = await Reports.GetStatistics(User, Id, AssessmentId);
+        _exposures = await Exposures.GetForAssessment(User, Id, AssessmentId) ?? _exposures;
         _draft = (await Sets.Find(User, Id, Assessment!.Set))?.Draft ?? _draft;
-        _own = (await Items.Of(User, Id) ?? [])
+        _own = (await Items.ListForTeam(User, Id) ?? [])
             .Where(item => item.State == ItemState.Published)
             .ToDictionary(item => item.Question.Id, item => item.Question, StringComparer.Ordinal);
     }
 
     private bool NeedsAttention(ItemReport item) => ItemConcern.Describe(item) is not null
-        || (item.Correction?.IsLeftOut != true && _seen.GetValueOrDefault(item.Question.Id)?.NeedsSuccessor == true);
+        || (item.Correction?.IsLeftOut != true
+            && _exposures.GetValueOrDefault(item.Question.Id)?.NeedsSuccessor == true);
 
     private Question? FindReplacement(Question question, Exposure exposure) =>
-        exposure.NeedsSuccessor && _draft.Names(question)
+        exposure.NeedsSuccessor && _draft.HasFixedQuestion(question)
         ? ReplacementQuestions.Find(
-            question, _own.Values.Concat(Bank.ListForTeams()).Where(item => !_draft.Names(item)), _seen)
+            question, _own.Values.Concat(Bank.ListForTeams()).Where(item => !_draft.HasFixedQuestion(item)), _exposures)
         : null;
 
     private Question? FindCurrentVersion(string id) => Bank.FindForTeams(id) ?? _own.GetValueOrDefault(id);

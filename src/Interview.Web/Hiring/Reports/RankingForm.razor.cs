@@ -61,7 +61,7 @@ public sealed partial class RankingForm
                let step = CandidateNextStep.Of(candidate)
                let attempts = string.IsNullOrEmpty(candidate.Email) ? 1 : byEmail[candidate.Email].Count()
                let note = attempts > 1 ? $" ({attempts} attempts)" : ""
-               select new RankingRow(candidate, step with { Words = step.Words + note }),
+               select new RankingRow(candidate, step with { Label = step.Label + note }),
         ];
         _page = PagedRanking.Of(Query.Apply(_rows), Page);
         _flagged = await Matches.ListFlagged(
@@ -75,9 +75,9 @@ public sealed partial class RankingForm
         {
             _error = "Select at least one candidate, and choose Advance or Decline.";
         }
-        else if (reason.Length is 0 or > CandidateDecisions.ReasonMost)
+        else if (reason.Length is 0 or > CandidateDecisions.MaxReasonLength)
         {
-            _error = $"Enter a reason of up to {Numbers.FormatCount(CandidateDecisions.ReasonMost)} characters.";
+            _error = $"Enter a reason of up to {Numbers.FormatCount(CandidateDecisions.MaxReasonLength)} characters.";
         }
         else if (await Decisions.DecideMany(User, TeamId, AssessmentId, Selected, decision, reason))
         {

@@ -11,25 +11,25 @@ internal static class ReplacementQuestions
     /// Finds a question in the same module, within one level, that isn't overexposed itself. Prefers the same topic,
     /// then the same kind and level, a nonpublic answer, and the fewest candidates. Returns null if there is none.
     /// </summary>
-    /// <param name="worn">The question to replace.</param>
+    /// <param name="overexposed">The question to replace.</param>
     /// <param name="others">The questions available to the team that aren't already in the set.</param>
-    /// <param name="seen">How well known each question is.</param>
+    /// <param name="exposures">How well known each question is.</param>
     public static Question? Find(
-        Question worn, IEnumerable<Question> others, IReadOnlyDictionary<string, Exposure> seen) =>
+        Question overexposed, IEnumerable<Question> others, IReadOnlyDictionary<string, Exposure> exposures) =>
         others
             .Where(
-                question => question.Id != worn.Id
-                    && GetModule(question) == GetModule(worn)
-                    && Math.Abs(question.Level - worn.Level) <= 1)
+                question => question.Id != overexposed.Id
+                    && GetModule(question) == GetModule(overexposed)
+                    && Math.Abs(question.Level - overexposed.Level) <= 1)
             .Where(
-                question => IsLong(question) == IsLong(worn)
-                    && seen.GetValueOrDefault(question.Id)?.NeedsSuccessor != true)
+                question => IsLong(question) == IsLong(overexposed)
+                    && exposures.GetValueOrDefault(question.Id)?.NeedsSuccessor != true)
             .OrderBy(question => (
-                question.Topic != worn.Topic,
-                question.Kind != worn.Kind,
-                question.Level != worn.Level,
+                question.Topic != overexposed.Topic,
+                question.Kind != overexposed.Kind,
+                question.Level != overexposed.Level,
                 FrozenItem.IsAnswerPublic(question),
-                seen.GetValueOrDefault(question.Id)?.Seen ?? 0))
+                exposures.GetValueOrDefault(question.Id)?.Seen ?? 0))
             .FirstOrDefault();
 
     private static string GetModule(Question question) => question.Topic.Split('/')[0];

@@ -29,7 +29,7 @@ internal static class ResultExportEndpoints
             .Load(context.GetMemberId(), organization, assessment, context.RequestAborted) is { } tables
             && tables.FirstOrDefault(exportTable => table is null || exportTable.Name == table) is { } named
             && Serialize(tables, format, named) is var (bytes, type)
-            && await log.NoteDownload(context.GetMemberId(), organization, assessment, Download.Results)
+            && await log.RecordDownload(context.GetMemberId(), organization, assessment, Download.Results)
                 ? TypedResults.File(bytes, type, $"{table ?? "results"}.{format}")
                 : TypedResults.NotFound();
     }

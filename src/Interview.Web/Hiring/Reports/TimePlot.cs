@@ -12,7 +12,7 @@ internal static class TimePlot
     /// <summary>Up to this duration, the axis uses seconds, because no one says "0.2 minutes".</summary>
     private static readonly TimeSpan SecondsAxisThreshold = TimeSpan.FromMinutes(3);
 
-    public static Plot? Build(ImmutableArray<PaperItem> items)
+    public static Plot? Build(ImmutableArray<AttemptItem> items)
     {
         if (items.MaxBy(item => item.Took) is not { Took.Ticks: > 0 } longest)
         {

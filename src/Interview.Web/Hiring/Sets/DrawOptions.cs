@@ -18,7 +18,7 @@ internal static class DrawOptions
     /// <summary>Describes which of a draw's matching questions candidates actually get.</summary>
     public static string DescribePool(DrawnPart draw, List<Question> matching)
     {
-        var pool = draw.Pool(matching, FrozenItem.IsAnswerPublic);
+        var pool = draw.GetPool(matching, FrozenItem.IsAnswerPublic);
         var from = $"from {SetSummaryText.FormatCount(pool.Count, "question")}";
         var known = pool.Count(FrozenItem.IsAnswerPublic);
         return pool.Count < matching.Count ? $"{from}, excluding {FormatPublicCount(matching.Count - pool.Count)}"

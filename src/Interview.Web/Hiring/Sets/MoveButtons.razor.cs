@@ -38,24 +38,24 @@ public sealed partial class MoveButtons
     /// <inheritdoc/>
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
-        if (Followed.NeedsFocus && Followed.Place == Place)
+        if (Followed.NeedsFocus && Followed.Index == Place)
         {
             Followed.NeedsFocus = false;
             await (Followed.Step switch { < 0 => _up, > 0 => _down, _ => _remove }).FocusAsync();
-            Followed.Place = Followed.Place == Place && !Followed.NeedsFocus ? null : Followed.Place;
+            Followed.Index = Followed.Index == Place && !Followed.NeedsFocus ? null : Followed.Index;
         }
     }
 
     private Task Move(int step)
     {
         // A key pressed before focus catches up still applies to the moved item.
-        var from = Followed.Place ?? Place;
+        var from = Followed.Index ?? Place;
         if (from + step < 0 || from + step >= Count)
         {
             return Task.CompletedTask;
         }
 
-        Followed.Place = from + step;
+        Followed.Index = from + step;
         Followed.Step = step;
         Followed.NeedsFocus = true;
         return Moved.InvokeAsync((from, step));
@@ -63,7 +63,7 @@ public sealed partial class MoveButtons
 
     private Task Remove()
     {
-        Followed.Place = Count > 1 ? Math.Min(Place, Count - 2) : null;
+        Followed.Index = Count > 1 ? Math.Min(Place, Count - 2) : null;
         Followed.Step = 0;
         Followed.NeedsFocus = true;
         return Removed.InvokeAsync();

@@ -28,7 +28,7 @@ internal static class QuestionSetEndpoints
     {
         context.Response.Headers.CacheControl = "no-store";
         return await folders.Export(context.GetMemberId(), organization, set, context.RequestAborted) is { } zip
-            && await log.NoteDownload(context.GetMemberId(), organization, set, Download.Set)
+            && await log.RecordDownload(context.GetMemberId(), organization, set, Download.Set)
             ? TypedResults.File(zip, "application/zip", "question-set.zip")
             : TypedResults.NotFound();
     }
@@ -36,7 +36,7 @@ internal static class QuestionSetEndpoints
     private static async Task<IResult> SetReviewPolicy(
         Guid organization, [FromForm] string? reviews, Organizations organizations, HttpContext context)
     {
-        var isDone = await organizations.ReviewSets(context.GetMemberId(), organization, reviews == "on");
+        var isDone = await organizations.RequireSetApproval(context.GetMemberId(), organization, reviews == "on");
         return isDone.RedirectOrNotFound($"/teams/{organization}/members");
     }
 }

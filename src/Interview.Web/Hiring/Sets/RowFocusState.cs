@@ -4,7 +4,7 @@ namespace Interview.Web.Hiring.Sets;
 public sealed class RowFocusState
 {
     /// <summary>The zero-based index of the row to focus, or null once it has focus.</summary>
-    internal int? Place { get; set; }
+    internal int? Index { get; set; }
 
     /// <summary>Which button: 1 moves down, -1 moves up, and 0 removes.</summary>
     internal int Step { get; set; }

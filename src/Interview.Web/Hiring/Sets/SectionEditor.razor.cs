@@ -8,7 +8,7 @@ namespace Interview.Web.Hiring.Sets;
 /// <summary>Edits one section and reports changes to the parent editor, which saves them.</summary>
 public sealed partial class SectionEditor
 {
-    private readonly RowFocusState _followed = new();
+    private readonly RowFocusState _focus = new();
     private ElementReference _add;
 
     /// <summary>The section being edited.</summary>

@@ -6,14 +6,14 @@ namespace Interview.Web.Hiring.Sets;
 /// <summary>A difference between two versions of a question set, as a sentence.</summary>
 internal static class SetChangeText
 {
-    public static string Describe(SetChange change, SetPartLabels words) => change switch
+    public static string Describe(SetChange change, SetPartLabels labels) => change switch
     {
-        PartChange part => Describe(part, words),
+        PartChange part => Describe(part, labels),
         SectionChange section => Describe(section),
         OrderChange { Section: { } title } => $"{title}: the questions were reordered.",
         OrderChange => "The sections were reordered.",
         ApartChange apart => $"{(apart.IsApart ? "Never asked together" : "Can be asked together again")}: "
-            + $"{string.Join(", ", apart.Questions.Select(id => words.Describe(new FixedPart(id))))}.",
+            + $"{string.Join(", ", apart.Questions.Select(id => labels.Describe(new FixedPart(id))))}.",
         _ => "",
     };
 
@@ -48,23 +48,23 @@ internal static class SetChangeText
         }
     }
 
-    private static string Describe(PartChange change, SetPartLabels words) => change switch
+    private static string Describe(PartChange change, SetPartLabels labels) => change switch
     {
-        { Before: null, After: { } added } => $"Added to {added.Section}: {words.Describe(added.Part)}.",
-        { Before: { } gone, After: null } => $"Removed from {gone.Section}: {words.Describe(gone.Part)}.",
+        { Before: null, After: { } added } => $"Added to {added.Section}: {labels.Describe(added.Part)}.",
+        { Before: { } gone, After: null } => $"Removed from {gone.Section}: {labels.Describe(gone.Part)}.",
         { Before: { } before, After: { } after } =>
-            $"{words.Describe(after.Part)}: {DescribeDifferences(before, after, words)}.",
+            $"{labels.Describe(after.Part)}: {DescribeDifferences(before, after, labels)}.",
         _ => "",
     };
 
-    private static string DescribeDifferences(SetEntry before, SetEntry after, SetPartLabels words) =>
-        string.Join(", ", ListDifferences(before, after, words));
+    private static string DescribeDifferences(SetEntry before, SetEntry after, SetPartLabels labels) =>
+        string.Join(", ", ListDifferences(before, after, labels));
 
-    private static IEnumerable<string> ListDifferences(SetEntry before, SetEntry after, SetPartLabels words)
+    private static IEnumerable<string> ListDifferences(SetEntry before, SetEntry after, SetPartLabels labels)
     {
         if (before.Part != after.Part)
         {
-            yield return $"was {words.Describe(before.Part)}";
+            yield return $"was {labels.Describe(before.Part)}";
         }
 
         if (before.Section != after.Section)

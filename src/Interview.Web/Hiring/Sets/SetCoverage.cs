@@ -30,8 +30,8 @@ internal sealed record SetCoverage(int Minutes, ImmutableArray<(string Title, do
             if (part is DrawnPart draw)
             {
                 var matching = own.Concat(bank.ListForTeams())
-                    .Where(question => draw.Matches(question) && !set.Names(question));
-                var pool = draw.Pool(matching, FrozenItem.IsAnswerPublic);
+                    .Where(question => draw.Matches(question) && !set.HasFixedQuestion(question));
+                var pool = draw.GetPool(matching, FrozenItem.IsAnswerPublic);
                 return pool.Select(question => (question, (double)draw.Count / pool.Count));
             }
 

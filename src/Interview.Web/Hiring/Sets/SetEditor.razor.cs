@@ -18,7 +18,7 @@ public sealed partial class SetEditor
 {
     private const int DefaultMinutes = 30;
 
-    private readonly RowFocusState _followed = new();
+    private readonly RowFocusState _focus = new();
     private Guid _user;
     private DatabaseRetryPolicy _retries = null!;
     private SetEditSession _editing = null!;
@@ -31,7 +31,7 @@ public sealed partial class SetEditor
     private bool _isInReview;
     private bool _isPicking;
     private ImmutableArray<Question> _own = [];
-    private SetPartLabels _words = null!;
+    private SetPartLabels _labels = null!;
 
     /// <summary>The team's id.</summary>
     [Parameter, EditorRequired]
@@ -96,8 +96,8 @@ public sealed partial class SetEditor
     {
         _user = await Authentication.GetVisitorId() ?? default;
         _retries = new DatabaseRetryPolicy(Time) { Slowed = StateHasChanged };
-        var items = await Retry(() => Items.Of(_user, TeamId)) ?? [];
-        _words = new SetPartLabels(Bank, items);
+        var items = await Retry(() => Items.ListForTeam(_user, TeamId)) ?? [];
+        _labels = new SetPartLabels(Bank, items);
         _own = [.. items.Where(item => item.State == ItemState.Published).Select(item => item.Question)];
         if (await Retry(() => Sets.Find(_user, TeamId, Set)) is { } set)
         {
@@ -213,7 +213,7 @@ public sealed partial class SetEditor
     {
         _isPublished = _latest is { } latest
             && await Retry(() => Sets.Compare(_user, TeamId, Set, latest, to: null)) is [];
-        var assessments = _isPublished ? await Retry(() => Assessments.Of(_user, TeamId)) : null;
+        var assessments = _isPublished ? await Retry(() => Assessments.ListForTeam(_user, TeamId)) : null;
         var open = assessments?.FirstOrDefault(assessment =>
             assessment.Set == Set && assessment.Version == _latest && assessment.Terms.ClosesAt > Time.GetUtcNow());
         _inviteUrl = open is null

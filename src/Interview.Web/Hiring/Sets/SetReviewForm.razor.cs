@@ -60,7 +60,7 @@ public sealed partial class SetReviewForm
     private async Task ApplyStep()
     {
         var (step, comment) = (FormText.ParseEnum<ItemStep>(Step), FormText.NormalizeLines(Comment));
-        if (step is { } taken && await Reviews.Take(User, TeamId, Set, ContentHash ?? "", taken, comment))
+        if (step is { } taken && await Reviews.ApplyStep(User, TeamId, Set, ContentHash ?? "", taken, comment))
         {
             Navigation.NavigateTo($"/teams/{TeamId}/sets/{Set}");
         }

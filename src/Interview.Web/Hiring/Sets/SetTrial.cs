@@ -23,7 +23,7 @@ internal sealed class SetTrial(QuestionSets sets, QuizSessions sessions)
         }
 
         var quiz = new Interview.Questions.Quiz(
-            TrialRuns.QuizOf(team, set),
+            TrialRuns.GetQuizSlug(team, set),
             found.Title,
             new RichText("", ""),
             TimeSpan.FromMinutes(found.Draft.Minutes),

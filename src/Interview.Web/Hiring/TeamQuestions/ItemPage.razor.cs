@@ -47,7 +47,7 @@ public sealed partial class ItemPage
         _item = item;
         var earlier = item.Events.LastOrDefault(itemEvent =>
             itemEvent.Step == ItemStep.SentToReview && itemEvent.ContentHash != item.Question.ContentHash);
-        _reviewed = earlier is null ? null : await Items.Text(User, Id, item.Question.Id, earlier.ContentHash);
+        _reviewed = earlier is null ? null : await Items.FindSource(User, Id, item.Question.Id, earlier.ContentHash);
     }
 
     private static bool IsForward(ItemStep step) => step is ItemStep.SentToReview or ItemStep.Published;
@@ -62,9 +62,9 @@ public sealed partial class ItemPage
     private async Task ApplyStep()
     {
         var (step, comment) = (FormText.ParseEnum<ItemStep>(Step), FormText.NormalizeLines(Comment));
-        if (step is { } taken && await Items.Take(User, Id, _item!.Question.Id, ContentHash ?? "", taken, comment))
+        if (step is { } taken && await Items.ApplyStep(User, Id, _item!.Question.Id, ContentHash ?? "", taken, comment))
         {
-            Navigation.NavigateTo($"{Start}/items/{Slug}");
+            Navigation.NavigateTo($"{TeamUrl}/items/{Slug}");
         }
 
         _problem = comment.Length == 0 && step == ItemStep.Commented

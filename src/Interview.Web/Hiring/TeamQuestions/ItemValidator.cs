@@ -22,7 +22,7 @@ internal sealed class ItemValidator(OwnQuestions own, QuestionBank bank)
         try
         {
             var written = bank.Restore(id, source);
-            var read = own.Read(id, source);
+            var read = own.Parse(id, source);
             return read.Question is { } question
                 ? new ItemValidationResult(
                     question, FindProblem(question), VerifyClaims(question, VerifyClaims(written.Check)))

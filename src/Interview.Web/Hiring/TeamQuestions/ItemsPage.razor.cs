@@ -24,7 +24,7 @@ public sealed partial class ItemsPage(TeamItems items, NavigationManager navigat
     {
         var state = FormText.ParseEnum<ItemState>(navigation.GetQueryValue("state"));
         var words = (navigation.GetQueryValue("q") ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        _all = await items.Of(User, Id) ?? [];
+        _all = await items.ListForTeam(User, Id) ?? [];
         _matches =
         [
             .. _all.Reverse()
@@ -51,6 +51,6 @@ public sealed partial class ItemsPage(TeamItems items, NavigationManager navigat
     private async Task PublishAll()
     {
         await items.PublishWaiting(User, Id);
-        navigation.NavigateTo($"{Start}/items");
+        navigation.NavigateTo($"{TeamUrl}/items");
     }
 }

@@ -31,14 +31,15 @@ internal static class TeamQuestionEndpoints
         }
 
         if (Rewrite(found) is not { } text
-            || reader.Read(id, text).Question is not { } question
+            || reader.Parse(id, text).Question is not { } question
             || !await items.Replace(user, organization, basis ?? "", question))
         {
             return TypedResults.LocalRedirect($"{url}/edit");
         }
 
         // This applies only to a draft, so it does nothing in a team without approval.
-        await items.Take(user, organization, id, question.ContentHash, ItemStep.SentToReview, "Fixed the answer key.");
+        await items.ApplyStep(
+            user, organization, id, question.ContentHash, ItemStep.SentToReview, "Fixed the answer key.");
         return TypedResults.LocalRedirect(url);
     }
 

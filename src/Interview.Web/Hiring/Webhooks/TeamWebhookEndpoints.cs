@@ -28,7 +28,7 @@ internal static class TeamWebhookEndpoints
             return TypedResults.NotFound();
         }
 
-        await queue.Note(test.Id, await client.Send(test, CancellationToken.None) with { IsGone = true });
+        await queue.RecordOutcome(test.Id, await client.Send(test, CancellationToken.None) with { IsGone = true });
         return TypedResults.LocalRedirect($"/teams/{organization}/integrations?test={test.Id}#webhooks");
     }
 

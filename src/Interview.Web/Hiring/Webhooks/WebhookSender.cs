@@ -27,7 +27,7 @@ internal sealed partial class WebhookSender(
         // An exception counts as a failed attempt, so the delivery backs off and the team can see it.
         var outcome = new DeliveryOutcome(HasArrived: false, "Couldn't be sent because of an error on our side");
         await WorkItem.Run(log, delivery.Id, async () => outcome = await Send(delivery, cancel), cancel);
-        await queue.Note(delivery.Id, outcome, cancel);
+        await queue.RecordOutcome(delivery.Id, outcome, cancel);
     }
 
     private Task<DeliveryOutcome> Send(DueDelivery delivery, CancellationToken cancel) =>

@@ -23,7 +23,7 @@ public sealed record CodingRound(MockSession Session, CodeQuestion Exercise)
         [.. Session.Events.Where(mockEvent => mockEvent.Kind == MockEventKind.Judged)];
 
     /// <summary>The first attempt that passed the judge, or null.</summary>
-    public MockEvent? Holding =>
+    public MockEvent? PassingAttempt =>
         Attempts.FirstOrDefault(mockEvent => RoundAttempt.Read(mockEvent).Verdict == Verdict.Holds);
 
     /// <summary>How many hints were given.</summary>

@@ -55,7 +55,7 @@ internal static class CodingRoundEndpoints
         var user = await context.EnsureVisitor(visitors);
         var level = (await settings.Get(user)).Level ?? InterviewLevel.Senior;
         var length = FormText.ParseInt(minutes) is { } sent && Lengths.Contains(sent) ? sent : DefaultMinutes;
-        var exercise = named ?? PickExercise(bank, await attempts.Standings(user), level, length);
+        var exercise = named ?? PickExercise(bank, await attempts.GetStandings(user), level, length);
         var partner = RoomEndpoints.ParsePartner(role, AppointmentParser.Parse(when, time.GetUtcNow()));
         return await RoomEndpoints.CreateRoom(sessions, user, exercise.Id, level, length, partner);
     }
@@ -85,7 +85,7 @@ internal static class CodingRoundEndpoints
         // If a script has already saved the code, this version number is stale.
         var text = (code ?? "").Replace("\r\n", "\n", StringComparison.Ordinal);
         await sessions.Write(user, id, MockPaper.Code, text, FormText.ParseInt(number));
-        return await rounds.Try(user, id, text, context.RequestAborted) is { } problem
+        return await rounds.Submit(user, id, text, context.RequestAborted) is { } problem
             ? TypedResults.Text(problem, statusCode: StatusCodes.Status422UnprocessableEntity)
             : TypedResults.LocalRedirect(RoomEndpoints.GetUrl(id));
     }

@@ -21,7 +21,7 @@ internal sealed partial class MatchmakingService(
     {
         await upkeep.Advance(cancel);
         await matchmaker.Match(cancel);
-        await upkeep.SendNews(
+        await upkeep.SendNotifications(
             letter => options.SendsEmails ? PartnerEmails.Build(letter, site.Address!) : null, cancel);
         outbox.Signal();
     }

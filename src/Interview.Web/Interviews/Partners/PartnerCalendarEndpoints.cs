@@ -23,13 +23,13 @@ internal static class PartnerCalendarEndpoints
 
     private static async Task<IResult> GetFeed(
         string key, PartnerProfiles profiles, SiteUrl site, HttpContext context) =>
-        await profiles.Calendar(key, context.RequestAborted) is { } matches
+        await profiles.FindCalendar(key, context.RequestAborted) is { } matches
             ? BuildCalendarFile(matches, site, context, isSubscribed: true)
             : TypedResults.NotFound();
 
     private static async Task<IResult> DownloadMatch(
         Guid id, PartnerProfiles profiles, SiteUrl site, HttpContext context) =>
-        (await profiles.Home(context.User.GetVisitorId(), context.RequestAborted)).Matches
+        (await profiles.GetHome(context.User.GetVisitorId(), context.RequestAborted)).Matches
         .FirstOrDefault(match => match.Id == id && match.State == MatchState.Agreed) is { } match
             ? BuildCalendarFile([match], site, context, isSubscribed: false)
             : TypedResults.NotFound();

@@ -10,7 +10,7 @@ namespace Interview.Web.Interviews.Partners;
 /// <summary>The emails about a match. They name no one.</summary>
 internal static class PartnerEmails
 {
-    public static Email Build(MatchLetter letter, Uri site)
+    public static Email Build(MatchNotification letter, Uri site)
     {
         var zone = TimeZones.Find(letter.TimeZone) ?? TimeZoneInfo.Utc;
         var start = TimeZoneInfo.ConvertTime(letter.Match.Time.Start, zone);
@@ -37,7 +37,7 @@ internal static class PartnerEmails
         };
     }
 
-    private static (string Subject, string Text, string Button) GetContent(MatchLetter letter, string when) =>
+    private static (string Subject, string Text, string Button) GetContent(MatchNotification letter, string when) =>
         (letter.News, Who: PartnerLabels.DescribeEngineer(letter.PartnerLevel)) switch
         {
             (MatchNews.Proposed, _) when letter.Match.Moves > 0 => (

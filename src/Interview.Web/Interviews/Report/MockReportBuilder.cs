@@ -19,7 +19,7 @@ internal sealed class MockReportBuilder(
     /// <param name="session">The session, with only the details that the viewer may see.</param>
     public async Task<InterviewReport?> Build(MockSession? session, CancellationToken cancel)
     {
-        var papers = session is null ? null : await sessions.Papers(session, cancel: cancel);
+        var papers = session is null ? null : await sessions.LoadDocuments(session, cancel: cancel);
         if (session is null || Round.Of(bank, session, papers) is not { } round)
         {
             return null;

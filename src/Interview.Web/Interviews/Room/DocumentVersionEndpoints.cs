@@ -28,7 +28,7 @@ internal static class DocumentVersionEndpoints
         context.Response.Headers.CacheControl = "no-store";
         var now = time.GetUtcNow();
         return TypedResults.Ok(
-            from version in await sessions.Versions(session, paper, context.RequestAborted)
+            from version in await sessions.ListVersions(session, paper, context.RequestAborted)
             select new { version.Number, version.Text, SecondsAgo = (long)(now - version.Until).TotalSeconds });
     }
 

@@ -21,7 +21,7 @@ internal sealed class InterviewerTurnRunner(
     public async Task<bool> TakeTurn(Guid user, Guid id, TimeSpan idle, CancellationToken cancel)
     {
         if (await sessions.Find(user, id, cancel) is not { IsAlone: true, IsEnded: false } session
-            || Round.Of(bank, session, await sessions.Papers(session, cancel: cancel)) is not { } round)
+            || Round.Of(bank, session, await sessions.LoadDocuments(session, cancel: cancel)) is not { } round)
         {
             return false;
         }

@@ -17,13 +17,13 @@ internal static class MockCalendarEndpoints
     private static async Task<IResult> Download(
         string key, MockSessions sessions, SiteUrl site, HttpContext context)
     {
-        if (await sessions.Appointment(key, context.RequestAborted) is not { } appointment)
+        if (await sessions.FindAppointment(key, context.RequestAborted) is not { } appointment)
         {
             return TypedResults.NotFound();
         }
 
         var room = new Uri(site.ToAbsolute($"/mock/room/{key}", context.Request).ToString());
-        var host = await sessions.Host(key, context.RequestAborted);
+        var host = await sessions.FindHost(key, context.RequestAborted);
         return TypedResults.Text(BuildCalendar(appointment, room, host), "text/calendar; charset=utf-8");
     }
 

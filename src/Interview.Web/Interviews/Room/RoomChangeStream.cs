@@ -24,7 +24,7 @@ internal static class RoomChangeStream
     {
         // End the stream on shutdown, so that the page reconnects to another node.
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping, cancel);
-        await foreach (var number in sessions.Follow(user, id, ended.Token))
+        await foreach (var number in sessions.WatchChanges(user, id, ended.Token))
         {
             yield return new SseItem<int>(number);
         }

@@ -89,12 +89,12 @@ internal static class RoomCommandEndpoints
     private static async Task<IReadOnlyDictionary<MockPaper, PaperText>> SaveAndLoadDocuments(
         MockSessions sessions, Guid user, MockSession session, RoomCommand move, CancellationToken cancel)
     {
-        var papers = await sessions.Papers(session, cancel: cancel);
+        var papers = await sessions.LoadDocuments(session, cancel: cancel);
         return !session.IsEnded
             && move.Results?.ReplaceLineEndings("\n") is { } results
             && results != (papers.GetValueOrDefault(MockPaper.Results)?.Text ?? "")
             && await sessions.Write(user, session.Id, MockPaper.Results, results, basedOn: null, cancel) is not null
-                ? await sessions.Papers(session, cancel: cancel)
+                ? await sessions.LoadDocuments(session, cancel: cancel)
                 : papers;
     }
 
@@ -111,7 +111,7 @@ internal static class RoomCommandEndpoints
             (MockRole.Interviewer, "said" or "skip") when before.Session.IsStarted => round =>
                 InterviewerPrompter.ListSuggestedLines(round, MockTimes.Of(round.Session, time.GetUtcNow()).Total)
                     .FirstOrDefault(line => line.Key == move.Place) is { } line
-                    ? move.Act == "said" ? line.Said : line.Skipped
+                    ? move.Act == "said" ? line.Events : line.Skipped
                     : [],
             _ => null,
         };

@@ -105,7 +105,7 @@ internal static class RoomEndpoints
         HttpContext context)
     {
         var text = (typed ?? "").ReplaceLineEndings("\n");
-        if (text.Length > MockSessions.PaperMost)
+        if (text.Length > MockSessions.MaxDocumentLength)
         {
             return DraftChange.TooLarge;
         }
@@ -121,7 +121,7 @@ internal static class RoomEndpoints
     {
         var field = paper == MockPaper.Code ? "code" : "text";
         var text = string.Concat(change.GetValues(field));
-        if (text.Length > MockSessions.PaperMost)
+        if (text.Length > MockSessions.MaxDocumentLength)
         {
             return DraftChange.TooLarge;
         }

@@ -46,7 +46,7 @@ public sealed partial class RoomPage
         {
             _mock = Bank.FindMock(session);
             _times = MockTimes.Of(session, Time.GetUtcNow());
-            _papers = await Sessions.Papers(session, cancel: Context.RequestAborted);
+            _papers = await Sessions.LoadDocuments(session, cancel: Context.RequestAborted);
             _match = session.Match is { } match ? await Matches.Find(Context.User.GetVisitorId()!.Value, match) : null;
         }
     }

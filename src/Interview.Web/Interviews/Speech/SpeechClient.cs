@@ -20,10 +20,10 @@ internal sealed partial class SpeechClient(SpeechSettings? settings, ILogger<Spe
     };
 
     /// <summary>Whether speech-to-text is configured.</summary>
-    public bool Hears => settings?.TranscriptionModel is not null;
+    public bool CanTranscribe => settings?.TranscriptionModel is not null;
 
     /// <summary>Whether text-to-speech is configured.</summary>
-    public bool Speaks => settings?.VoiceModel is not null;
+    public bool CanSynthesize => settings?.VoiceModel is not null;
 
     /// <summary>Transcribes a WAV file. The text may be empty. Returns null if the request fails.</summary>
     public async Task<string?> Transcribe(byte[] wav, CancellationToken cancel)
@@ -43,12 +43,12 @@ internal sealed partial class SpeechClient(SpeechSettings? settings, ILogger<Spe
     }
 
     /// <summary>Converts text to an MP3 file. Returns null if there's no response.</summary>
-    public async Task<byte[]?> Synthesize(string words, CancellationToken cancel)
+    public async Task<byte[]?> Synthesize(string text, CancellationToken cancel)
     {
         // Send a Content-Length, because some servers don't accept chunked requests.
         using var request = new StringContent(
             JsonSerializer.Serialize(
-                new { model = settings!.VoiceModel, voice = settings.Voice, input = words, response_format = "mp3" }),
+                new { model = settings!.VoiceModel, voice = settings.Voice, input = text, response_format = "mp3" }),
             Encoding.UTF8,
             "application/json");
         return await Post("speech", settings.VoiceModel!, request, sound => sound.Length > 0 ? sound : null, cancel);

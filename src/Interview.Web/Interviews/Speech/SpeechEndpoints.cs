@@ -31,7 +31,7 @@ internal static class SpeechEndpoints
         Guid id, SpeechClient endpoint, SpeechRateLimiter limits, MockSessions sessions, HttpContext context)
     {
         var cancel = context.RequestAborted;
-        if (!endpoint.Hears
+        if (!endpoint.CanTranscribe
             || await sessions.Find(context.User.GetVisitorId(), id, cancel) is not { IsAlone: true, IsEnded: false })
         {
             return CreateErrorResult(StatusCodes.Status404NotFound);
@@ -52,7 +52,7 @@ internal static class SpeechEndpoints
         return !limits.TryAcquire(context, (int)Math.Ceiling(utterance.Length / SpeechRateLimiter.ClipDuration))
             ? CreateErrorResult(StatusCodes.Status429TooManyRequests)
             : await endpoint.Transcribe(utterance.Wav, cancel) is { } text
-                ? TypedResults.Ok(new { Text = text[..Math.Min(text.Length, MockSessions.SaidMost)] })
+                ? TypedResults.Ok(new { Text = text[..Math.Min(text.Length, MockSessions.MaxMessageLength)] })
                 : CreateErrorResult(StatusCodes.Status502BadGateway);
     }
 
@@ -70,7 +70,7 @@ internal static class SpeechEndpoints
         HttpContext context)
     {
         var cancel = context.RequestAborted;
-        if (!endpoint.Speaks
+        if (!endpoint.CanSynthesize
             || await sessions.Find(context.User.GetVisitorId(), id, cancel) is not { IsAlone: true } session
             || bank.FindMock(session) is not { } mock
             || FormText.ParseInt(line) is not (> 0 and var number)

@@ -93,7 +93,7 @@ internal sealed class RoundReviewEditor(MockSessions sessions, QuestionBank bank
             return false;
         }
 
-        var (papers, isDone) = (await sessions.Papers(before), false);
+        var (papers, isDone) = (await sessions.LoadDocuments(before), false);
         return await sessions.Add(user, id, session =>
         {
             var log = new ReviewLog(session.Events);

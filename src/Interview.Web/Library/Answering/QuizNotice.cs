@@ -24,7 +24,7 @@ public sealed record QuizNotice(string Text, bool IsWarning)
         {
             ScheduleQuestion { Drill: SettingsDrill } => "Change a setting first.",
             ScheduleQuestion => "Take a step first.",
-            _ => TypedAnswers.AreAskedBy(question) ? "Type an answer first." : "Choose an answer first.",
+            _ => TypedAnswers.IsTyped(question) ? "Type an answer first." : "Choose an answer first.",
         });
 
     public static QuizNotice CreateWarning(string text) => new(text, IsWarning: true);

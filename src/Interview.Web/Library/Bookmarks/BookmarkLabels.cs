@@ -7,17 +7,17 @@ namespace Interview.Web.Library.Bookmarks;
 internal static class BookmarkLabels
 {
     /// <summary>Lists the filter's options.</summary>
-    /// <param name="shelf">The list's category, or null for all categories.</param>
+    /// <param name="category">The list's category, or null for all categories.</param>
     /// <param name="count">Returns the number of rows that match a filter, or null to show no count.</param>
-    public static IEnumerable<FilterOption> ListOptions(SearchCategory? shelf, Func<BookmarkFilter, int?> count) =>
-        BookmarkList.ListFilters(shelf)
-            .Select(view => new FilterOption(BookmarkList.ToQueryValue(view), GetLabel(view, shelf), count(view)));
+    public static IEnumerable<FilterOption> ListOptions(SearchCategory? category, Func<BookmarkFilter, int?> count) =>
+        BookmarkList.ListFilters(category)
+            .Select(view => new FilterOption(BookmarkList.ToQueryValue(view), GetLabel(view, category), count(view)));
 
     /// <summary>Describes a filter's results, such as <c>12 guides you haven't read</c>.</summary>
-    public static string FormatCount(int count, BookmarkFilter view, SearchCategory shelf)
+    public static string FormatCount(int count, BookmarkFilter view, SearchCategory category)
     {
-        var noun = SearchCategoryLabels.GetSingular(shelf).ToLowerInvariant() + (count == 1 ? "" : "s");
-        var verb = shelf == SearchCategory.Guides ? "read" : "done";
+        var noun = SearchCategoryLabels.GetSingular(category).ToLowerInvariant() + (count == 1 ? "" : "s");
+        var verb = category == SearchCategory.Guides ? "read" : "done";
         return view switch
         {
             BookmarkFilter.Open => $"{count} {noun} you haven't {verb}",
@@ -27,7 +27,7 @@ internal static class BookmarkLabels
         };
     }
 
-    private static string GetLabel(BookmarkFilter view, SearchCategory? shelf) => (view, shelf) switch
+    private static string GetLabel(BookmarkFilter view, SearchCategory? category) => (view, category) switch
     {
         (BookmarkFilter.Open, SearchCategory.Guides) => "Not read",
         (BookmarkFilter.Open, _) => "Not done",

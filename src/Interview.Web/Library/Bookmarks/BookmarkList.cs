@@ -23,12 +23,12 @@ internal sealed record BookmarkList(
     public static async Task<BookmarkList> Load(
         KeptItems kept, Func<string, SearchEntry?> named, Guid user, string? show, int page)
     {
-        var all = (await kept.Of(user)).Where(item => item.IsBookmarked || item.HasNote).ToImmutableArray();
+        var all = (await kept.ListForUser(user)).Where(item => item.IsBookmarked || item.HasNote).ToImmutableArray();
         var view = ParseFilter(null, show);
         var shown = all.Where(item => Matches(view, item)).ToList();
         page = Math.Min(page, Pager.CountPages(shown.Count, Pager.Size));
         var items = shown.Skip((page - 1) * Pager.Size).Take(Pager.Size).Select(item => item.Item).ToList();
-        var notes = await kept.Notes(user, items);
+        var notes = await kept.GetNotes(user, items);
         return new BookmarkList(
             all, view, [.. items.Select(item => (item, named(item), notes.GetValueOrDefault(item)))], page);
     }
@@ -37,8 +37,8 @@ internal sealed record BookmarkList(
     public int Count(BookmarkFilter view) => Items.Count(item => Matches(view, item));
 
     /// <summary>Lists the available filters. Only questions can be a learner's own.</summary>
-    /// <param name="shelf">The list's category, or null for all categories.</param>
-    public static IEnumerable<BookmarkFilter> ListFilters(SearchCategory? shelf) => shelf switch
+    /// <param name="category">The list's category, or null for all categories.</param>
+    public static IEnumerable<BookmarkFilter> ListFilters(SearchCategory? category) => category switch
     {
         SearchCategory.Questions => [BookmarkFilter.Bookmarks, BookmarkFilter.Notes, BookmarkFilter.Mine],
         SearchCategory.Guides or SearchCategory.Scenarios =>
@@ -47,8 +47,8 @@ internal sealed record BookmarkList(
     };
 
     /// <summary>Parses the filter in a URL. Defaults to all items if it isn't one of the category's filters.</summary>
-    public static BookmarkFilter ParseFilter(SearchCategory? shelf, string? name) =>
-        ListFilters(shelf).FirstOrDefault(view => ToQueryValue(view) == name);
+    public static BookmarkFilter ParseFilter(SearchCategory? category, string? name) =>
+        ListFilters(category).FirstOrDefault(view => ToQueryValue(view) == name);
 
     /// <summary>Gets a filter's name in the URL.</summary>
     public static string ToQueryValue(BookmarkFilter view) => view.ToString().ToLowerInvariant();

@@ -16,10 +16,10 @@ internal sealed class VisitorProgress(KeptItems items, KnownSkills skills, IHttp
     private Task<IReadOnlyDictionary<string, SkillRecord>>? _skills;
 
     /// <summary>The visitor's record for each answered question, keyed by question ID.</summary>
-    public Task<IReadOnlyDictionary<string, SkillRecord>> Skills => _skills ??= skills.Of(Visitor);
+    public Task<IReadOnlyDictionary<string, SkillRecord>> Skills => _skills ??= skills.GetForUser(Visitor);
 
     /// <summary>The visitor's bookmarks, notes, and read status, keyed by item.</summary>
-    public Task<FrozenDictionary<string, KeptItem>> Kept => _all ??= LoadBookmarks();
+    public Task<FrozenDictionary<string, KeptItem>> SavedItems => _all ??= LoadBookmarks();
 
     /// <summary>The visitor's ID. It's null on an error page, which must not use the database.</summary>
     public Guid? Visitor => context.HttpContext?.Features.Get<IExceptionHandlerFeature>() is null
@@ -27,12 +27,12 @@ internal sealed class VisitorProgress(KeptItems items, KnownSkills skills, IHttp
         : null;
 
     /// <summary>Determines whether the visitor has no answers and no saved items.</summary>
-    public async Task<bool> IsEmpty() => (await Kept).Count == 0 && (await Skills).Count == 0;
+    public async Task<bool> IsEmpty() => (await SavedItems).Count == 0 && (await Skills).Count == 0;
 
     /// <summary>Gets an item's bookmark state.</summary>
     public async Task<KeptItem> GetBookmark(string item) =>
-        (await Kept).GetValueOrDefault(item) ?? new KeptItem(item, false, false, false);
+        (await SavedItems).GetValueOrDefault(item) ?? new KeptItem(item, false, false, false);
 
     private async Task<FrozenDictionary<string, KeptItem>> LoadBookmarks() =>
-        (await items.Of(Visitor)).ToFrozenDictionary(kept => kept.Item, StringComparer.Ordinal);
+        (await items.ListForUser(Visitor)).ToFrozenDictionary(kept => kept.Item, StringComparer.Ordinal);
 }

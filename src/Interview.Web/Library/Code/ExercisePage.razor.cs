@@ -27,7 +27,7 @@ public sealed partial class ExercisePage
     private JudgedCode? _earlier;
 
     /// <summary>Why that code can't be shown.</summary>
-    private string? _unshown;
+    private string? _earlierError;
 
     [Parameter]
     public required string Name { get; set; }
@@ -84,7 +84,7 @@ public sealed partial class ExercisePage
         _code = _exercise.Start;
         if (Context.User.GetVisitorId() is { } user)
         {
-            _attempts = await Attempts.Attempts(user, _exercise.Id, Context.RequestAborted);
+            _attempts = await Attempts.ListRecent(user, _exercise.Id, Context.RequestAborted);
             _code = await Drafts.Find(user, _exercise, Context.RequestAborted)
                 ?? (_attempts is [var last, ..] ? last.Code : _code);
         }
@@ -102,7 +102,7 @@ public sealed partial class ExercisePage
         }
     }
 
-    private async Task ShowEarlierCode(string? code, string ifMissing) => (_earlier, _unshown) =
+    private async Task ShowEarlierCode(string? code, string ifMissing) => (_earlier, _earlierError) =
         code is not null && _exercise!.Read(code).Response is { } read ? await JudgeCode(read) : (null, ifMissing);
 
     private Task<(JudgedCode? Result, string? Problem)> JudgeCode(string code) =>
@@ -125,7 +125,7 @@ public sealed partial class ExercisePage
             await Attempts.Record(user, exercise, _judged.Code, _judged.Judgment.Verdict);
         }
 
-        _attempts = await Attempts.Attempts(user, exercise.Id);
+        _attempts = await Attempts.ListRecent(user, exercise.Id);
         _next = HasPassed ? (await ExerciseProgress.Load(Bank, Attempts, user)).FindNextUnsolved(exercise) : null;
     }
 }

@@ -36,7 +36,7 @@ public sealed partial class QuestionsPage(QuestionBank bank)
             bank,
             asked => IsMine ? _own.Find(asked) : Search.Find(asked, _own),
             id => QuestionStatuses.Compute(skills.GetValueOrDefault(id), due.Contains(id)),
-            await Progress.Kept);
+            await Progress.SavedItems);
     }
 
     /// <summary>

@@ -19,7 +19,7 @@ public sealed record QuizItemAnalysis(Question Question, ItemStatistics Statisti
     public double? Guess { get; } = 100 * GuessScore.Compute(Question);
 
     /// <summary>Why the question needs review, or null if it doesn't or has too few answers.</summary>
-    public string? Review => Statistics switch
+    public string? ReviewReason => Statistics switch
     {
         { Count: < ItemStatistics.LeastForDiscrimination } => null,
         { Facility: >= TooEasyPercent } => "Almost everyone answers correctly",
@@ -30,7 +30,7 @@ public sealed record QuizItemAnalysis(Question Question, ItemStatistics Statisti
     };
 
     /// <summary>The average score as display text. Small samples aren't shown as a percentage.</summary>
-    public string Right => Statistics switch
+    public string AverageText => Statistics switch
     {
         { Facility: null } => "–",
         { Count: < ItemStatistics.LeastForDiscrimination, Facility: { } facility }

@@ -72,7 +72,7 @@ internal sealed class BankSearch : IContentIndex
 
     /// <summary>Finds the matches in one category, best first.</summary>
     public ImmutableArray<SearchEntry> Find(string text, SearchCategory category) =>
-        Find(new SearchQuery { Text = text, Shelf = category }).Entries;
+        Find(new SearchQuery { Text = text, Category = category }).Entries;
 
     private static ILookup<string, string> IndexSynonyms(IEnumerable<string[]> groups) =>
         (from names in groups

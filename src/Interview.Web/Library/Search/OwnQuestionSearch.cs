@@ -18,7 +18,7 @@ internal sealed class OwnQuestionSearch(OwnQuestions own, QuestionBank bank)
     /// <param name="learner">The learner, or null before there is one.</param>
     public async Task<BankSearch> GetForLearner(Guid? learner, CancellationToken cancel = default)
     {
-        var questions = await own.Of(learner, cancel);
+        var questions = await own.ListForUser(learner, cancel);
 
         // Cache the index, so that it isn't rebuilt on each keystroke.
         if (_searches.TryGetValue(learner ?? Guid.Empty, out CachedSearch? known)

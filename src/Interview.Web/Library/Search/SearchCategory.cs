@@ -16,13 +16,13 @@ public enum SearchCategory
 internal static class SearchCategoryLabels
 {
     /// <summary>Gets a category's singular label, such as <c>Guide</c>.</summary>
-    public static string GetSingular(SearchCategory shelf) => shelf switch
+    public static string GetSingular(SearchCategory category) => category switch
     {
         SearchCategory.Questions => "Question",
         SearchCategory.Guides => "Guide",
         SearchCategory.Scenarios => "Scenario",
         SearchCategory.Designs => "Design",
         SearchCategory.Lookups => "Lookup",
-        _ => shelf.ToString(),
+        _ => category.ToString(),
     };
 }

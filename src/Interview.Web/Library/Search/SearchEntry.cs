@@ -8,14 +8,14 @@ namespace Interview.Web.Library.Search;
 /// The key used for bookmarks and notes on a question, guide, scenario, or design, such as
 /// <c>guide/replication/lag</c>.
 /// </param>
-/// <param name="Shelf">The item's category.</param>
+/// <param name="Category">The item's category.</param>
 /// <param name="Title">Its name in lists.</param>
 /// <param name="Address">The item's URL.</param>
 /// <param name="Topics">The slugs of its topics.</param>
 /// <param name="Texts">Reads the item's text from the bank on demand, so that it isn't stored twice.</param>
 public sealed record SearchEntry(
     string? Id,
-    SearchCategory Shelf,
+    SearchCategory Category,
     string Title,
     string Address,
     ImmutableArray<string> Topics,

@@ -20,7 +20,7 @@ public sealed record SearchQuery
 
     public string Text { get; init; } = "";
 
-    public SearchCategory? Shelf { get; init; }
+    public SearchCategory? Category { get; init; }
 
     public string? Topic { get; init; }
 
@@ -43,7 +43,7 @@ public sealed record SearchQuery
     public bool IsAboutQuestions => Kind is not null || Level is not null || Status is not null;
 
     /// <summary>Returns the same terms, topic, and bookmark filter across all categories.</summary>
-    public SearchQuery WithAllCategories() => this with { Shelf = null, Kind = null, Level = null, Status = null };
+    public SearchQuery WithAllCategories() => this with { Category = null, Kind = null, Level = null, Status = null };
 
     /// <summary>
     /// The topics of the module that <c>Topic</c> names. Their slugs don't have to start with the module's.
@@ -63,7 +63,8 @@ public sealed record SearchQuery
         {
             Path = only is null ? "/search" : $"/{ToQueryValue(only.Value)}",
             Text = text.Length > MaxTextLength ? text[..MaxTextLength] : text,
-            Shelf = only ?? ParseOption("in", "shelf", ListValues<SearchCategory>(), item => ToQueryValue(item!.Value)),
+            Category = only
+                ?? ParseOption("in", "shelf", ListValues<SearchCategory>(), item => ToQueryValue(item!.Value)),
             Topic = ParseOption("topic", "topic", ListTopicAndModuleSlugs(bank)),
             ModuleTopics =
                 [.. bank.Topics.Where(topic => topic.Module.Slug == GetValue("topic")).Select(topic => topic.Slug)],
@@ -102,14 +103,14 @@ public sealed record SearchQuery
         bank.Topics.SelectMany(topic => new[] { topic.Slug, topic.Module.Slug });
 
     /// <summary>Gets a category's name in the URL and the form.</summary>
-    public static string ToQueryValue(SearchCategory shelf) => shelf.ToString().ToLowerInvariant();
+    public static string ToQueryValue(SearchCategory category) => category.ToString().ToLowerInvariant();
 
     /// <summary>Gets a status's name in the URL and the form.</summary>
     public static string ToQueryValue(QuestionStatus status) => status.ToString().ToLowerInvariant();
 
     /// <summary>Whether an entry passes every filter except the search terms and the reader's progress.</summary>
     public bool Matches(SearchEntry entry) =>
-        (Shelf is null || entry.Shelf == Shelf)
+        (Category is null || entry.Category == Category)
         && (Topic is null || entry.Topics.Any(MatchesTopic))
         && (Kind is null || entry.Question?.Kind == Kind)
         && (Level is null || entry.Question?.Level == Level);
@@ -136,7 +137,7 @@ public sealed record SearchQuery
         var values = new Dictionary<string, string?>(StringComparer.Ordinal)
         {
             ["q"] = Text.Length > 0 ? Text : null,
-            ["in"] = Shelf is { } shelf && Path == "/search" ? ToQueryValue(shelf) : null,
+            ["in"] = Category is { } shelf && Path == "/search" ? ToQueryValue(shelf) : null,
             ["topic"] = Topic,
             ["kind"] = Kind,
             ["level"] = Level?.ToString(CultureInfo.InvariantCulture),

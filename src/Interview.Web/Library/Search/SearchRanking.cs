@@ -29,13 +29,13 @@ internal sealed partial class SearchRanking(string text, SearchTerms terms)
 
     /// <summary>Rescores results that are sorted by score.</summary>
     public IEnumerable<(SearchEntry Entry, float Score)> Rescore(IEnumerable<(SearchEntry Entry, float Score)> hits) =>
-        hits.GroupBy(hit => hit.Entry.Shelf).SelectMany(category => category
+        hits.GroupBy(hit => hit.Entry.Category).SelectMany(category => category
             .TakeWhile(hit => hit.Score >= MinShareOfBest * category.First().Score)
             .Select((hit, index) => (hit.Entry, hit.Score * GetBoost(hit.Entry) * GetRepeatFactor(index))));
 
     private static float GetRepeatFactor(int index) => MinRepeatFactor + ((1 - MinRepeatFactor) * 3 / (3 + index));
 
-    private float GetBoost(SearchEntry entry) => entry.Shelf switch
+    private float GetBoost(SearchEntry entry) => entry.Category switch
     {
         SearchCategory.Glossary when _wantsDefinition && entry.Names.Add(entry.Title).Any(terms.AreName) => 3,
         SearchCategory.Designs when _wantsDesign => 1.5f,

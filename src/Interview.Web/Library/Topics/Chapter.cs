@@ -26,7 +26,7 @@ public sealed record ChapterSection(Topic Topic, Guide? Guide, ImmutableArray<Qu
     private const int WordsPerMinute = 180;
 
     /// <summary>The section's anchor on its chapter's page.</summary>
-    public string Place => Topic.Slug[(Topic.Slug.IndexOf('/', StringComparison.Ordinal) + 1)..];
+    public string Anchor => Topic.Slug[(Topic.Slug.IndexOf('/', StringComparison.Ordinal) + 1)..];
 
     /// <summary>The guide's key for bookmarks and notes.</summary>
     public string Item => SearchEntry.GuidePrefix + Topic.Slug;

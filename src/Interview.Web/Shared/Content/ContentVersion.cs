@@ -25,6 +25,6 @@ internal sealed class ContentVersion(QuestionBank bank, FrozenSet<Type> perBank,
         : perBank.Contains(serviceType) ? _services.GetOrAdd(serviceType, Create, this).Value
         : app.GetService(serviceType);
 
-    private static Lazy<object> Create(Type type, ContentVersion edition) =>
-        new(() => ActivatorUtilities.CreateInstance(edition, type));
+    private static Lazy<object> Create(Type type, ContentVersion version) =>
+        new(() => ActivatorUtilities.CreateInstance(version, type));
 }

@@ -28,7 +28,7 @@ public abstract class LabeledField : DeferredComponent
     [Parameter(CaptureUnmatchedValues = true)] public IReadOnlyDictionary<string, object>? More { get; set; }
 
     /// <summary>The MudBlazor providers, or null if the page lacks MudBlazor's assets or a circuit.</summary>
-    [CascadingParameter] private protected MudProviders? Places { get; set; }
+    [CascadingParameter] private protected MudProviders? Providers { get; set; }
 
     private protected string LabelClass => IsLabelHidden ? "visually-hidden" : "label";
 

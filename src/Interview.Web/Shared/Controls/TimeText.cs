@@ -55,7 +55,7 @@ internal static class TimeText
     /// </summary>
     /// <param name="days">The learner's time zone history. Defaults to the visitor's current time zone.</param>
     public static DateOnly ToStudyDay(DateTimeOffset moment, LearnerDays? days = null) =>
-        (days ?? LearnerDays.Unknown).Of(moment, VisitorLocale.TimeZone ?? TimeZoneInfo.Utc);
+        (days ?? LearnerDays.Unknown).GetDay(moment, VisitorLocale.TimeZone ?? TimeZoneInfo.Utc);
 
     /// <summary>Formats an elapsed time. It's zero if the server's clock was set back in between.</summary>
     public static string FormatDuration(TimeSpan duration) => duration switch

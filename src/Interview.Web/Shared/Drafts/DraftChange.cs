@@ -21,10 +21,10 @@ internal sealed record DraftChange(Dictionary<string, string?[]?>? Fields, int N
 
     /// <summary>Confirms that the text was saved, or returns the current text instead.</summary>
     /// <param name="sent">The text to save.</param>
-    /// <param name="standing">The currently stored draft.</param>
+    /// <param name="current">The currently stored draft.</param>
     /// <param name="fields">Converts a draft's text to form fields.</param>
-    public static IResult CreateResponse(string sent, Draft standing, Func<string, object> fields) =>
-        standing.Text == sent
-            ? TypedResults.Ok<object>(new { standing.Number })
-            : TypedResults.Ok<object>(new { standing.Number, Other = fields(standing.Text) });
+    public static IResult CreateResponse(string sent, Draft current, Func<string, object> fields) =>
+        current.Text == sent
+            ? TypedResults.Ok<object>(new { current.Number })
+            : TypedResults.Ok<object>(new { current.Number, Other = fields(current.Text) });
 }

@@ -17,7 +17,7 @@ namespace Interview.Web.Shared.Drafts;
 internal static class DraftEndpoints
 {
     /// <summary>Fits the longest draft at up to six bytes per character in JSON.</summary>
-    public static readonly RequestSizeLimitAttribute SizeLimit = new(6L * FormDrafts.TextMost);
+    public static readonly RequestSizeLimitAttribute SizeLimit = new(6L * FormDrafts.MaxTextLength);
 
     // The text is only ever written into a page as an attribute, which the renderer encodes.
     private static readonly JsonSerializerOptions RelaxedJsonOptions =
@@ -83,7 +83,7 @@ internal static class DraftEndpoints
         var text = gaps is [var item]
             ? item
             : string.Join(ClozeQuestion.Separator, gaps.Select(gap => gap.Replace(ClozeQuestion.Separator, ' ')));
-        if (text.Length > TypedAnswers.TextMost)
+        if (text.Length > TypedAnswers.MaxTextLength)
         {
             return DraftChange.TooLarge;
         }

@@ -8,11 +8,11 @@ namespace Interview.Web.Simulations.Catalog;
 /// <summary>The thumbnail on each scenario's card: one moment of its first situation. Each is computed once.</summary>
 internal sealed class ScenarioThumbnails(QuestionBank bank, SituationRunCache runs)
 {
-    private readonly ConcurrentDictionary<IScenario, string> _known = new();
+    private readonly ConcurrentDictionary<IScenario, string> _cache = new();
 
     public static string GetUrl(IScenario scenario) => $"/scenarios/{scenario.Id}/still.json";
 
-    public string GetJson(IScenario scenario) => _known.GetOrAdd(scenario, Draw);
+    public string GetJson(IScenario scenario) => _cache.GetOrAdd(scenario, Draw);
 
     private string Draw(IScenario scenario)
     {

@@ -9,15 +9,16 @@ namespace Interview.Web.Simulations.Embedding;
 /// <param name="Staged">
 /// The scenario run with custom names applied, or null for the sandbox, which fetches its own run.
 /// </param>
-/// <param name="Words">The embedding author's customization.</param>
+/// <param name="Customization">The embedding author's customization.</param>
 /// <param name="Notices">Messages about invalid URL parameters.</param>
-internal sealed record EmbeddedRun(StagedRun? Staged, EmbedCustomization Words, ImmutableArray<string> Notices)
+internal sealed record EmbeddedRun(StagedRun? Staged, EmbedCustomization Customization, ImmutableArray<string> Notices)
 {
     /// <summary>The scenario's view, or null for the sandbox.</summary>
     public ScenarioView? View { get; private init; }
 
     /// <summary>An embed opens on the result, unless it names a step or a steered run.</summary>
-    public bool IsPlayback => View?.IsPlayback == true || Words.Step is not null || Words.NoteStep is not null;
+    public bool IsPlayback =>
+        View?.IsPlayback == true || Customization.Step is not null || Customization.NoteStep is not null;
 
     public static EmbeddedRun Of(Embed embed, SituationRunCache runs)
     {

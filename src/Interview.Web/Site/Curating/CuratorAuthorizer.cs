@@ -30,7 +30,7 @@ internal sealed class CuratorAuthorizer(
 
         // If email is configured, only a confirmed address counts.
         return await accounts.FindByIdAsync(user.FindFirstValue(ClaimTypes.NameIdentifier)!) is { } account
-            && (account.EmailConfirmed || !outbox.IsOpen)
+            && (account.EmailConfirmed || !outbox.IsConfigured)
             && named.Contains(account.Email, StringComparer.OrdinalIgnoreCase);
     }
 }

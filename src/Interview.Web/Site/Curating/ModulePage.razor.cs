@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Components;
 namespace Interview.Web.Site.Curating;
 
 /// <summary>The curator's page that lists and filters a module's questions.</summary>
-public sealed partial class ModulePage(QuestionBank bank, MetQuestions met, NavigationManager navigation)
+public sealed partial class ModulePage(QuestionBank bank, SeenQuestions met, NavigationManager navigation)
 {
     private CoverageQuery _query = null!;
     private ModuleCoverage? _module;
@@ -34,7 +34,7 @@ public sealed partial class ModulePage(QuestionBank bank, MetQuestions met, Navi
         _module = Coverage.Of(bank).FirstOrDefault(module => module.Module.Slug == Slug);
         if (_module is not null)
         {
-            _unasked = [.. (await met.Missing(_module.Questions)).Select(question => question.Id)];
+            _unasked = [.. (await met.ListUnseen(_module.Questions)).Select(question => question.Id)];
             _shown = [.. _module.Questions.Where(IsShown)];
         }
     }

@@ -22,7 +22,7 @@ public sealed partial class QuizStatisticsPage(QuestionBank bank, FirstRuns runs
 
     private bool IsReview => CoverageQuery.Parse(navigation.GetQueryValue).View == CoverageView.Review;
 
-    private ImmutableArray<QuizItemAnalysis> ItemsToReview => [.. _items.Where(item => item.Review is not null)];
+    private ImmutableArray<QuizItemAnalysis> ItemsToReview => [.. _items.Where(item => item.ReviewReason is not null)];
 
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
@@ -33,7 +33,7 @@ public sealed partial class QuizStatisticsPage(QuestionBank bank, FirstRuns runs
             return;
         }
 
-        var scores = await runs.Scores(Slug, [.. _quiz.Questions.Select(question => question.Id)]);
+        var scores = await runs.ListScores(Slug, [.. _quiz.Questions.Select(question => question.Id)]);
         _figures = TestStatistics.Of([.. _quiz.Questions.Select(_ => 1.0)], scores);
         _items = [.. _quiz.Questions.Zip(_figures.Items, (question, item) => new QuizItemAnalysis(question, item))];
     }

@@ -22,10 +22,10 @@ internal static class CircuitLimits
 
     /// <summary>A circuit holds one request open: its WebSocket, or one long poll after another.</summary>
     private static PartitionedRateLimiter<HttpContext> CreateConcurrencyLimiter(
-        Func<HttpContext, string?> holder, int most) =>
+        Func<HttpContext, string?> holder, int limit) =>
         PartitionedRateLimiter.Create<HttpContext, string>(context =>
             IsCircuit(context.Request) && holder(context) is { } key
-                ? RateLimitPartition.GetConcurrencyLimiter(key, _ => new() { PermitLimit = most, QueueLimit = 0 })
+                ? RateLimitPartition.GetConcurrencyLimiter(key, _ => new() { PermitLimit = limit, QueueLimit = 0 })
                 : RateLimitPartition.GetNoLimiter(string.Empty));
 
     private static bool IsCircuit(HttpRequest request) =>

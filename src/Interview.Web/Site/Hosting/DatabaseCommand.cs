@@ -26,16 +26,16 @@ internal sealed record DatabaseCommand(string Usage, Func<DatabaseOptions, strin
     /// <summary>Runs the command, or prints a one-line error.</summary>
     /// <returns>The exit code.</returns>
     /// <exception cref="SettingException">The argument is missing.</exception>
-    public async Task<int> Run(IConfiguration settings, string? word)
+    public async Task<int> Run(IConfiguration settings, string? argument)
     {
-        if (word is null)
+        if (argument is null)
         {
             throw new SettingException(Usage);
         }
 
         try
         {
-            Console.WriteLine(await Work(settings.GetDatabaseOptions(), word));
+            Console.WriteLine(await Work(settings.GetDatabaseOptions(), argument));
             return 0;
         }
         catch (DatabaseUnavailableException reason)

@@ -18,7 +18,7 @@ internal sealed class DatabaseHealthCheck(VisitorAccounts visitors, TimeProvider
         var now = time.GetUtcNow().ToUnixTimeMilliseconds();
         if (now - Volatile.Read(ref _writtenAt) >= WriteIntervalMs)
         {
-            await visitors.TryOut(cancellationToken);
+            await visitors.CheckWritable(cancellationToken);
             Volatile.Write(ref _writtenAt, now);
         }
 

@@ -30,20 +30,20 @@ internal static class DevelopmentDatabase
         var inBin = settings.GetDatabaseOptions();
         settings[ConnectionKey] = DataFolder.BuildConnectionString(dataFolder, "clone.db");
         var own = settings.GetDatabaseOptions();
-        if (!File.Exists(inBin.Place()))
+        if (!File.Exists(inBin.DescribeLocation()))
         {
             return;
         }
 
-        if (File.Exists(own.Place()))
+        if (File.Exists(own.DescribeLocation()))
         {
             await output.WriteLineAsync(
-                $"{inBin.Place()} isn't used, because {own.Place()} exists. To use it, rename {own.Place()}.");
+                $"{inBin.DescribeLocation()} isn't used, because {own.DescribeLocation()} exists. To use it, rename {own.DescribeLocation()}.");
             return;
         }
 
-        await DatabaseBackup.TakeOver(own, inBin);
-        await output.WriteLineAsync($"Your answers moved from {inBin.Place()} to {own.Place()}.");
+        await DatabaseBackup.MoveFile(own, inBin);
+        await output.WriteLineAsync($"Your answers moved from {inBin.DescribeLocation()} to {own.DescribeLocation()}.");
     }
 
     private static bool HasDefaultDatabase(IConfigurationRoot settings) =>

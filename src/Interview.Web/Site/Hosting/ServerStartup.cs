@@ -23,7 +23,7 @@ internal static class ServerStartup
                 $"{problem.TrimEnd('.')}. Choose another URL with --urls, such as http://localhost:5090.");
         }
 
-        app.Configuration.PrintLine($"Storing data in {app.Configuration.GetDatabaseOptions().Place()}.");
+        app.Configuration.PrintLine($"Storing data in {app.Configuration.GetDatabaseOptions().DescribeLocation()}.");
         var folders = app.Services.GetRequiredService<ContentSource>().Folders;
         app.Configuration.PrintLine($"Loading questions from {string.Join(" and ", folders)}.");
         foreach (var url in app.Urls)

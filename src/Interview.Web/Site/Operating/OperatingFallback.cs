@@ -26,7 +26,7 @@ internal sealed class OperatingFallback(
             return false;
         }
 
-        if (!watch.View.IsAway)
+        if (!watch.View.IsUnreachable)
         {
             // If the database can still be read, this rules out a sign-in that has just ended.
             await watch.Refresh(context.RequestAborted);

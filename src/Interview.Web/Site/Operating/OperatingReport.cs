@@ -55,14 +55,14 @@ internal sealed class OperatingReport(
     private SiteStatisticGroup BuildDeliveryGroup(DatabaseFigures figures) => new(
         "Emails and webhooks",
         [
-            new("Emails waiting", outbox.IsOpen ? Numbers.FormatCount(figures.WaitingEmails) : "no mail server"),
+            new("Emails waiting", outbox.IsConfigured ? Numbers.FormatCount(figures.WaitingEmails) : "no mail server"),
             new("Webhooks to retry", Numbers.FormatCount(figures.LateDeliveries)),
             new("Failed webhooks", Numbers.FormatCount(figures.LostDeliveries)),
         ]);
 
     /// <summary>The app can't see where PostgreSQL stores its files.</summary>
     private static long? GetFreeDiskSpace(DatabaseOptions options) => options.Provider == DatabaseProvider.Sqlite
-        ? new DriveInfo(Path.GetDirectoryName(Path.GetFullPath(options.Place()))!).AvailableFreeSpace
+        ? new DriveInfo(Path.GetDirectoryName(Path.GetFullPath(options.DescribeLocation()))!).AvailableFreeSpace
         : null;
 }
 

@@ -64,12 +64,12 @@ internal static class DataExportEndpoints
         IServiceProvider services, Guid learner, CancellationToken cancel)
     {
         var data = services.GetRequiredService<LearnerData>();
-        return new(data.Of(learner), StringComparer.Ordinal) { ["assessments"] = ReadAssessments() };
+        return new(data.Export(learner), StringComparer.Ordinal) { ["assessments"] = ReadAssessments() };
 
         async IAsyncEnumerable<object> ReadAssessments()
         {
             var files = services.GetRequiredService<CandidateFiles>();
-            foreach (var line in (await files.AllOwn(learner, cancel)).SelectMany(CandidateFileText.ListEntries))
+            foreach (var line in (await files.ListOwn(learner, cancel)).SelectMany(CandidateFileText.ListEntries))
             {
                 yield return line;
             }

@@ -21,7 +21,7 @@ internal sealed class ChapterCatalog(QuestionBank bank)
     {
         var slug = $"{module}/{name}";
         var found = All.SelectMany(chapter => chapter.Sections).FirstOrDefault(section => section.Topic.Slug == slug
-            || (section.Topic.Module.Slug == module && section.Place == name));
+            || (section.Topic.Module.Slug == module && section.Anchor == name));
         return found is null ? null : (All.First(chapter => chapter.Module == found.Topic.Module), found);
     }
 

@@ -36,6 +36,7 @@ internal sealed record GuideList(BookmarkFilter View, ImmutableArray<Chapter> Ch
 
         Chapter FilterSections(Chapter chapter) => chapter with { Sections = [.. chapter.Written.Where(Matches)] };
 
-        bool Matches(ChapterSection section) => BookmarkList.Matches(view, reader.Kept.GetValueOrDefault(section.Item));
+        bool Matches(ChapterSection section) =>
+            BookmarkList.Matches(view, reader.SavedItems.GetValueOrDefault(section.Item));
     }
 }

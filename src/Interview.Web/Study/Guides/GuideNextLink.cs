@@ -23,7 +23,7 @@ internal sealed record GuideNextLink(string Label, string Title, string Address,
             return new GuideNextLink(PlanLabel, title, "/today/next", line.Key);
         }
 
-        return day.Lines.FirstOrDefault(item => !item.IsDone && item != day.FindByPath(guide.Address)) is { } first
+        return day.Items.FirstOrDefault(item => !item.IsDone && item != day.FindByPath(guide.Address)) is { } first
             ? new GuideNextLink(PlanLabel, first.Title, "/today/open", first.Key)
             : null;
     }

@@ -6,16 +6,16 @@ using Interview.Web.Library.Topics;
 namespace Interview.Web.Study.Guides;
 
 /// <summary>What a visitor has read, and what they missed.</summary>
-/// <param name="Kept">The visitor's bookmarks and read status, keyed by item.</param>
+/// <param name="SavedItems">The visitor's bookmarks and read status, keyed by item.</param>
 /// <param name="Skills">The visitor's record for each answered question, keyed by question ID.</param>
 internal sealed record GuideProgress(
-    IReadOnlyDictionary<string, KeptItem> Kept, IReadOnlyDictionary<string, SkillRecord> Skills)
+    IReadOnlyDictionary<string, KeptItem> SavedItems, IReadOnlyDictionary<string, SkillRecord> Skills)
 {
     /// <summary>Loads the current visitor's reading progress.</summary>
     public static async Task<GuideProgress> Load(VisitorProgress progress) =>
-        new(await progress.Kept, await progress.Skills);
+        new(await progress.SavedItems, await progress.Skills);
 
-    public bool HasRead(ChapterSection section) => Kept.GetValueOrDefault(section.Item) is { IsRead: true };
+    public bool HasRead(ChapterSection section) => SavedItems.GetValueOrDefault(section.Item) is { IsRead: true };
 
     /// <summary>Counts a guide's questions that the visitor missed last time.</summary>
     public int CountMissed(ChapterSection section) =>

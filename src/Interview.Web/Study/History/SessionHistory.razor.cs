@@ -42,18 +42,18 @@ public sealed partial class SessionHistory(QuizSessions sessions, QuestionBank b
 
         _filter = HistoryQuery.Parse(Quiz, Mode, Sort);
         _page = Pager.ParsePage(Page);
-        _quizzes = await sessions.QuizzesTaken(user);
-        (_runs, _total) = await sessions.History(user, _filter, _page, Pager.Size);
+        _quizzes = await sessions.ListQuizzesTaken(user);
+        (_runs, _total) = await sessions.GetHistory(user, _filter, _page, Pager.Size);
         if (_runs.Count == 0 && _total > 0)
         {
             _page = Pager.CountPages(_total, Pager.Size);
-            (_runs, _total) = await sessions.History(user, _filter, _page, Pager.Size);
+            (_runs, _total) = await sessions.GetHistory(user, _filter, _page, Pager.Size);
         }
 
         // Scores are comparable only within one quiz.
         if (_filter.Quiz is { } quiz)
         {
-            var newest = await sessions.History(user, new HistoryFilter(quiz, _filter.Mode), page: 1, RunsInTrend);
+            var newest = await sessions.GetHistory(user, new HistoryFilter(quiz, _filter.Mode), page: 1, RunsInTrend);
             _trend = RunHistoryText.BuildTrendPlot(CompleteRuns.Filter(bank, newest.Entries), time.GetUtcNow());
         }
     }

@@ -30,7 +30,7 @@ internal sealed class DebriefQuestions(QuestionBank bank, BankSearch search, Own
     /// <summary>Describes a line's closest match in the bank.</summary>
     public string DescribeNearest(string line) => FindNearest(line) switch
     {
-        { Shelf: SearchCategory.Designs } design => $"There's a worked answer: {design.Title}",
+        { Category: SearchCategory.Designs } design => $"There's a worked answer: {design.Title}",
         { } entry => $"Topic: {bank.FindTopic(entry.Topics[0])?.Title}",
         null => "No topic is close",
     };
@@ -40,8 +40,8 @@ internal sealed class DebriefQuestions(QuestionBank bank, BankSearch search, Own
     /// </summary>
     public async Task<List<string>?> Save(Guid user, List<string> lines)
     {
-        var known = (await own.Of(user)).ToLookup(question => question.Prompt.Plain, StringComparer.Ordinal);
-        var questions = lines.Zip(own.NewIds(), (line, id) => own.Read(id, BuildQuestionSource(id, line)).Question)
+        var known = (await own.ListForUser(user)).ToLookup(question => question.Prompt.Plain, StringComparer.Ordinal);
+        var questions = lines.Zip(own.NewIds(), (line, id) => own.Parse(id, BuildQuestionSource(id, line)).Question)
             .OfType<Question>()
             .ToLookup(question => known.Contains(question.Prompt.Plain));
         var all = questions[false].Concat(questions[true].Select(same => known[same.Prompt.Plain].First()));
@@ -67,7 +67,7 @@ internal sealed class DebriefQuestions(QuestionBank bank, BankSearch search, Own
         var reading = nearest is null
             ? "Write your best answer here: edit this question."
             : $"We have no answer to this exact question. The closest is [{EscapeMarkdown(nearest.Title)}]"
-                + $"({(nearest.Shelf == SearchCategory.Designs ? nearest.Address : ChapterSection.GetUrl(topic!))}).";
+                + $"({(nearest.Category == SearchCategory.Designs ? nearest.Address : ChapterSection.GetUrl(topic!))}).";
         var letters = line.EnumerateRunes().ToList();
         var title = letters.Count > MaxTitleLength ? string.Concat(letters.Take(MaxTitleLength - 1)) + "…" : line;
         return $"""
@@ -83,7 +83,7 @@ internal sealed class DebriefQuestions(QuestionBank bank, BankSearch search, Own
 
             ## Model answer
 
-            {reading} {EscapeMarkdown(nearest?.Shelf == SearchCategory.Guides ? guide?.Summary ?? "" : "")}
+            {reading} {EscapeMarkdown(nearest?.Category == SearchCategory.Guides ? guide?.Summary ?? "" : "")}
 
             ## Rubric
 

@@ -79,7 +79,7 @@ internal static class InterviewDayEndpoints
             return TypedResults.StatusCode(StatusCodes.Status303SeeOther);
         }
 
-        var held = (await days.Load(user))?.Held;
+        var held = (await days.Load(user))?.RecentInterview;
         if (then == "plan")
         {
             await plan.StartNextRound(user, next!.Value);

@@ -68,7 +68,7 @@ internal static class OfflineQuestions
         var shown = AnswerParts.Combine(question, answer.Parts ?? []);
         var text = OptionPositions.ToSubmission(question, PracticeOrder.Compute(question), shown);
         var previousTry = Guid.TryParse(answer.PreviousTry, out var parsed) ? parsed : (Guid?)null;
-        var result = await cards.AnswerLate(
+        var result = await cards.AnswerOffline(
             await context.EnsureVisitor(visitors),
             question,
             new CardAnswer(answer.IsRevealed ? null : text, answer.Hints, answer.Certainty),

@@ -76,7 +76,7 @@ internal sealed class InterviewPlanEndpoints(
         "lines" =>
             $"Write up to {DebriefQuestions.MaxLines} questions, with {DebriefQuestions.MaxTextLength:N0} characters.",
         "full" =>
-            $"You can have up to {Interview.Data.Questions.OwnQuestions.Most:N0} questions of your own. "
+            $"You can have up to {Interview.Data.Questions.OwnQuestions.MaxQuestions:N0} questions of your own. "
             + "Delete some first.",
         _ => "Choose a date from tomorrow on, within a year. It's fine to guess: you can change it anytime.",
     };
@@ -150,7 +150,7 @@ internal sealed class InterviewPlanEndpoints(
         var before = await settings.Get(user);
         var nearest = dates.Min(date => (DateOnly?)date);
         await settings.Save(user, before with { InterviewOn = nearest, Level = level ?? before.Level });
-        await plans.Retick(
+        await plans.UpdateCompleted(
             user,
             [.. dates.Select(date => PlanLog.FormatEntry(PlanLog.Interview, date))],
             tick => PlanLog.HasPrefix(tick, PlanLog.Interview) || PlanLog.HasPrefix(tick, PlanLog.Paused));
@@ -160,7 +160,7 @@ internal sealed class InterviewPlanEndpoints(
     private async Task<string?> Stop(DailyPlan day)
     {
         await settings.Save(day.User, day.Learner.Settings with { InterviewOn = null });
-        await plans.Retick(day.User, [], tick => PlanLog.HasPrefix(tick, PlanLog.Interview));
+        await plans.UpdateCompleted(day.User, [], tick => PlanLog.HasPrefix(tick, PlanLog.Interview));
         await plans.Stop(day.User);
         return Url;
     }
@@ -170,7 +170,7 @@ internal sealed class InterviewPlanEndpoints(
     {
         if (PlanLog.ParseDate(text) is { } date && (!isOff || CanTakeOff(day, date)))
         {
-            await plans.Tick(day.User, PlanLog.FormatEntry(PlanLog.DayOff, date), isOff);
+            await plans.SetCompleted(day.User, PlanLog.FormatEntry(PlanLog.DayOff, date), isOff);
         }
 
         return Url;
@@ -181,7 +181,7 @@ internal sealed class InterviewPlanEndpoints(
     {
         var ticks = day.Syllabus.Topics.Select(topic => PlanLog.TopicDone + topic.Slug)
             .Intersect(sent.Select(formValue => formValue.Text), StringComparer.Ordinal).ToList();
-        await plans.Retick(day.User, isDone ? ticks : [], ticks.Contains);
+        await plans.UpdateCompleted(day.User, isDone ? ticks : [], ticks.Contains);
         return Url;
     }
 }

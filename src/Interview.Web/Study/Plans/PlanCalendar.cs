@@ -31,7 +31,7 @@ internal static class PlanCalendar
     private static async Task<IResult> GetCalendar(
         string key, PlanCalendars calendars, DayReader days, DayText words, HttpContext context)
     {
-        var user = await calendars.OwnerOf(key, context.RequestAborted);
+        var user = await calendars.FindOwner(key, context.RequestAborted);
         if (await days.Load(user, context.RequestAborted) is not { } day)
         {
             return TypedResults.NotFound();

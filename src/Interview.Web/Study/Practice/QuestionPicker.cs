@@ -44,7 +44,7 @@ internal sealed class QuestionPicker(
     /// <summary>Lists the questions that a learner can be asked: the bank's and their own.</summary>
     /// <param name="user">The learner, or null before there is one.</param>
     public async Task<ImmutableArray<Question>> ListQuestions(Guid? user, CancellationToken cancel = default) =>
-        Questions.AddRange(await ownQuestions.Of(user, cancel));
+        Questions.AddRange(await ownQuestions.ListForUser(user, cancel));
 
     /// <summary>The slug of the module that a question is practiced with.</summary>
     public string GetModuleSlug(Question question) => GetModule(question).Slug;
@@ -63,7 +63,7 @@ internal sealed class QuestionPicker(
         IEnumerable<string> modules,
         IEnumerable<string> kinds) => new(
         FormText.ParseEnum<Wish>(wish) ?? Wish.Best,
-        Math.Clamp(length, 1, PracticeWishes.MostQuestions),
+        Math.Clamp(length, 1, PracticeWishes.MaxQuestions),
         [.. modules.Intersect(questions.Select(GetModuleSlug), StringComparer.Ordinal)],
         [.. kinds.Intersect(questions.Select(question => question.Kind), StringComparer.Ordinal)]);
 
@@ -184,7 +184,7 @@ internal sealed class QuestionPicker(
     private async Task<List<Question>> ListMatching(Guid user, PracticeWishes wishes, Learner learner, Guid session)
     {
         var hardest = DifficultyLevels.GetMax(learner.Settings.Level);
-        var elsewhere = await practice.OpenElsewhere(user, session);
+        var elsewhere = await practice.ListOpenElsewhere(user, session);
         return
         [
             .. (await ListQuestions(user)).Where(question => Matches(wishes, question)
@@ -206,7 +206,7 @@ internal sealed class QuestionPicker(
             return 0;
         }
 
-        var seen = (await log.Seeds(user, question.Id)).CountBy(family.IndexOf).ToDictionary();
+        var seen = (await log.ListSeeds(user, question.Id)).CountBy(family.IndexOf).ToDictionary();
         var first = (ulong)Random.Shared.NextInt64();
         var seeds = Enumerable.Range(0, VariantsToTry).Select(step => first + (ulong)step);
         return Pool.Draw(seeds, 1, seed => seen.GetValueOrDefault(family.IndexOf(seed)), first)[0];

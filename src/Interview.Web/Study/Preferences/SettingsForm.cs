@@ -69,9 +69,9 @@ internal sealed class SettingsForm
     /// <summary>Converts a fraction to a whole percentage.</summary>
     public static int ToPercent(double share) => (int)Math.Round(share * 100);
 
-    private static int? ParseInRange(string? text, int least, int most) =>
+    private static int? ParseInRange(string? text, int min, int max) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-        && number >= least && number <= most
+        && number >= min && number <= max
             ? number
             : null;
 }

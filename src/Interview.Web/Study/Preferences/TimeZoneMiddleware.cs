@@ -28,7 +28,7 @@ internal sealed class TimeZoneMiddleware(RequestDelegate next, SavedSettings sav
             VisitorLocale.TimeZone = TimeZones.Find(zone) ?? TimeZones.Find(days.LatestZone);
             if (zone != days.LatestZone && LearnerSettings.IsTimeZone(zone))
             {
-                await savedSettings.NoteZone(learner, zone, time.GetUtcNow(), context.RequestAborted);
+                await savedSettings.RecordTimeZone(learner, zone, time.GetUtcNow(), context.RequestAborted);
             }
         }
 

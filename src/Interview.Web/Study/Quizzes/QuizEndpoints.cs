@@ -57,7 +57,7 @@ internal static class QuizEndpoints
             return TypedResults.NotFound();
         }
 
-        var again = await sessions.StartWrongOnes(user, session);
+        var again = await sessions.StartRetry(user, session);
         return again is null
             ? TypedResults.NotFound()
             : TypedResults.LocalRedirect($"/quiz/{slug}/{again}");

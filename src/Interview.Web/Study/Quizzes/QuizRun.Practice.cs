@@ -10,7 +10,7 @@ public sealed partial class QuizRun
     private bool _isComparing;
 
     /// <summary>The comma-separated indexes of the rubric points that the learner has checked.</summary>
-    public string Found { get; private set; } = GetCheckedPoints(session.Items[session.Position]);
+    public string CheckedPoints { get; private set; } = GetCheckedPoints(session.Items[session.Position]);
 
     /// <summary>Chooses and asks the next question of the session.</summary>
     public Func<Session, Task<bool>> AskNext { get; init; } = _ => Task.FromResult(false);
@@ -23,7 +23,7 @@ public sealed partial class QuizRun
     /// <summary>Gives a hint; after a second one, the answer is worth a third less.</summary>
     public Task TakeHint(int index) => Enqueue(index, async () =>
     {
-        if (Card.HasHint && await _retries.Run(() => practice.Hint(user, Session.Id, index)))
+        if (Card.HasHint && await _retries.Run(() => practice.RecordHint(user, Session.Id, index)))
         {
             Replace(Item with { Hints = Item.Hints + 1 });
             Draft = Card.DeselectRuledOut(Draft);
@@ -52,7 +52,7 @@ public sealed partial class QuizRun
     /// <summary>Checks or unchecks a point that the learner finds in their own text.</summary>
     public Task ToggleRubricPoint(int index, int place) => Enqueue(index, () =>
     {
-        Found = OptionPositions.Toggle(Found, place);
+        CheckedPoints = OptionPositions.Toggle(CheckedPoints, place);
         return Task.CompletedTask;
     });
 
@@ -72,12 +72,12 @@ public sealed partial class QuizRun
             return null;
         }
 
-        if (open.Read(OpenQuestion.Submission(Found, Draft)).Problem is { } problem)
+        if (open.Read(OpenQuestion.Submission(CheckedPoints, Draft)).Problem is { } problem)
         {
             return QuizNotice.CreateWarning(problem);
         }
 
-        (_isComparing, Found) = (true, Suggest(Draft, open));
+        (_isComparing, CheckedPoints) = (true, Suggest(Draft, open));
         return QuizNotice.ConfirmPoints;
     }
 

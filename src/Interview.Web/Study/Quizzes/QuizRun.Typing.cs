@@ -12,7 +12,7 @@ public sealed partial class QuizRun
     public int DraftNumber { get; private set; } = session.Items[session.Position].Draft?.Number ?? 0;
 
     /// <summary>Whether the item's answer is typed, and can still change.</summary>
-    public bool IsTyping => TypedAnswers.AreAskedBy(Item.Question) && !IsRevealed;
+    public bool IsTyping => TypedAnswers.IsTyped(Item.Question) && !IsRevealed;
 
     /// <summary>Whether this is a typed exam question, whose current text counts as the answer.</summary>
     private bool IsTypingExam => IsExam && IsTyping;

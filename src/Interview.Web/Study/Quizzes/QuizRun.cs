@@ -43,7 +43,7 @@ public sealed partial class QuizRun(
     }
 
     /// <summary>The number of answer changes that have been received and processed.</summary>
-    public int Heard { get; private set; }
+    public int AcknowledgedChanges { get; private set; }
 
     /// <summary>Whether the learner is asked to confirm the end.</summary>
     public bool IsAskedToFinish { get; set; }
@@ -231,14 +231,14 @@ public sealed partial class QuizRun(
         // Without this acknowledgment, the browser keeps the answer and reports it as unsaved.
         if (outcome is not (AnswerOutcome.Closed or AnswerOutcome.NotFound))
         {
-            Heard++;
+            AcknowledgedChanges++;
         }
     }
 
     private async Task<AnswerOutcome> Save()
     {
         var submitted = Item.Question is OpenQuestion
-            ? OpenQuestion.Submission(Found, Draft)
+            ? OpenQuestion.Submission(CheckedPoints, Draft)
             : OptionPositions.ToSubmission(Item.Question, Item.OptionOrder, Draft);
         Item.Question.Prepare();
         var submission = new Submission(
@@ -286,7 +286,7 @@ public sealed partial class QuizRun(
         _shownAt = time.GetTimestamp();
         Draft = GetDraft(Session.Mode, Item);
         DraftNumber = Item.Draft?.Number ?? 0;
-        Found = GetCheckedPoints(Item);
+        CheckedPoints = GetCheckedPoints(Item);
         _isComparing = false;
         Certainty = Item.Answer?.Certainty;
         Notice = GetNotice(Session.Mode, Item);

@@ -39,7 +39,7 @@ public sealed partial class QuizRunner : IDisposable
     private QuizRun? _run;
     private ITimer? _end;
     private DateTimeOffset? _scheduledDeadline;
-    private int _renderedHeard;
+    private int _renderedChanges;
     private ElementReference _heading;
     private QuestionActions _actions = null!;
     private FocusTarget _focus = FocusTarget.Heading;
@@ -104,8 +104,8 @@ public sealed partial class QuizRunner : IDisposable
     /// </summary>
     protected override bool ShouldRender()
     {
-        var hasNewAcknowledgment = _renderedHeard < _run?.Heard;
-        _renderedHeard = _run?.Heard ?? 0;
+        var hasNewAcknowledgment = _renderedChanges < _run?.AcknowledgedChanges;
+        _renderedChanges = _run?.AcknowledgedChanges ?? 0;
         return !_isProceeding || hasNewAcknowledgment || _run?.Notice == QuizNotice.NotYetSaved;
     }
 

@@ -24,23 +24,23 @@ internal sealed partial class ReviewEmailSender(
     private const int LastHour = 20;
 
     /// <summary>Emails each learner who is due a review reminder.</summary>
-    public async Task SendDue(DaySummaryCache glances, CancellationToken cancel)
+    public async Task SendDue(DaySummaryCache summaries, CancellationToken cancel)
     {
-        foreach (var reminder in await reminders.Wanted(cancel))
+        foreach (var reminder in await reminders.ListRecipients(cancel))
         {
-            await WorkItem.Run(log, reminder.User, () => SendIfDue(reminder, glances, cancel), cancel);
+            await WorkItem.Run(log, reminder.User, () => SendIfDue(reminder, summaries, cancel), cancel);
         }
     }
 
     /// <inheritdoc/>
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        outbox.IsOpen && site.Address is not null ? base.ExecuteAsync(stoppingToken) : Task.CompletedTask;
+        outbox.IsConfigured && site.Address is not null ? base.ExecuteAsync(stoppingToken) : Task.CompletedTask;
 
     /// <inheritdoc/>
     protected override Task RunOnce(CancellationToken cancel) =>
         SendDue(content.Current.GetRequiredService<DaySummaryCache>(), cancel);
 
-    private async Task SendIfDue(Reminder reminder, DaySummaryCache glances, CancellationToken cancel)
+    private async Task SendIfDue(Reminder reminder, DaySummaryCache summaries, CancellationToken cancel)
     {
         var timeZone = TimeZones.Find(reminder.TimeZone) ?? TimeZoneInfo.Utc;
         var localTime = TimeZoneInfo.ConvertTime(Time.GetUtcNow(), timeZone);
@@ -49,7 +49,7 @@ internal sealed partial class ReviewEmailSender(
             return;
         }
 
-        var due = (await glances.Get(reminder.User, cancel)).Reviews;
+        var due = (await summaries.Get(reminder.User, cancel)).Reviews;
         var untilNight = TimeSpan.FromHours(LastHour + 1) - localTime.TimeOfDay;
         if (due > 0 && await reminders.Enqueue(reminder.User, CreateEmail(reminder, due), untilNight, cancel))
         {

@@ -11,10 +11,10 @@ namespace Interview.Web.Study.Results;
 /// <summary>A session's headline score, and the conclusions that its answers support.</summary>
 /// <param name="Headline">The score as text. An unanswered question earns no points.</param>
 /// <param name="Basis">The supporting sentences. May be empty.</param>
-/// <param name="Costly">The modules to work on, ordered by most points lost.</param>
-/// <param name="SureAndWrong">The first few answers that were given with high confidence, and are wrong.</param>
+/// <param name="Weakest">The modules to work on, ordered by most points lost.</param>
+/// <param name="ConfidentMisses">The first few answers that were given with high confidence, and are wrong.</param>
 public sealed record ResultVerdict(
-    string Headline, string Basis, ImmutableArray<ModuleResult> Costly, ImmutableArray<SessionItem> SureAndWrong)
+    string Headline, string Basis, ImmutableArray<ModuleResult> Weakest, ImmutableArray<SessionItem> ConfidentMisses)
 {
     /// <summary>With fewer questions, a module stands out only by chance.</summary>
     private const int MinQuestions = 10;

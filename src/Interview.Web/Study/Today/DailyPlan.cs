@@ -21,7 +21,7 @@ internal sealed class DailyPlan
     /// <summary>The plan's row; null until the learner names a date or starts an item.</summary>
     public required FollowedPlan? Plan { get; init; }
 
-    public required PlanLog Ticks { get; init; }
+    public required PlanLog Log { get; init; }
 
     public required ImmutableArray<Question> Own { get; init; }
 
@@ -52,12 +52,12 @@ internal sealed class DailyPlan
     public IEnumerable<DateOnly> Upcoming => Goal.Interviews.Where(date => date > Date).Distinct().Order();
 
     /// <summary>The date of the latest interview in the past week, including today, or null.</summary>
-    public DateOnly? Held => Goal.Interviews
+    public DateOnly? RecentInterview => Goal.Interviews
         .Where(date => date <= Date && date >= Date.AddDays(-DebriefWindowDays))
         .Max(date => (DateOnly?)date);
 
     /// <summary>Whether the learner has yet to report how their latest interview went.</summary>
-    public bool OwesDebrief => Held is { } held && !Ticks.ListDates(PlanLog.InterviewOutcome).Contains(held);
+    public bool OwesDebrief => RecentInterview is { } held && !Log.ListDates(PlanLog.InterviewOutcome).Contains(held);
 
     /// <summary>Today's list, unless the day is off, and those of the days ahead.</summary>
     public IEnumerable<DayList> Days => Coached.Outlook.Days.Prepend(List)
@@ -72,7 +72,7 @@ internal sealed class DailyPlan
     /// <summary>Whether there are days to show: up to an interview, or those of a preset without one.</summary>
     public bool HasSchedule => Upcoming.Any() || (Plan is { Plan: not DayReader.Slug } && Goal.Interviews.IsEmpty);
 
-    public bool IsPaused => Interview is null && Ticks.ListDates(PlanLog.Paused).Any();
+    public bool IsPaused => Interview is null && Log.ListDates(PlanLog.Paused).Any();
 
     /// <summary>The IDs of the questions that are still due for review today.</summary>
     public ImmutableArray<string> Reviews =>

@@ -45,7 +45,7 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
             Activity.StillOpen when item.Gap!.IsRead => [FindGuideUrl(item.Gap.Subject)],
             _ => [FindNextUrl(day, item)?.Split('?')[0]],
         };
-        return pages.Append(day.Ticks.FindSessionUrl(day.Date, item)).OfType<string>();
+        return pages.Append(day.Log.FindSessionUrl(day.Date, item)).OfType<string>();
     }
 
     /// <summary>Gets the URL of a topic's guide, or null if it has none.</summary>

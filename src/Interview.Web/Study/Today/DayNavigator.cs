@@ -37,7 +37,7 @@ internal sealed class DayNavigator(
             return page;
         }
 
-        var before = day.Ticks.FindSessionUrl(day.Date, item)?.Split('/')[^1] is { } id ? Guid.Parse(id) : Guid.Empty;
+        var before = day.Log.FindSessionUrl(day.Date, item)?.Split('/')[^1] is { } id ? Guid.Parse(id) : Guid.Empty;
         var address = await (item.Activity == Activity.TimedDesign
             ? ResumeOrStartMock(day, item, before)
             : ResumeOrStartSession(day, item, before));
@@ -73,7 +73,7 @@ internal sealed class DayNavigator(
     public async Task<string?> StartSession(
         DailyPlan day, string title, IEnumerable<string> questions, Wish wish = Wish.Best, bool skipsRetries = false)
     {
-        var wishes = new PracticeWishes(wish, PracticeWishes.MostQuestions, [], [])
+        var wishes = new PracticeWishes(wish, PracticeWishes.MaxQuestions, [], [])
         {
             Questions = [.. questions],
             Title = title,

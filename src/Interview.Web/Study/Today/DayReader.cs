@@ -47,14 +47,15 @@ internal sealed class DayReader(
             return null;
         }
 
-        var plan = await plans.Last(user, cancel) is { IsStopped: false } active ? active : null;
+        var plan = await plans.FindLatest(user, cancel) is { IsStopped: false } active ? active : null;
         var (settings, days) = await savedSettings.Load(user, cancel);
-        var own = await ownQuestions.Of(user, cancel);
+        var own = await ownQuestions.ListForUser(user, cancel);
         var timeZone = VisitorLocale.TimeZone ?? TimeZones.Find(settings.TimeZone ?? plan?.TimeZone);
         var empty = new AnswerSummary(settings, days, timeZone ?? TimeZoneInfo.Utc);
         var (ticks, today) = (new PlanLog(plan), empty.GetDay(time.GetUtcNow()));
         var rounds =
-            (await mocks.Of(user, cancel)).RemoveAll(summary => summary is not { IsEnded: true, IsAssessed: false });
+            (await mocks.ListForUser(user, cancel)).RemoveAll(
+                summary => summary is not { IsEnded: true, IsAssessed: false });
         var (timed, advice) = await LoadFinishedRounds(user, rounds, empty.GetDay, cancel);
         var all = syllabus.WithOwnQuestions(own, bank.FindPreset(plan?.Plan));
         var goal = BuildGoal(plan, ticks, settings, today) with { Schedule = empty.Schedule };
@@ -71,7 +72,7 @@ internal sealed class DayReader(
             User = user,
             Learner = new Learner(settings, answers, answers.ToRecord(await ratings.Read(cancel))),
             Plan = plan,
-            Ticks = ticks,
+            Log = ticks,
             Own = own,
             Timed = timed,
             Advice = advice,
@@ -143,8 +144,8 @@ internal sealed class DayReader(
         Guid user, ImmutableArray<MockSummary> rounds, Func<DateTimeOffset, DateOnly> dayOf, CancellationToken cancel)
     {
         var held = rounds.RemoveAll(summary => summary.Role != MockRole.Candidate);
-        var received = held.IsEmpty ? [] : await feedback.Received(user, cancel);
-        var marks = held.IsEmpty ? null : await mocks.Marks(user, cancel);
+        var received = held.IsEmpty ? [] : await feedback.ListReceived(user, cancel);
+        var marks = held.IsEmpty ? null : await mocks.ListGrades(user, cancel);
         var advice = held.Reverse()
             .SelectMany(summary => MockAdvice.ListForRound(new ReviewLog(marks![summary.Id]), dayOf))
             .Concat(received.Select(entry =>

@@ -7,8 +7,8 @@ namespace Interview.Web.Study.Today;
 /// What every page shows of a learner's day: the review count and, on the day's pages, the navigation bar.
 /// </summary>
 /// <param name="DueQuestions">The IDs of the questions that are still due for review today.</param>
-/// <param name="Lines">The items on today's list, except those postponed to another day.</param>
-internal sealed record DaySummary(ImmutableHashSet<string> DueQuestions, ImmutableArray<DaySummaryItem> Lines)
+/// <param name="Items">The items on today's list, except those postponed to another day.</param>
+internal sealed record DaySummary(ImmutableHashSet<string> DueQuestions, ImmutableArray<DaySummaryItem> Items)
 {
     public static DaySummary Empty { get; } = new([], []);
 
@@ -18,11 +18,12 @@ internal sealed record DaySummary(ImmutableHashSet<string> DueQuestions, Immutab
     public bool HasPlan { get; init; }
 
     /// <summary>Finds the item with a page at the path, or returns null.</summary>
-    public DaySummaryItem? FindByPath(PathString path) => Lines.OrderBy(line => line.IsDone)
-        .FirstOrDefault(line => line.Places.Any(place => path.StartsWithSegments(place, StringComparison.Ordinal)));
+    public DaySummaryItem? FindByPath(PathString path) => Items.OrderBy(line => line.IsDone)
+        .FirstOrDefault(
+            line => line.UrlPrefixes.Any(place => path.StartsWithSegments(place, StringComparison.Ordinal)));
 
     /// <summary>Finds the next unfinished item, or returns null.</summary>
-    public DaySummaryItem? FindNext(DaySummaryItem line) => Lines.SkipWhile(other => other != line).Skip(1)
+    public DaySummaryItem? FindNext(DaySummaryItem line) => Items.SkipWhile(other => other != line).Skip(1)
         .FirstOrDefault(other => !other.IsDone);
 }
 
@@ -31,7 +32,7 @@ internal sealed record DaySummary(ImmutableHashSet<string> DueQuestions, Immutab
 /// <param name="Title">What to do.</param>
 /// <param name="Minutes">How long it takes.</param>
 /// <param name="IsDone">Whether it's done.</param>
-/// <param name="Places">The URL prefixes of the item's pages.</param>
+/// <param name="UrlPrefixes">The URL prefixes of the item's pages.</param>
 /// <param name="Guides">The guides that are left to read in it, in order.</param>
 /// <param name="Questions">The number of questions after the guides.</param>
 internal sealed record DaySummaryItem(
@@ -39,7 +40,7 @@ internal sealed record DaySummaryItem(
     string Title,
     int Minutes,
     bool IsDone,
-    ImmutableArray<string> Places,
+    ImmutableArray<string> UrlPrefixes,
     ImmutableArray<(string Place, string Title)> Guides,
     int Questions)
 {

@@ -25,7 +25,7 @@ internal sealed class DaySummaryCache(
     private static readonly MemoryCacheEntryOptions EntryOptions =
         new() { AbsoluteExpirationRelativeToNow = TimeSpan.FromMinutes(1), Size = 1 };
 
-    private readonly MemoryCache _known = new(new MemoryCacheOptions { SizeLimit = MaxLearners });
+    private readonly MemoryCache _cache = new(new MemoryCacheOptions { SizeLimit = MaxLearners });
 
     public Task<DaySummary> Get(Guid visitor, CancellationToken cancel) =>
         Get(visitor, () => days.Load(visitor, cancel), cancel);
@@ -39,7 +39,7 @@ internal sealed class DaySummaryCache(
         }
 
         var version = await log.GetVersion(user, cancel);
-        var plan = await plans.Last(user, cancel);
+        var plan = await plans.FindLatest(user, cancel);
         if (version is null && plan is null)
         {
             return DaySummary.Empty;
@@ -48,7 +48,7 @@ internal sealed class DaySummaryCache(
         var ticked = plan?.Ticks.Values.DefaultIfEmpty().Max();
         var today = TimeText.ToStudyDay(time.GetUtcNow());
         var key = (user, version, plan?.Plan, plan?.Dates, plan?.Minutes, plan?.Ticks.Count, ticked, today);
-        return (await _known.GetOrCreateAsync(key, async _ => Summarize((await day())!), EntryOptions))!;
+        return (await _cache.GetOrCreateAsync(key, async _ => Summarize((await day())!), EntryOptions))!;
     }
 
     public DaySummary Summarize(DailyPlan day) => new(

@@ -35,7 +35,7 @@ internal sealed class PlanLog(FollowedPlan? plan)
     /// <summary>How data format 2 names a topic that was marked as done; it has no date.</summary>
     public const string TopicDone = "topic ";
 
-    private readonly ILookup<string, (DateOnly Date, string[] Words)> _ticks = (
+    private readonly ILookup<string, (DateOnly Date, string[] Words)> _entries = (
         from tick in plan?.Ticks.Keys ?? []
         let words = tick.Split(' ')
         let date = words.Length > 1 ? ParseDate(words[1]) : null
@@ -47,7 +47,7 @@ internal sealed class PlanLog(FollowedPlan? plan)
     public DateTimeOffset? MadeAt => plan?.Minutes is null ? null : plan.StartedAt;
 
     /// <summary>The log entries that have the given verb.</summary>
-    public IEnumerable<(DateOnly Date, string[] Words)> this[string verb] => _ticks[verb];
+    public IEnumerable<(DateOnly Date, string[] Words)> this[string verb] => _entries[verb];
 
     public static string FormatEntry(string verb, DateOnly date, params IEnumerable<string> words) =>
         string.Join(' ', words.Prepend(FormatDate(date)).Prepend(verb)).TrimEnd();
@@ -65,10 +65,10 @@ internal sealed class PlanLog(FollowedPlan? plan)
             ? date
             : null;
 
-    public IEnumerable<DateOnly> ListDates(string verb) => _ticks[verb].Select(tick => tick.Date);
+    public IEnumerable<DateOnly> ListDates(string verb) => _entries[verb].Select(tick => tick.Date);
 
     public IEnumerable<Deed> ListActivities() => Enum.GetValues<DeedKind>()
-        .SelectMany(kind => _ticks[$"{kind}"], (kind, tick) => new Deed(tick.Date, kind, string.Concat(tick.Words)));
+        .SelectMany(kind => _entries[$"{kind}"], (kind, tick) => new Deed(tick.Date, kind, string.Concat(tick.Words)));
 
     /// <summary>Lists what was checked off by hand, in entries without a date, up to data format 3.</summary>
     public IEnumerable<Deed> ListLegacyActivities(QuestionBank bank, Func<DateTimeOffset, DateOnly> dayOf)
@@ -87,13 +87,13 @@ internal sealed class PlanLog(FollowedPlan? plan)
         };
     }
 
-    public LessTime? FindReducedTime(DateOnly day) => _ticks[TimeReduced]
+    public LessTime? FindReducedTime(DateOnly day) => _entries[TimeReduced]
         .Where(tick => tick.Date == day)
         .Select(tick => new LessTime(int.Parse(tick.Words[0], CultureInfo.InvariantCulture), [.. tick.Words[1..]]))
         .FirstOrDefault();
 
     /// <summary>Gets the URL of the session in which a day's item was last started, or null.</summary>
-    public string? FindSessionUrl(DateOnly day, DayItem item) => _ticks[ItemStarted]
+    public string? FindSessionUrl(DateOnly day, DayItem item) => _entries[ItemStarted]
         .Where(tick => tick.Date == day && tick.Words[0] == item.Key)
         .Select(tick => tick.Words[1])
         .FirstOrDefault();

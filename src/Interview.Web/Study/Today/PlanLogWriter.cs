@@ -30,7 +30,7 @@ internal sealed class PlanLogWriter(FollowedPlans plans, KeptItems kept)
             await Follow(day.User, new StudyDates(day.Date, Weekdays.All), minutes: null);
         }
 
-        await plans.Retick(day.User, added, tick => isRemoved?.Invoke(tick) == true
+        await plans.UpdateCompleted(day.User, added, tick => isRemoved?.Invoke(tick) == true
             || IsOld(tick, PlanLog.ItemStarted) || IsOld(tick, PlanLog.TimeReduced));
 
         bool IsOld(string tick, string verb) =>

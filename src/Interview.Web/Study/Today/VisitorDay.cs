@@ -4,18 +4,18 @@ using Interview.Web.Library.Bookmarks;
 namespace Interview.Web.Study.Today;
 
 /// <summary>The current visitor's daily list, loaded at most once per request.</summary>
-internal sealed class VisitorDay(VisitorProgress progress, DayReader days, DaySummaryCache glances) : ITodayList
+internal sealed class VisitorDay(VisitorProgress progress, DayReader days, DaySummaryCache summaries) : ITodayList
 {
-    private Task<DaySummary>? _glance;
+    private Task<DaySummary>? _summary;
     private Task<DailyPlan?>? _day;
 
     /// <summary>The cached summary of the visitor's remaining work for today.</summary>
-    public Task<DaySummary> Glance => _glance ??= glances.Get(progress.Visitor, () => Day);
+    public Task<DaySummary> Summary => _summary ??= summaries.Get(progress.Visitor, () => Day);
 
     /// <summary>The visitor's full daily plan, or null if they haven't saved anything.</summary>
     public Task<DailyPlan?> Day => _day ??= days.Load(progress.Visitor);
 
-    public async Task<IReadOnlySet<string>> ListDueQuestions() => (await Glance).DueQuestions;
+    public async Task<IReadOnlySet<string>> ListDueQuestions() => (await Summary).DueQuestions;
 
     public Task<Suggestion?> SuggestDesign() =>
         Suggest(day => day.NextDesign, Activity.ReadDesign, Activity.GuidedDesign, Activity.TimedDesign);

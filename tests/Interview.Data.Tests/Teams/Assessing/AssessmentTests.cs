@@ -24,7 +24,7 @@ public abstract class AssessmentTests(Database database)
 
         Assert.Equal(AnswerOutcome.Closed, await attempt.Answers(1, "1"));
         Assert.Null(await Seats.Find(attempt.Browser, attempt.Candidate, Learner.Cancel));
-        var candidate = Assert.Single((await database.Candidates.Of(
+        var candidate = Assert.Single((await database.Candidates.ListForAssessment(
             team.Curator, team.Id, assessment, Learner.Cancel))!);
         Assert.Equal(database.Clock.Now, candidate.EndedAt);
     }
@@ -65,8 +65,8 @@ public abstract class AssessmentTests(Database database)
         Assert.Equal([true, false], session.Items.Select(item => item.Answer is not null));
         Assert.Equal(AnswerOutcome.Saved, await (first with { Seat = seat }).Answers(1, "1"));
         await database.Sessions.Finish(seat.Learner, seat.Session, Learner.Cancel);
-        var report = await database.TeamReports.Report(team.Owner, team.Id, first.Candidate, Learner.Cancel);
-        Assert.Equal([EvidenceKind.MovedDevice], report!.Evidence.Select(one => one.Kind));
+        var report = await database.TeamReports.GetReport(team.Owner, team.Id, first.Candidate, Learner.Cancel);
+        Assert.Equal([EvidenceKind.MovedDevice], report!.Evidence.Select(evidence => evidence.Kind));
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public abstract class AssessmentTests(Database database)
     public async Task A_public_link_brings_so_many_candidates_and_each_browser_once()
     {
         var (team, assessment) = await Assessment();
-        var open = (await database.Assessments.OpenToAll(team.Curator, team.Id, assessment, 2, Learner.Cancel))!;
+        var open = (await database.Assessments.CreatePublicLink(team.Curator, team.Id, assessment, 2, Learner.Cancel))!;
         var browsers = new List<Guid>();
         for (var person = 0; person < 3; person++)
         {
@@ -110,7 +110,7 @@ public abstract class AssessmentTests(Database database)
         Assert.True((await Seats.Start(again.Value!, browsers[0], Learner.Cancel)).Succeeded);
         var shown = await database.Assessments.Find(team.Viewer, team.Id, assessment, Learner.Cancel);
         Assert.Equal((2, 1), (shown!.Candidates, shown.Started));
-        await database.Assessments.CloseToAll(team.Curator, team.Id, assessment, Learner.Cancel);
+        await database.Assessments.RevokePublicLink(team.Curator, team.Id, assessment, Learner.Cancel);
         Assert.Null(await database.Links.Open(open, browsers[2], Learner.Cancel));
 
         Task<InvitationResult<string>> Enroll(Guid browser) =>
@@ -127,11 +127,11 @@ public abstract class AssessmentTests(Database database)
         Assert.False(await Note(attempt.Browser, EvidenceKind.MovedDevice));
         Assert.False(await Note(team.Owner, EvidenceKind.Pasted));
         Assert.True(await Note(attempt.Browser, EvidenceKind.Pasted));
-        Assert.False(await database.Assessments.Change(
+        Assert.False(await database.Assessments.UpdateTerms(
             team.Curator, team.Id, assessment, Team.Terms(database), Learner.Cancel));
 
         Task<bool> Note(Guid browser, EvidenceKind kind) =>
-            Seats.Note(browser, attempt.Candidate, kind, 120, Learner.Cancel);
+            Seats.RecordEvidence(browser, attempt.Candidate, kind, 120, Learner.Cancel);
     }
 
     [Theory]
@@ -188,7 +188,7 @@ public abstract class AssessmentTests(Database database)
         var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);
 
         Assert.Null(await database.Sessions.Find(attempt.Browser, attempt.Seat.Session, Learner.Cancel));
-        Assert.Null(await database.Sessions.LatestRunning(attempt.Browser, Learner.Cancel));
+        Assert.Null(await database.Sessions.FindLatestRunning(attempt.Browser, Learner.Cancel));
     }
 
     [Fact]
@@ -201,7 +201,7 @@ public abstract class AssessmentTests(Database database)
 
         await database.Data.Delete(attempt.Browser, Learner.Cancel);
 
-        var report = await database.TeamReports.Report(team.Owner, team.Id, attempt.Candidate, Learner.Cancel);
+        var report = await database.TeamReports.GetReport(team.Owner, team.Id, attempt.Candidate, Learner.Cancel);
         Assert.Null(report!.Candidate.Name);
         Assert.Equal(1, report.Candidate.Points);
     }

@@ -134,7 +134,7 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
         await Type("By votes.", receivedAt: arrival);
 
         Assert.Equal([counts, counts], (await Report()).Items.Select(item => item.Response is not null));
-        var deliveries = await database.Webhooks.Deliveries(_team.Owner, _team.Id, Cancel);
+        var deliveries = await database.Webhooks.ListDeliveries(_team.Owner, _team.Id, Cancel);
         Assert.Equal(counts, deliveries!.Any(delivery => delivery.Event == "result.corrected"));
     }
 
@@ -154,7 +154,7 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
     {
         await Type("By votes.");
         await StayUp(minutes: 60);
-        await database.Reviews.Mark(_team.Reviewer, _team.Id, _link.Candidate, [new(1, [0, 1])], "", Cancel);
+        await database.Reviews.Submit(_team.Reviewer, _team.Id, _link.Candidate, [new(1, [0, 1])], "", Cancel);
         Assert.Equal(0.5, (await Report()).Candidate.Points);
 
         await database.Candidates.Reopen(_team.Curator, _team.Id, _link.Candidate, 10, Cancel);
@@ -184,7 +184,7 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
             Cancel);
 
     private async Task<CandidateReport> Report() =>
-        (await database.TeamReports.Report(_team.Viewer, _team.Id, _link.Candidate, Cancel))!;
+        (await database.TeamReports.GetReport(_team.Viewer, _team.Id, _link.Candidate, Cancel))!;
 
     private Task StayUp(int minutes) => Advance(minutes, sinceLastBeat: 0);
 

@@ -18,15 +18,17 @@ public abstract class DeletionRequestTests(Database database)
         var candidate = await team.Invites(assessment);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        Assert.Equal(InvitationOutcome.NotFound, await database.DeletionRequests.Ask("unknown", Learner.Cancel));
-        Assert.Equal(InvitationOutcome.Succeeded, await database.DeletionRequests.Ask(candidate.Key, Learner.Cancel));
-        Assert.Equal(InvitationOutcome.Succeeded, await database.DeletionRequests.Ask(candidate.Key, Learner.Cancel));
+        Assert.Equal(InvitationOutcome.NotFound, await database.DeletionRequests.Submit("unknown", Learner.Cancel));
+        Assert.Equal(
+            InvitationOutcome.Succeeded, await database.DeletionRequests.Submit(candidate.Key, Learner.Cancel));
+        Assert.Equal(
+            InvitationOutcome.Succeeded, await database.DeletionRequests.Submit(candidate.Key, Learner.Cancel));
 
         var asked = Assert.Single(await Open());
         Assert.Equal(
             (candidate.Candidate, "Some Name", assessment, database.Clock.Now),
             (asked.Candidate, asked.Name, asked.Assessment, asked.AskedAt));
-        var log = (await database.Audit.Page(team.Owner, team.Id, 1, 2, Learner.Cancel))!;
+        var log = (await database.Audit.ListPage(team.Owner, team.Id, 1, 2, Learner.Cancel))!;
         Assert.Equal(TeamAct.AskedForDeletion, log[0].Act);
         Assert.Single(log, entry => entry.Act == TeamAct.AskedForDeletion);
         Assert.Null(log[0].By);
@@ -35,7 +37,7 @@ public abstract class DeletionRequestTests(Database database)
         Assert.Empty(await Open());
 
         async Task<IReadOnlyList<DeletionRequest>> Open() =>
-            (await database.DeletionRequests.Of(team.Curator, team.Id, Learner.Cancel))!;
+            (await database.DeletionRequests.ListOpen(team.Curator, team.Id, Learner.Cancel))!;
     }
 }
 

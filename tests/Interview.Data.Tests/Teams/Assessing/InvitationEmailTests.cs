@@ -30,7 +30,7 @@ public abstract class InvitationEmailTests(Database database)
         var team = await Team.Create(database);
         Team[] teams = [team, await team.Again(), await team.Again()];
 
-        var claimed = await Task.WhenAll(teams.Select(one => one.Emails(PerDay / 2)));
+        var claimed = await Task.WhenAll(teams.Select(team => team.Emails(PerDay / 2)));
 
         Assert.Equal(2, claimed.Count(isClaimed => isClaimed));
     }

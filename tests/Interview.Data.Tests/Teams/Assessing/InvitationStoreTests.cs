@@ -64,7 +64,7 @@ public abstract class InvitationStoreTests(Database database)
             return (
                 Assert.Single(await Load()).Status,
                 await db.AuditEntries.CountAsync(row => row.Subject == id, Cancel),
-                (await database.Webhooks.Deliveries(_team.Owner, _team.Id, Cancel))!.Count);
+                (await database.Webhooks.ListDeliveries(_team.Owner, _team.Id, Cancel))!.Count);
         }
     }
 
@@ -176,7 +176,7 @@ public abstract class InvitationStoreTests(Database database)
     private async Task Postpone(DateTimeOffset opening, int? daysToStart)
     {
         _terms = _terms with { OpensAt = opening, ClosesAt = opening.AddDays(7), DaysToStart = daysToStart };
-        Assert.True(await database.Assessments.Change(_team.Owner, _team.Id, _assessment, _terms, Cancel));
+        Assert.True(await database.Assessments.UpdateTerms(_team.Owner, _team.Id, _assessment, _terms, Cancel));
     }
 
     private async Task DeleteData(int browser)
@@ -199,7 +199,7 @@ public abstract class InvitationStoreTests(Database database)
         _terms = Team.Terms(database) with { DaysToStart = 1 };
         var question = database.Bank.Put(SelfGraded.Ask($"{_team.Id:n}/a"));
         _assessment = await _team.Assesses(await _team.Publishes(new FixedPart(question.Id)), _terms);
-        _publicKey = (await database.Assessments.OpenToAll(_team.Owner, _team.Id, _assessment, 100, Cancel))!;
+        _publicKey = (await database.Assessments.CreatePublicLink(_team.Owner, _team.Id, _assessment, 100, Cancel))!;
         _browsers[0] = await database.Visitors.Create(Cancel);
         _browsers[1] = await database.Visitors.Create(Cancel);
     }

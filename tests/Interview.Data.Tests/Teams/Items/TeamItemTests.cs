@@ -17,7 +17,7 @@ public abstract class TeamItemTests(Database database)
         var team = (await database.Organizations.Create(owner, "Payments", Learner.Cancel))!.Value;
         var id = database.Own.NewIds().First();
 
-        await Items.Save(owner, team, database.Own.Read(id, $"{id}: Why?").Question!, Learner.Cancel);
+        await Items.Save(owner, team, database.Own.Parse(id, $"{id}: Why?").Question!, Learner.Cancel);
 
         Assert.Equal(ItemState.Published, (await Items.Find(owner, team, id, Learner.Cancel))!.State);
     }
@@ -49,7 +49,7 @@ public abstract class TeamItemTests(Database database)
         Assert.False(await Take(team, team.Reviewer, first, ItemStep.Published));
         Assert.True(await Take(team, team.Curator, first, ItemStep.Published));
         Assert.Equal(2, await Items.PublishWaiting(team.Curator, team.Id, Learner.Cancel));
-        var items = (await Items.Of(team.Owner, team.Id, Learner.Cancel))!;
+        var items = (await Items.ListForTeam(team.Owner, team.Id, Learner.Cancel))!;
         Assert.All(items, item => Assert.Equal(ItemState.Published, item.State));
     }
 
@@ -68,7 +68,7 @@ public abstract class TeamItemTests(Database database)
         Assert.Equal(ItemState.Published, item.State);
         Assert.Equal(
             [ItemStep.Written, ItemStep.SentToReview, ItemStep.Published],
-            item.Events.Select(one => one.Step).Order());
+            item.Events.Select(other => other.Step).Order());
     }
 
     [Fact]
@@ -79,13 +79,13 @@ public abstract class TeamItemTests(Database database)
         await Take(team, team.Curator, question, ItemStep.SentToReview);
         await Take(team, team.Reviewer, question, ItemStep.Published);
 
-        var changed = database.Own.Read(question.Id, $"{question.Id}: Another text").Question!;
+        var changed = database.Own.Parse(question.Id, $"{question.Id}: Another text").Question!;
         Assert.True(await Items.Save(team.Owner, team.Id, changed, Learner.Cancel));
 
         Assert.False(await Take(team, team.Reviewer, question, ItemStep.Commented, "I read the old text."));
-        var item = Assert.Single((await Items.Of(team.Viewer, team.Id, Learner.Cancel))!);
+        var item = Assert.Single((await Items.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
         Assert.Equal((changed, ItemState.Draft), (item.Question, item.State));
-        Assert.Equal(question.Source, await Items.Text(
+        Assert.Equal(question.Source, await Items.FindSource(
             team.Viewer, team.Id, question.Id, question.ContentHash, Learner.Cancel));
     }
 
@@ -110,7 +110,7 @@ public abstract class TeamItemTests(Database database)
         var (team, other) = (await Team.Create(database), await Team.Create(database));
         var question = await Written(team);
 
-        Assert.Empty(await database.Own.Of(team.Curator, Learner.Cancel));
+        Assert.Empty(await database.Own.ListForUser(team.Curator, Learner.Cancel));
         Assert.Null(await database.Own.Find(team.Curator, question.Id, Learner.Cancel));
         Assert.Null(await Items.Find(other.Owner, other.Id, question.Id, Learner.Cancel));
         Assert.False(await Items.Save(other.Owner, other.Id, question, Learner.Cancel));
@@ -128,20 +128,20 @@ public abstract class TeamItemTests(Database database)
 
         await database.Data.Delete(team.Reviewer, Learner.Cancel);
 
-        Assert.Equal(question.Source, await Items.Text(
+        Assert.Equal(question.Source, await Items.FindSource(
             team.Viewer, team.Id, question.Id, question.ContentHash, Learner.Cancel));
     }
 
     private async Task<Question> Written(Team team)
     {
         var id = database.Own.NewIds().First();
-        var question = database.Own.Read(id, $"{id}: What does a refund do?").Question!;
+        var question = database.Own.Parse(id, $"{id}: What does a refund do?").Question!;
         Assert.True(await Items.Save(team.Curator, team.Id, question, Learner.Cancel));
         return question;
     }
 
     private Task<bool> Take(Team team, Guid member, Question question, ItemStep step, string comment = "") =>
-        Items.Take(member, team.Id, question.Id, question.ContentHash, step, comment, Learner.Cancel);
+        Items.ApplyStep(member, team.Id, question.Id, question.ContentHash, step, comment, Learner.Cancel);
 }
 
 public sealed class TeamItemsOnSqlite(SqliteDatabase database)

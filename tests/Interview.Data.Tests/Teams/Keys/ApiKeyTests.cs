@@ -22,7 +22,7 @@ public abstract class ApiKeyTests(Database database)
         var caller = (await database.Keys.Find(key, Learner.Cancel))!;
 
         Assert.Equal((team.Id, ApiScopes.ReadSets), (caller.Organization, caller.Scopes));
-        var shown = Assert.Single((await database.Keys.Of(team.Owner, team.Id, Learner.Cancel))!);
+        var shown = Assert.Single((await database.Keys.ListForTeam(team.Owner, team.Id, Learner.Cancel))!);
         Assert.Equal("Careers page", shown.Name);
         await using var db = database.Context();
         Assert.All(
@@ -31,7 +31,7 @@ public abstract class ApiKeyTests(Database database)
 
         Assert.True(await database.Keys.Withdraw(team.Owner, team.Id, caller.Key, Learner.Cancel));
         Assert.Null(await database.Keys.Find(key, Learner.Cancel));
-        Assert.Null(await database.Assessments.Of(caller.Key, team.Id, Learner.Cancel));
+        Assert.Null(await database.Assessments.ListForTeam(caller.Key, team.Id, Learner.Cancel));
     }
 
     [Theory]
@@ -44,11 +44,11 @@ public abstract class ApiKeyTests(Database database)
         var assessment = await Assessment(team);
         var key = await Key(team, scopes);
 
-        Assert.NotNull(await database.Assessments.Of(key, team.Id, Learner.Cancel));
-        Assert.Null(await database.Assessments.Of(key, other.Id, Learner.Cancel));
+        Assert.NotNull(await database.Assessments.ListForTeam(key, team.Id, Learner.Cancel));
+        Assert.Null(await database.Assessments.ListForTeam(key, other.Id, Learner.Cancel));
         Assert.Equal(
             invites, await database.Candidates.Invite(key, team.Id, assessment, People, Learner.Cancel) is not null);
-        Assert.Null(await database.Audit.Page(key, team.Id, 1, 1, Learner.Cancel));
+        Assert.Null(await database.Audit.ListPage(key, team.Id, 1, 1, Learner.Cancel));
     }
 
     [Fact]
@@ -62,7 +62,7 @@ public abstract class ApiKeyTests(Database database)
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         await database.Keys.Withdraw(team.Owner, team.Id, key, Learner.Cancel);
 
-        var invited = (await database.Audit.Page(team.Owner, team.Id, 2, 1, Learner.Cancel))!.Single();
+        var invited = (await database.Audit.ListPage(team.Owner, team.Id, 2, 1, Learner.Cancel))!.Single();
 
         Assert.Equal((TeamAct.InvitedCandidates, "API key Some name"), (invited.Act, invited.By));
     }
@@ -82,7 +82,8 @@ public abstract class ApiKeyTests(Database database)
         Assert.NotEqual(link, (await Invite("secret 2", People))!.Links!.Single());
         database.Clock.Advance(TimeSpan.FromHours(24));
         Assert.NotEqual(link, (await Invite("secret 1", People))!.Links!.Single());
-        Assert.Equal(3, (await database.Candidates.Of(team.Owner, team.Id, assessment, Learner.Cancel))!.Count);
+        Assert.Equal(
+            3, (await database.Candidates.ListForAssessment(team.Owner, team.Id, assessment, Learner.Cancel))!.Count);
 
         Task<InvitationAnswer?> Invite(string request, NewCandidate[] people) => database.Repeatable.Invite(
             team.Curator, team.Id, assessment, new(people) { Name = request, InvitesAgain = true }, Learner.Cancel);

@@ -27,7 +27,8 @@ public abstract class ExposureTests(Database database)
             await summer.Hears([person < 18 ? "0" : "1", $"{person % 2}"], secondsEach: 25);
         }
 
-        var seen = (await summer.Service<Exposures>().Of(team.Viewer, team.Id, summer.Id, Learner.Cancel))!;
+        var seen =
+            (await summer.Service<Exposures>().GetForAssessment(team.Viewer, team.Id, summer.Id, Learner.Cancel))!;
 
         var leak = seen[leaked.Id].Leak!;
         Assert.Equal(new LeakPeriod(20, 11, TimeSpan.FromSeconds(75)), leak.Earlier);

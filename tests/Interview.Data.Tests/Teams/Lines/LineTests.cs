@@ -24,27 +24,29 @@ public abstract class LineTests(Database database)
 
         var first = await round.Standing();
         Assert.Equal((13.07, 2.97, 4.03, .832), Figures(first.Scale));
-        Assert.Equal([6, 6, 10], Enum.GetValues<ScoreGroup>().Select(one => first.Ranking.Count(c => c.Group == one)));
-        Assert.All(first.Ranking, one => Assert.True(one.IsFinal));
+        Assert.Equal(
+            [6, 6, 10], Enum.GetValues<ScoreGroup>().Select(group => first.Ranking.Count(c => c.Group == group)));
+        Assert.All(first.Ranking, candidate => Assert.True(candidate.IsFinal));
         Assert.Equal("Paxos", first.Statistics.Items[0].CommonMistake?.Text.Plain);
 
         var both = new CorrectionRequest(doubted.ContentHash, "") { Key = new HashSet<int> { 0, 1 } };
         var preview = (await round.Previews(both))!;
-        Assert.Equal(11, preview.Changes.Count(one => Math.Abs(one.Totals.After - one.Totals.Before - 1) < 1e-9));
+        Assert.Equal(
+            11, preview.Changes.Count(change => Math.Abs(change.Totals.After - change.Totals.Before - 1) < 1e-9));
         Assert.Equal(
             [round.Attempts[7].Candidate, udo],
-            preview.Changes.Where(one => one.ChangesGroup).Select(one => one.Candidate));
+            preview.Changes.Where(change => change.ChangesGroup).Select(change => change.Candidate));
         Assert.True(await round.Applies(both));
         var corrected = await round.Standing();
         Assert.Equal(.862, corrected.Scale.Reliability!.Value, .0005);
-        Assert.Equal(Decision.Open, corrected.Ranking.Single(one => one.Id == udo).Decision);
+        Assert.Equal(Decision.Open, corrected.Ranking.Single(candidate => candidate.Id == udo).Decision);
         Assert.All(corrected.Statistics.Items, item => Assert.Null(item.CommonMistake));
 
         Assert.True(await round.Undoes(doubted, 1));
         Assert.Equal(first.Ranking, (await round.Standing()).Ranking.AsEnumerable());
 
         var without = (await round.Previews(new(doubted.ContentHash, "") { LeavesOut = true }))!;
-        Assert.Equal(7, without.Changes.Count(one => one.Totals.After < one.Totals.Before));
+        Assert.Equal(7, without.Changes.Count(change => change.Totals.After < change.Totals.Before));
         Assert.Equal((12.5, 21), (Math.Round(without.Scales.After.Line!.Value, 1), without.Scales.After.Highest));
     }
 
@@ -81,7 +83,7 @@ public abstract class LineTests(Database database)
 
         await round.Estimates(team.Reviewer, 8);
 
-        var entry = (await database.Audit.Page(team.Owner, team.Id, 1, 1, Learner.Cancel))![0];
+        var entry = (await database.Audit.ListPage(team.Owner, team.Id, 1, 1, Learner.Cancel))![0];
         Assert.Equal((TeamAct.Estimated, "when there were scores to see"), (entry.Act, entry.Detail));
         Assert.True((await round.Standing()).Scale.FollowsScores);
     }
@@ -107,7 +109,7 @@ public abstract class LineTests(Database database)
         Assert.True(standing.Trial is { Points: [0, 0, 1, 1, 1], Reaching: 3, CastsDoubt: true });
         Assert.Equal(60, (int)standing.Trial.MedianTime!.Value.TotalSeconds);
         Assert.True(standing is { Ranking: [], Statistics.Items: [], Scale.People: 0 });
-        Assert.Null(await database.TeamReports.Report(team.Owner, team.Id, last.Candidate, Learner.Cancel));
+        Assert.Null(await database.TeamReports.GetReport(team.Owner, team.Id, last.Candidate, Learner.Cancel));
         await database.CandidateData.Delete(team.Owner, team.Id, last.Candidate, Learner.Cancel);
         Assert.Empty((await round.Standing()).Statistics.Items);
     }
@@ -154,19 +156,20 @@ public abstract class LineTests(Database database)
 
         Assert.Equal(
             [(5, 5, true), (5, 300, false)],
-            (await round.Standing()).Ranking.Select(one => (one.Answers, (int)one.Took.TotalSeconds, one.IsHasty)));
+            (await round.Standing()).Ranking.Select(
+                candidate => (candidate.Answers, (int)candidate.Took.TotalSeconds, candidate.IsHasty)));
     }
 
     private static async Task<(SetPart, double)> Fixed(Team team) =>
         (new FixedPart((await ScriptedRound.Choice(team)).Id), 1);
 
     private static async Task<EstimateSheet> Sheet(ScriptedRound round, Guid member) =>
-        (await round.Service<Estimates>().Sheet(member, round.Team.Id, round.Id, Learner.Cancel))!;
+        (await round.Service<Estimates>().GetSheet(member, round.Team.Id, round.Id, Learner.Cancel))!;
 
     private static (double, double, double, double) Figures(ScoreScale scale) => (
         Math.Round(scale.Line!.Value, 2),
         Math.Round(scale.Margin, 2),
-        Math.Round(scale.LeastDifference, 2),
+        Math.Round(scale.MinDifference, 2),
         Math.Round(scale.Reliability!.Value, 3));
 
     /// <summary>Two reviewers mark each written answer; where one gives a point more, it counts half.</summary>
@@ -181,7 +184,8 @@ public abstract class LineTests(Database database)
         }
 
         var round =
-            await ScriptedRound.Of(team, questions.Select(one => (SetPart)new FixedPart(one.Id)).Zip(Round.Highest));
+            await ScriptedRound.Of(
+                team, questions.Select(question => (SetPart)new FixedPart(question.Id)).Zip(Round.Highest));
         foreach (var (member, estimates) in new[] { team.Owner, team.Curator, team.Reviewer }.Zip(Round.Estimates))
         {
             await round.Estimates(member, estimates);

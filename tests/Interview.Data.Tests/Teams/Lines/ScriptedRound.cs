@@ -83,8 +83,8 @@ internal sealed class ScriptedRound
         return attempt;
     }
 
-    public Task<bool> Marks(Guid member, Attempt attempt, int place, params int[] found) => Service<BlindMarking>()
-        .Mark(member, Team.Id, Id, attempt.Seat.Session, new ReviewMark(place, [.. found]), Later);
+    public Task<bool> Marks(Guid member, Attempt attempt, int place, params int[] found) => Service<BlindGrading>()
+        .SaveGrade(member, Team.Id, Id, attempt.Seat.Session, new ReviewMark(place, [.. found]), Later);
 
     public async Task Estimates(Guid member, params int[] estimates)
     {
@@ -95,7 +95,7 @@ internal sealed class ScriptedRound
     }
 
     public async Task<AssessmentStanding> Standing(TeamRole reader = TeamRole.Viewer) =>
-        (await Service<AssessmentReports>().Standing(Team.As(reader), Team.Id, Id, Later))!;
+        (await Service<AssessmentReports>().GetStanding(Team.As(reader), Team.Id, Id, Later))!;
 
     public async Task<CorrectionPreview?> Previews(CorrectionRequest request) =>
         await Service<Corrections>().Preview(Team.Curator, Team.Id, Id, request, Later);

@@ -29,8 +29,8 @@ public abstract class MarkingTests(Database database)
         Assert.Equal(before, await CountQueries());
         Assert.Equal([2, 1], (await Waiting(first, team.Reviewer)).Select(waiting => waiting.Answers));
 
-        async Task<int> CountQueries() => (await QueryLog.Of<BlindMarking>(
-            database, marking => marking.Waiting(team.Reviewer, team.Id, Learner.Cancel))).Count;
+        async Task<int> CountQueries() => (await QueryLog.Of<BlindGrading>(
+            database, marking => marking.ListPending(team.Reviewer, team.Id, Learner.Cancel))).Count;
     }
 
     [Fact]
@@ -42,7 +42,7 @@ public abstract class MarkingTests(Database database)
 
         Assert.True(await Seen(round, TeamRole.Owner) is { Name: "Some Name", Points: .75, IsFinal: false });
         Assert.True(await Seen(round, TeamRole.Reviewer) is { Name: null, Highest: 0, IsForReader: true });
-        Assert.Equal([new WaitingMarks(round.Id, "Senior engineer", 1)], await Waiting(round, team.Reviewer));
+        Assert.Equal([new PendingGrades(round.Id, "Senior engineer", 1)], await Waiting(round, team.Reviewer));
         Assert.Empty(await Waiting(round, team.Owner));
 
         Assert.False(await Ask(round, team.Owner, team.Reviewer, isWanted: false));
@@ -126,7 +126,7 @@ public abstract class MarkingTests(Database database)
         foreach (var (member, found) in new[] { (team.Owner, 3), (team.Curator, 3), (team.Reviewer, 0) })
         {
             ReviewMark[] marks = [new(0, [.. Enumerable.Range(0, found)])];
-            await database.Reviews.Mark(member, team.Id, attempt.Candidate, marks, "", Learner.Cancel);
+            await database.Reviews.Submit(member, team.Id, attempt.Candidate, marks, "", Learner.Cancel);
         }
 
         Assert.True(await Seen(round, TeamRole.Viewer) is { Points: .5, IsFinal: true });
@@ -148,9 +148,10 @@ public abstract class MarkingTests(Database database)
             _ = index < 20 && await round.Marks(team.Curator, attempt, 0, index < 16 ? [0] : [0, 1]);
         }
 
-        var teams = round.Service<MarkingTeams>();
-        var report = (await teams.Report(team.Viewer, team.Id, round.Id, Learner.Cancel))!;
-        Assert.NotEqual(own[0].Answers.Select(one => one.Attempt), other[0].Answers.Select(one => one.Attempt));
+        var teams = round.Service<GradingTeams>();
+        var report = (await teams.GetReport(team.Viewer, team.Id, round.Id, Learner.Cancel))!;
+        Assert.NotEqual(
+            own[0].Answers.Select(answer => answer.Attempt), other[0].Answers.Select(answer => answer.Attempt));
         Assert.Equal((20, 64, 80, true), (report.Compared, report.Agreed, report.Points, report.IsOneEnough));
         Assert.Equal([0, 16, 0, 0], report.Questions[0].Points.Select(point => point.Differences));
         Assert.Equal(-.8, report.Members.Single(member => member.Id == team.Curator).Lead!.Value, 1e-9);
@@ -163,13 +164,13 @@ public abstract class MarkingTests(Database database)
         (await round.Standing(reader)).Ranking.Single();
 
     private static Task<bool> Ask(ScriptedRound round, Guid member, Guid marker, bool isWanted) =>
-        round.Service<MarkingTeams>().Ask(member, round.Team.Id, round.Id, marker, isWanted, round.Later);
+        round.Service<GradingTeams>().SetGrader(member, round.Team.Id, round.Id, marker, isWanted, round.Later);
 
-    private static async Task<IReadOnlyList<WaitingMarks>> Waiting(ScriptedRound round, Guid member) =>
-        (await round.Service<BlindMarking>().Waiting(member, round.Team.Id, Learner.Cancel))!;
+    private static async Task<IReadOnlyList<PendingGrades>> Waiting(ScriptedRound round, Guid member) =>
+        (await round.Service<BlindGrading>().ListPending(member, round.Team.Id, Learner.Cancel))!;
 
-    private static async Task<IReadOnlyList<MarkingPile>> Piles(ScriptedRound round, Guid member) =>
-        (await round.Service<BlindMarking>().Piles(member, round.Team.Id, round.Id, Learner.Cancel))!;
+    private static async Task<IReadOnlyList<GradingBatch>> Piles(ScriptedRound round, Guid member) =>
+        (await round.Service<BlindGrading>().ListByQuestion(member, round.Team.Id, round.Id, Learner.Cancel))!;
 
     /// <summary>Asks one written question with a rubric of four points, for one point.</summary>
     private async Task<(ScriptedRound Round, Team Team)> Open()

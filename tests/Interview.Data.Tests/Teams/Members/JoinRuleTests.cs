@@ -21,8 +21,8 @@ public abstract class JoinRuleTests(Database database)
 
         Assert.Equal(
             [new Membership(team.Id, "Payments", TeamRole.Reviewer)],
-            await database.Organizations.Of(user, Learner.Cancel));
-        var entry = (await database.Audit.Page(team.Owner, team.Id, 1, 100, Learner.Cancel))!
+            await database.Organizations.ListForUser(user, Learner.Cancel));
+        var entry = (await database.Audit.ListPage(team.Owner, team.Id, 1, 100, Learner.Cancel))!
             .Single(entry => entry.Act == TeamAct.Joined && entry.Subject == user);
         Assert.Equal(company.Domain, entry.Detail);
     }
@@ -39,7 +39,7 @@ public abstract class JoinRuleTests(Database database)
         Assert.Equal(0, await Team.SignsIn(database, user, $"user@{company.Domain}@example.org"));
         Assert.Equal(0, await Team.SignsIn(database, user, $"user@{company.Domain}", provider: "Other"));
         Assert.Equal(0, await Team.SignsIn(database, user, email: null));
-        Assert.Empty(await database.Organizations.Of(user, Learner.Cancel));
+        Assert.Empty(await database.Organizations.ListForUser(user, Learner.Cancel));
     }
 
     [Fact]
@@ -75,7 +75,7 @@ public abstract class JoinRuleTests(Database database)
         var (team, company) = await TeamWithRule();
         var (before, after) = (await Team.Account(database), await Team.Account(database));
         await Team.SignsIn(database, before, $"before@{company.Domain}");
-        var rule = Assert.Single((await Rules.Of(team.Owner, team.Id, Learner.Cancel))!);
+        var rule = Assert.Single((await Rules.ListForTeam(team.Owner, team.Id, Learner.Cancel))!);
 
         Assert.True(await Rules.Remove(team.Owner, team.Id, rule.Id, Learner.Cancel));
 
@@ -90,7 +90,7 @@ public abstract class JoinRuleTests(Database database)
         var other = await Team.Create(database);
         await Team.SignsIn(database, other.Owner, "owner@gmail.com");
 
-        Assert.Empty((await Rules.Offers(other.Owner, other.Id, Learner.Cancel))!);
+        Assert.Empty((await Rules.ListEligibleCompanies(other.Owner, other.Id, Learner.Cancel))!);
         Assert.False(await Rules.Set(other.Owner, other.Id, company, TeamRole.Viewer, Learner.Cancel));
         Assert.False(await Rules.Set(
             other.Owner, other.Id, new CompanySignIn("Company", "gmail.com"), TeamRole.Viewer, Learner.Cancel));
@@ -104,7 +104,7 @@ public abstract class JoinRuleTests(Database database)
         Assert.False(await Rules.Set(team.Owner, team.Id, company, TeamRole.Owner, Learner.Cancel));
         Assert.True(await Rules.Set(team.Owner, team.Id, company, TeamRole.Curator, Learner.Cancel));
 
-        var rule = Assert.Single((await Rules.Of(team.Owner, team.Id, Learner.Cancel))!);
+        var rule = Assert.Single((await Rules.ListForTeam(team.Owner, team.Id, Learner.Cancel))!);
         Assert.Equal((company, TeamRole.Curator), (rule.Company, rule.Role));
     }
 
@@ -113,7 +113,7 @@ public abstract class JoinRuleTests(Database database)
         var team = await Team.Create(database);
         var company = new CompanySignIn("Company", $"{team.Id:n}.example");
         await Team.SignsIn(database, team.Owner, $"owner@{company.Domain}");
-        Assert.Equal([company], await Rules.Offers(team.Owner, team.Id, Learner.Cancel));
+        Assert.Equal([company], await Rules.ListEligibleCompanies(team.Owner, team.Id, Learner.Cancel));
         Assert.True(await Rules.Set(team.Owner, team.Id, company, role, Learner.Cancel));
         return (team, company);
     }

@@ -23,7 +23,7 @@ public abstract class OrganizationTests(Database database)
         var id = await Organizations.Create(user, " Payments ", Learner.Cancel);
 
         Assert.Equal([new Membership(id!.Value, "Payments", TeamRole.Owner)],
-            await Organizations.Of(user, Learner.Cancel));
+            await Organizations.ListForUser(user, Learner.Cancel));
         var found = await Organizations.Find(user, id.Value, Learner.Cancel);
         Assert.Equal((user, TeamRole.Owner), (found!.Members.Single().Id, found.Members.Single().Role));
     }
@@ -36,7 +36,7 @@ public abstract class OrganizationTests(Database database)
 
         Assert.Null(await Organizations.Create(visitor, "Payments", Learner.Cancel));
         Assert.Null(await Organizations.Create(user, " ", Learner.Cancel));
-        Assert.Null(await Organizations.Create(user, new string('x', Organizations.NameMost + 1), Learner.Cancel));
+        Assert.Null(await Organizations.Create(user, new string('x', Organizations.MaxNameLength + 1), Learner.Cancel));
     }
 
     [Fact]
@@ -44,10 +44,10 @@ public abstract class OrganizationTests(Database database)
     {
         var user = await Team.Account(database);
 
-        var created = await Task.WhenAll(Enumerable.Range(0, Organizations.OwnedMost + 3)
+        var created = await Task.WhenAll(Enumerable.Range(0, Organizations.MaxOwned + 3)
             .Select(_ => Organizations.Create(user, "Payments", Learner.Cancel)));
 
-        Assert.Equal(Organizations.OwnedMost, created.Count(id => id is not null));
+        Assert.Equal(Organizations.MaxOwned, created.Count(id => id is not null));
     }
 
     [Theory]
@@ -77,7 +77,7 @@ public abstract class OrganizationTests(Database database)
         Assert.True(await Makes(TeamRole.Curator));
         Assert.True(await Makes(TeamRole.Owner));
 
-        Assert.Null(await Organizations.Offer(key, Learner.Cancel));
+        Assert.Null(await Organizations.FindOffer(key, Learner.Cancel));
 
         Task<bool> Makes(TeamRole role) =>
             Organizations.ChangeRole(team.Owner, team.Id, team.Curator, role, Learner.Cancel);
@@ -99,7 +99,11 @@ public abstract class OrganizationTests(Database database)
             var set = await one.Publishes(new FixedPart(database.Bank.Put(SelfGraded.Ask($"{one.Id:n}/a")).Id));
             var sections = (await database.Sets.Draw(one.Curator, one.Id, set, Learner.Cancel))!;
             var quiz = new Quiz(
-                TrialRuns.QuizOf(one.Id, set), "Senior", new RichText("", ""), TimeSpan.FromHours(1), [.. sections]);
+                TrialRuns.GetQuizSlug(one.Id, set),
+                "Senior",
+                new RichText("", ""),
+                TimeSpan.FromHours(1),
+                [.. sections]);
             var run = await database.Sessions.Start(one.Curator, quiz, QuizMode.Exam, false, Learner.Cancel);
             var answer = new Submission(one.Curator, run, 0, 1, "1", Certainty: null);
             Assert.Equal(AnswerOutcome.Saved, (await database.Sessions.Answer(answer, Learner.Cancel)).Outcome);
@@ -122,11 +126,12 @@ public abstract class OrganizationTests(Database database)
 
         Assert.Equal([LeftoverKind.Key, LeftoverKind.Webhook, LeftoverKind.JoinRule], await Kinds());
         Assert.True(await leftovers.Withdraw(team.Curator, team.Id, team.Owner, Learner.Cancel));
-        Assert.Empty((await database.Webhooks.Of(team.Curator, team.Id, Learner.Cancel))!);
-        Assert.Empty((await database.JoinRules.Of(team.Curator, team.Id, Learner.Cancel))!);
+        Assert.Empty((await database.Webhooks.ListForTeam(team.Curator, team.Id, Learner.Cancel))!);
+        Assert.Empty((await database.JoinRules.ListForTeam(team.Curator, team.Id, Learner.Cancel))!);
 
-        async Task<IEnumerable<LeftoverKind>> Kinds() => (await leftovers.Of(team.Curator, team.Id, Learner.Cancel))!
-            .Where(one => one.Maker.Id == team.Owner).Select(one => one.Kind);
+        async Task<IEnumerable<LeftoverKind>> Kinds() => (await leftovers.ListForTeam(
+            team.Curator, team.Id, Learner.Cancel))!
+            .Where(leftover => leftover.Maker.Id == team.Owner).Select(leftover => leftover.Kind);
     }
 
     [Fact]
@@ -136,11 +141,12 @@ public abstract class OrganizationTests(Database database)
         var key = (await Organizations.Invite(team.Owner, team.Id, TeamRole.Reviewer, Learner.Cancel))!;
         var (first, second) = (await Team.Account(database), await Team.Account(database));
 
-        Assert.Equal(new MemberOffer("Payments", TeamRole.Reviewer), await Organizations.Offer(key, Learner.Cancel));
+        Assert.Equal(
+            new MemberOffer("Payments", TeamRole.Reviewer), await Organizations.FindOffer(key, Learner.Cancel));
         Assert.Null(await Organizations.Join(await database.Visitors.Create(Learner.Cancel), key, Learner.Cancel));
         Assert.Equal(team.Id, await Organizations.Join(first, key, Learner.Cancel));
         Assert.Null(await Organizations.Join(second, key, Learner.Cancel));
-        Assert.Null(await Organizations.Offer(key, Learner.Cancel));
+        Assert.Null(await Organizations.FindOffer(key, Learner.Cancel));
         Assert.Equal(TeamRole.Reviewer, (await Organizations.Find(first, team.Id, Learner.Cancel))!.Role);
     }
 
@@ -149,7 +155,7 @@ public abstract class OrganizationTests(Database database)
     {
         var team = await Team.Create(database);
         var withdrawn = (await Organizations.Invite(team.Owner, team.Id, TeamRole.Viewer, Learner.Cancel))!;
-        var invitation = Assert.Single((await Organizations.Invitations(team.Owner, team.Id, Learner.Cancel))!);
+        var invitation = Assert.Single((await Organizations.ListInvitations(team.Owner, team.Id, Learner.Cancel))!);
         Assert.True(await Organizations.Withdraw(team.Owner, team.Id, invitation.Id, Learner.Cancel));
         var old = (await Organizations.Invite(team.Owner, team.Id, TeamRole.Viewer, Learner.Cancel))!;
         database.Clock.Advance(TimeSpan.FromDays(7));
@@ -157,7 +163,7 @@ public abstract class OrganizationTests(Database database)
 
         Assert.Null(await Organizations.Join(user, withdrawn, Learner.Cancel));
         Assert.Null(await Organizations.Join(user, old, Learner.Cancel));
-        Assert.Empty((await Organizations.Invitations(team.Owner, team.Id, Learner.Cancel))!);
+        Assert.Empty((await Organizations.ListInvitations(team.Owner, team.Id, Learner.Cancel))!);
     }
 
     [Fact]
@@ -230,10 +236,10 @@ public abstract class OrganizationTests(Database database)
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         await Organizations.Remove(team.Curator, team.Id, team.Viewer, Learner.Cancel);
 
-        var first = (await database.Audit.Page(team.Curator, team.Id, 1, 1, Learner.Cancel))!.Single();
-        var second = (await database.Audit.Page(team.Curator, team.Id, 2, 1, Learner.Cancel))!.Single();
+        var first = (await database.Audit.ListPage(team.Curator, team.Id, 1, 1, Learner.Cancel))!.Single();
+        var second = (await database.Audit.ListPage(team.Curator, team.Id, 2, 1, Learner.Cancel))!.Single();
         await database.Data.Delete(team.Owner, Learner.Cancel);
-        var later = (await database.Audit.Page(team.Curator, team.Id, 2, 1, Learner.Cancel))!.Single();
+        var later = (await database.Audit.ListPage(team.Curator, team.Id, 2, 1, Learner.Cancel))!.Single();
 
         Assert.Equal((TeamAct.RemovedMember, team.Viewer), (first.Act, first.Subject));
         Assert.Equal((TeamAct.RenamedOrganization, "Billing"), (second.Act, second.Detail));

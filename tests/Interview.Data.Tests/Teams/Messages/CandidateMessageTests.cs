@@ -29,10 +29,11 @@ public abstract class CandidateMessageTests(Database database)
         var answers = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ =>
             database.Repeatable.InviteFirst(team.Curator, team.Id, first, inviting, Cancel)));
 
-        var assessment = Assert.Single((await database.Assessments.Of(team.Owner, team.Id, Cancel))!).Id;
+        var assessment = Assert.Single((await database.Assessments.ListForTeam(team.Owner, team.Id, Cancel))!).Id;
         Assert.All(answers, answer => Assert.Equal(assessment, answer!.Assessment));
-        Assert.Equal(1, Assert.Single((await database.Sets.Of(team.Owner, team.Id, Cancel))!).Version);
-        Assert.True((await database.Candidates.Of(team.Owner, team.Id, assessment, Cancel))!.Single().IsColleague);
+        Assert.Equal(1, Assert.Single((await database.Sets.ListForTeam(team.Owner, team.Id, Cancel))!).Version);
+        Assert.True((await database.Candidates.ListForAssessment(team.Owner, team.Id, assessment, Cancel))!
+            .Single().IsColleague);
         Assert.Equal(answers[0]!.Links![0].Key, Assert.Single(await database.Delivers()).Text);
     }
 
@@ -43,7 +44,8 @@ public abstract class CandidateMessageTests(Database database)
     public async Task A_first_invitation_that_is_refused_leaves_nothing(string reason)
     {
         var team = await Team.Create(database);
-        await database.Organizations.ReviewSets(team.Owner, team.Id, reason == "a team that approves its sets", Cancel);
+        await database.Organizations.RequireSetApproval(
+            team.Owner, team.Id, reason == "a team that approves its sets", Cancel);
         var good = First(team);
         var first = reason switch
         {
@@ -54,7 +56,7 @@ public abstract class CandidateMessageTests(Database database)
 
         Assert.Null(await database.Repeatable.InviteFirst(team.Curator, team.Id, first, Inviting("ann"), Cancel));
 
-        Assert.Empty((await database.Sets.Of(team.Owner, team.Id, Cancel))!);
+        Assert.Empty((await database.Sets.ListForTeam(team.Owner, team.Id, Cancel))!);
     }
 
     [Fact]
@@ -115,14 +117,14 @@ public abstract class CandidateMessageTests(Database database)
         var sent = await Task.WhenAll(Enumerable.Range(0, 2).Select(_ =>
             Messages.Send(team.Curator, team.Id, assessment, letter, Cancel)));
 
-        Assert.Equal([0, 1], sent.Select(one => one!.Told).Order());
+        Assert.Equal([0, 1], sent.Select(letter => letter!.NotifiedCount).Order());
         Assert.Equal(links[0].Key, Assert.Single(await database.Delivers(EmailState.Refused)).Text);
         Assert.Equal("Thank you.", (await database.Links.Open(links[0].Key, null, Cancel))!.Decision!.Message);
         Assert.Null((await database.Links.Open(links[1].Key, null, Cancel))!.Decision);
-        var list = (await Messages.Of(team.Curator, team.Id, assessment, Cancel))!;
-        Assert.Equal([EmailState.Refused, null], list.Candidates.Select(one => one.Sent?.Email));
-        Assert.Equal(1, (await Messages.Unsent(team.Curator, team.Id, Cancel))![assessment]);
-        var invited = (await database.Candidates.Of(team.Curator, team.Id, assessment, Cancel))!;
+        var list = (await Messages.ListForAssessment(team.Curator, team.Id, assessment, Cancel))!;
+        Assert.Equal([EmailState.Refused, null], list.Candidates.Select(candidate => candidate.Sent?.Email));
+        Assert.Equal(1, (await Messages.CountUnsent(team.Curator, team.Id, Cancel))![assessment]);
+        var invited = (await database.Candidates.ListForAssessment(team.Curator, team.Id, assessment, Cancel))!;
         Assert.Equal(EmailState.Sent, invited[0].EmailState);
     }
 
@@ -134,8 +136,8 @@ public abstract class CandidateMessageTests(Database database)
         var copies = database.Services.GetRequiredService<InvitationCopies>();
         var own = new Email($"{team.Curator:n}@example.org", "Test", "Hi");
 
-        Assert.False(await copies.Sample(team.Curator, team.Id, own with { Address = "ann@example.org" }, Cancel));
-        Assert.True(await copies.Sample(team.Curator, team.Id, own, Cancel));
+        Assert.False(await copies.SendSample(team.Curator, team.Id, own with { Address = "ann@example.org" }, Cancel));
+        Assert.True(await copies.SendSample(team.Curator, team.Id, own, Cancel));
 
         Assert.Equal([own], await database.Delivers());
     }

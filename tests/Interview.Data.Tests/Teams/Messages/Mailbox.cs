@@ -14,7 +14,7 @@ internal static class Mailbox
         while (await database.Emails.Take(Learner.Cancel) is { } due)
         {
             emails.AddRange(due.Email is { } email ? [email] : []);
-            await database.Emails.Note(due.Id, state, Learner.Cancel);
+            await database.Emails.RecordOutcome(due.Id, state, Learner.Cancel);
         }
 
         return emails;

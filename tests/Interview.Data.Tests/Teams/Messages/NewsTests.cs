@@ -43,14 +43,14 @@ public abstract class NewsTests(Database database)
     public async Task Each_member_chooses_and_no_one_hears_of_colleagues()
     {
         var (team, assessment) = await Assessment();
-        var choices = database.Services.GetRequiredService<NewsChoices>();
-        await choices.Choose(team.Viewer, team.Id, News.Finished | News.DeletionAsked, Cancel);
+        var choices = database.Services.GetRequiredService<NotificationPreferences>();
+        await choices.Save(team.Viewer, team.Id, News.Finished | News.DeletionAsked, Cancel);
 
         await Finishes(team, assessment, isColleague: true);
         await Finishes(team, assessment);
-        await choices.Choose(team.Owner, team.Id, News.DeletionAsked, Cancel);
+        await choices.Save(team.Owner, team.Id, News.DeletionAsked, Cancel);
 
-        Assert.Equal(News.Finished, await choices.Of(team.Viewer, team.Id, Cancel));
+        Assert.Equal(News.Finished, await choices.GetForMember(team.Viewer, team.Id, Cancel));
         Assert.Equal(["Curator 1", "Viewer 1"], await Told(team, News.Finished));
     }
 
@@ -61,8 +61,8 @@ public abstract class NewsTests(Database database)
         await Finishes(team, assessment);
         var first = await Told(team, News.MarksDue);
 
-        await database.Services.GetRequiredService<MarkingTeams>()
-            .Ask(team.Owner, team.Id, assessment, team.Curator, isWanted: true, Cancel);
+        await database.Services.GetRequiredService<GradingTeams>()
+            .SetGrader(team.Owner, team.Id, assessment, team.Curator, isWanted: true, Cancel);
 
         Assert.Equal(["Reviewer 1"], first);
         Assert.Equal(["Curator 1"], await Told(team, News.MarksDue));
@@ -74,8 +74,8 @@ public abstract class NewsTests(Database database)
         var (team, assessment) = await Assessment();
         var link = await team.Invites(assessment);
 
-        await database.DeletionRequests.Ask(link.Key, Cancel);
-        await database.DeletionRequests.Ask(link.Key, Cancel);
+        await database.DeletionRequests.Submit(link.Key, Cancel);
+        await database.DeletionRequests.Submit(link.Key, Cancel);
 
         Assert.Equal(["Curator 1", "Owner 1"], await Told(team, News.DeletionAsked));
     }
@@ -85,15 +85,16 @@ public abstract class NewsTests(Database database)
     {
         var (team, _) = await Assessment();
         var id = database.Own.NewIds().First();
-        var item = database.Own.Read(id, $"{id}: A question").Question!;
+        var item = database.Own.Parse(id, $"{id}: A question").Question!;
         await database.TeamItems.Save(team.Curator, team.Id, item, Cancel);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        await database.TeamItems.Take(team.Curator, team.Id, id, item.ContentHash, ItemStep.SentToReview, "", Cancel);
+        await database.TeamItems.ApplyStep(
+            team.Curator, team.Id, id, item.ContentHash, ItemStep.SentToReview, "", Cancel);
         var asked = await Waiting(team);
         var told = await Told(team, News.ApprovalDue);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
-        await database.TeamItems.Take(team.Reviewer, team.Id, id, item.ContentHash, ItemStep.SentBack, "", Cancel);
+        await database.TeamItems.ApplyStep(team.Reviewer, team.Id, id, item.ContentHash, ItemStep.SentBack, "", Cancel);
 
         Assert.Equal(["Owner 1", "Reviewer 1"], told);
         Assert.Equal(["Reviewer ApprovalDue", "Owner ApprovalDue"], asked);
@@ -106,13 +107,13 @@ public abstract class NewsTests(Database database)
     {
         var team = await Team.Create(database);
         var set = await team.Publishes(new FixedPart(database.Bank.Put(SelfGraded.Ask("news/a")).Id));
-        await database.Organizations.ReviewSets(team.Owner, team.Id, isWanted: true, Cancel);
+        await database.Organizations.RequireSetApproval(team.Owner, team.Id, isWanted: true, Cancel);
 
         await database.Sets.Publish(team.Curator, team.Id, set, Cancel);
         var asked = await Waiting(team);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         var draft = (await database.SetReviews.Find(team.Owner, team.Id, set, Cancel))!.ContentHash;
-        await database.SetReviews.Take(team.Owner, team.Id, set, draft, ItemStep.SentBack, "Shorter", Cancel);
+        await database.SetReviews.ApplyStep(team.Owner, team.Id, set, draft, ItemStep.SentBack, "Shorter", Cancel);
         var sentBack = await Waiting(team);
         await database.Sets.Save(team.Curator, team.Id, set, "Senior", SetDefinition.Empty, Cancel);
 
@@ -139,12 +140,13 @@ public abstract class NewsTests(Database database)
     /// <summary>Who gets an email about one kind of news from two servers, and how often it has happened.</summary>
     private async Task<List<string>> Told(Team team, News kind)
     {
-        var digests = database.Services.GetRequiredService<NewsDigests>();
+        var digests = database.Services.GetRequiredService<NotificationDigests>();
         await Task.WhenAll(digests.SendDue(Write, Cancel), digests.SendDue(Write, Cancel));
         return [.. (await database.Delivers()).Select(email => email.Text).Order(StringComparer.Ordinal)];
 
         Task<Email?> Write(Digest digest) => Task.FromResult(
-            digest.Organization == team.Id && digest.Notices.SingleOrDefault(one => one.Kind == kind) is { } notice
+            digest.Organization == team.Id
+            && digest.Notices.SingleOrDefault(notice => notice.Kind == kind) is { } notice
                 ? new Email(digest.Address, "News", $"{RoleOf(digest.User)} {notice.Count}")
                 : null);
 
@@ -156,8 +158,8 @@ public abstract class NewsTests(Database database)
         var (reviews, waiting) = (database.Services.GetRequiredService<OpenReviews>(), new List<string>());
         foreach (var role in Enum.GetValues<TeamRole>())
         {
-            var own = await reviews.Of(team.As(role), team.Id, Cancel) ?? [];
-            waiting.AddRange(own.Select(one => $"{role} {one.Kind}"));
+            var own = await reviews.ListForMember(team.As(role), team.Id, Cancel) ?? [];
+            waiting.AddRange(own.Select(review => $"{role} {review.Kind}"));
         }
 
         return waiting;

@@ -73,7 +73,7 @@ public abstract class RecordTests(Database database)
         Assert.Equal((0, 0), await After(days: 75));
         Assert.Equal((1, 1), await After(days: 2));
         Assert.Equal((1, 1), await After(days: 1));
-        await database.Assessments.Change(
+        await database.Assessments.UpdateTerms(
             team.Owner, team.Id, round.Assessment, terms with { KeepUntil = terms.KeepUntil.AddDays(30) }, round.Later);
         Assert.Equal((0, 1), await After(days: 1));
         Assert.Equal((1, 2), await After(days: 30));
@@ -89,7 +89,7 @@ public abstract class RecordTests(Database database)
             database.Clock.Advance(TimeSpan.FromDays(days));
             await warnings.Send((warning, address) => new Email(address, warning.Title, ""), Cancel);
             return (
-                (await warnings.Of(team.Curator, team.Id, Cancel))!.Count,
+                (await warnings.ListForTeam(team.Curator, team.Id, Cancel))!.Count,
                 await db.Emails.CountAsync(
                     row => row.AccountId == team.Owner || row.AccountId == team.Curator, Cancel));
         }
@@ -99,7 +99,7 @@ public abstract class RecordTests(Database database)
     public async Task Groups_are_only_counted_and_shown_after_the_last_start_and_after_the_deletion()
     {
         var round = await Round.Of(database);
-        var (team, groups) = (round.Team, round.Service<GroupAnswers>());
+        var (team, groups) = (round.Team, round.Service<DemographicSurveys>());
         var links = await round.Invites(60);
         Assert.False(await Say(links[0], "Man"));
         await round.Sends(Decision.Advance, links[..18].ConvertAll(link => link.Candidate));
@@ -120,13 +120,13 @@ public abstract class RecordTests(Database database)
         Assert.Equal([("Man", .4068, 1, 1), ("Woman", .1967, .48, .289)], await Table());
 
         Task<bool> Say(CandidateLink link, string group) =>
-            groups.Give(
+            groups.Submit(
                 link.Key, new Dictionary<string, string>(StringComparer.Ordinal) { ["gender"] = group }, Cancel);
 
         async Task<IEnumerable<(string, double, double, double)>> Table() =>
-            (await groups.Of(team.Curator, team.Id, round.Assessment, Cancel))!.SelectMany(table => table.Groups)
-                .Select(one =>
-                    (one.Group, Math.Round(one.Rate, 4), Math.Round(one.Ratio, 2), Math.Round(one.PValue, 3)));
+            (await groups.GetRates(team.Curator, team.Id, round.Assessment, Cancel))!.SelectMany(table => table.Groups)
+                .Select(rate =>
+                    (rate.Group, Math.Round(rate.Rate, 4), Math.Round(rate.Ratio, 2), Math.Round(rate.PValue, 3)));
     }
 
     [Fact]
@@ -148,7 +148,7 @@ public abstract class RecordTests(Database database)
         Assert.True(late.Recipients is { Members: 4, Acts: [{ Act: TeamAct.DownloadedFile, By: null }, _, _] });
 
         async Task<CandidateFile> Take(FileCopy copy) =>
-            (await files.Take(team.Curator, team.Id, attempt.Candidate, copy, round.Later))!;
+            (await files.Export(team.Curator, team.Id, attempt.Candidate, copy, round.Later))!;
     }
 
     [Fact]
@@ -158,17 +158,17 @@ public abstract class RecordTests(Database database)
         var (files, (attempt, key)) = (round.Service<CandidateFiles>(), await round.Hears("0"));
         await round.Decides(Decision.Decline, attempt.Candidate);
         database.Clock.Advance(TimeSpan.FromDays(7));
-        var untold = await files.Own(attempt.Browser, key, Cancel);
+        var untold = await files.FindOwn(attempt.Browser, key, Cancel);
 
         await round.Sends(Decision.Advance, attempt.Candidate);
         await round.Decides(Decision.Open, attempt.Candidate);
-        var told = Assert.Single(await files.AllOwn(attempt.Browser, Cancel));
+        var told = Assert.Single(await files.ListOwn(attempt.Browser, Cancel));
 
         Assert.True(
             untold is { Score: null, Decisions: [], Answers: [{ Answer: "Raft", Score: null, Question: null }] });
         Assert.True(told is { Score: (1, 1), Answers: [{ Score: (1, 1), Question: null }], Message: (_, "Thank you") });
-        Assert.Equal([Decision.Decline, Decision.Advance], told.Decisions.Select(one => one.Decision));
-        Assert.Null(await files.Own(round.Team.Owner, key, Cancel));
+        Assert.Equal([Decision.Decline, Decision.Advance], told.Decisions.Select(decision => decision.Decision));
+        Assert.Null(await files.FindOwn(round.Team.Owner, key, Cancel));
     }
 
     [Fact]
@@ -179,7 +179,8 @@ public abstract class RecordTests(Database database)
         await round.Hears("0");
 
         var table =
-            (await round.Service<PointTables>().Of(round.Team.Viewer, round.Team.Id, round.Assessment, Cancel))!;
+            (await round.Service<PointTables>()
+                .GetForAssessment(round.Team.Viewer, round.Team.Id, round.Assessment, Cancel))!;
 
         Assert.Equal([new PointColumn(round.Question.Id, "Leaders")], table.Questions);
         Assert.Equal(
@@ -233,7 +234,7 @@ public abstract class RecordTests(Database database)
     public async Task New_viewers_see_what_they_are_given_and_earlier_viewers_and_keys_see_all()
     {
         var round = await Round.Of(database);
-        var (team, given) = (round.Team, round.Service<GivenAssessments>());
+        var (team, given) = (round.Team, round.Service<ViewerAccess>());
         var other = await team.Assesses(await team.Publishes(new FixedPart(round.Question.Id)));
         var key = await database.Keys.Create(team.Owner, team.Id, "Some name", ApiScopes.ReadResults, Cancel);
         var viewer = await Team.Account(database);
@@ -241,7 +242,7 @@ public abstract class RecordTests(Database database)
             viewer, (await database.Organizations.Invite(team.Owner, team.Id, TeamRole.Viewer, Cancel))!, Cancel);
         Assert.Equal((0, 0, 0), await Sees(viewer));
 
-        Assert.True(await given.Give(team.Owner, team.Id, viewer, [other, Guid.NewGuid()], round.Later));
+        Assert.True(await given.SetAssessments(team.Owner, team.Id, viewer, [other, Guid.NewGuid()], round.Later));
         await database.Organizations.ChangeRole(team.Owner, team.Id, viewer, TeamRole.Viewer, Cancel);
         await database.Organizations.ChangeRole(team.Owner, team.Id, team.Viewer, TeamRole.Viewer, Cancel);
         await database.Organizations.ChangeRole(team.Owner, team.Id, team.Reviewer, TeamRole.Viewer, Cancel);
@@ -250,12 +251,12 @@ public abstract class RecordTests(Database database)
         Assert.Equal((0, 0, 0), await Sees(team.Reviewer));
         Assert.Equal((2, 2, 1), await Sees(team.Viewer));
         Assert.Equal((2, 2, 1), await Sees((await database.Keys.Find(key!, Cancel))!.Key));
-        Assert.False(await given.Give(team.Owner, team.Id, team.Curator, [], Cancel));
+        Assert.False(await given.SetAssessments(team.Owner, team.Id, team.Curator, [], Cancel));
 
         async Task<(int Assessments, int Sets, int Questions)> Sees(Guid user) => (
-            (await database.Assessments.Of(user, team.Id, Cancel))!.Count,
-            (await database.Sets.Of(user, team.Id, Cancel))!.Count,
-            (await database.TeamItems.Of(user, team.Id, Cancel))!.Count);
+            (await database.Assessments.ListForTeam(user, team.Id, Cancel))!.Count,
+            (await database.Sets.ListForTeam(user, team.Id, Cancel))!.Count,
+            (await database.TeamItems.ListForTeam(user, team.Id, Cancel))!.Count);
     }
 
     private sealed record Sent(string Type, Dictionary<string, string> Data);

@@ -46,7 +46,7 @@ internal sealed record Round(Team Team, Guid Assessment, Question Question)
             Assessment,
             [
                 .. Enumerable.Range(1, count)
-                    .Select(one => new NewCandidate("Ann", "a@example.org") { ExternalId = $"ats-{one}" }),
+                    .Select(value => new NewCandidate("Ann", "a@example.org") { ExternalId = $"ats-{value}" }),
             ],
             Later))!,
     ];
@@ -77,5 +77,5 @@ internal sealed record Round(Team Team, Guid Assessment, Question Question)
     }
 
     public async Task<IReadOnlyList<AuditEntry>> Log() =>
-        (await Database.Audit.PageAbout(Team.Owner, Team.Id, Assessment, 1, 100, Learner.Cancel))!;
+        (await Database.Audit.ListPageForAssessment(Team.Owner, Team.Id, Assessment, 1, 100, Learner.Cancel))!;
 }

@@ -41,7 +41,7 @@ public abstract class CandidateInterviewTests(Database database)
         Assert.Empty(Marks(seen));
         Assert.Equal(("Payments", false), (seen.Host!.Team, seen.ShowsReport));
         Assert.Null(await database.Mocks.Share(guest, session, isShared: true, Learner.Cancel));
-        Assert.Empty((await database.Mocks.Marks(guest, Learner.Cancel))[session]);
+        Assert.Empty((await database.Mocks.ListGrades(guest, Learner.Cancel))[session]);
         Assert.False(await database.Mocks.Delete(guest, session, Learner.Cancel));
         Assert.Null(await database.Mocks.Swap(guest, session, "payments", Learner.Cancel));
         Assert.Equal(["0.0 met"], Marks(Assert.Single(await Of(team, team.Viewer, attempt)).Session));
@@ -83,7 +83,7 @@ public abstract class CandidateInterviewTests(Database database)
 
         Assert.Null(await database.Mocks.Find(team.Reviewer, session, Learner.Cancel));
         Assert.Equal(round.Id, (await round.SeenBy(MockRole.Candidate)).Id);
-        Assert.Null(await Interviews.Of(team.Viewer, team.Id, attempt.Candidate, Learner.Cancel));
+        Assert.Null(await Interviews.ListForCandidate(team.Viewer, team.Id, attempt.Candidate, Learner.Cancel));
     }
 
     [Fact]
@@ -111,10 +111,11 @@ public abstract class CandidateInterviewTests(Database database)
 
         Assert.True(await database.Organizations.Remove(team.Owner, team.Id, team.Reviewer, Learner.Cancel));
 
-        Assert.Equal(rehearsal.Id, Assert.Single(await database.Mocks.Of(team.Reviewer, Learner.Cancel)).Id);
+        Assert.Equal(rehearsal.Id, Assert.Single(await database.Mocks.ListForUser(team.Reviewer, Learner.Cancel)).Id);
         Assert.False(await added.Note(MockRole.Interviewer, MockEventKind.Marked, "0.0 met"));
         Assert.Null(await database.Mocks.Find(team.Reviewer, session, Learner.Cancel));
-        Assert.Equal(["0.0 met"], (await Of(team, team.Viewer, attempt)).SelectMany(one => Marks(one.Session)));
+        Assert.Equal(
+            ["0.0 met"], (await Of(team, team.Viewer, attempt)).SelectMany(interview => Marks(interview.Session)));
     }
 
     [Fact]
@@ -135,7 +136,7 @@ public abstract class CandidateInterviewTests(Database database)
     {
         var (team, attempt) = await Applied();
         var (session, guest) = await Held(team, attempt.Candidate);
-        await using var changes = database.Mocks.Follow(guest, session, Learner.Cancel)
+        await using var changes = database.Mocks.WatchChanges(guest, session, Learner.Cancel)
             .GetAsyncEnumerator(Learner.Cancel);
         Assert.True(await changes.MoveNextAsync());
         var next = changes.MoveNextAsync().AsTask();
@@ -152,7 +153,7 @@ public abstract class CandidateInterviewTests(Database database)
         var (session, _) = await Held(team, attempt.Candidate);
         var other = await team.Again();
 
-        Assert.Null(await Interviews.Of(other.Reviewer, other.Id, attempt.Candidate, Learner.Cancel));
+        Assert.Null(await Interviews.ListForCandidate(other.Reviewer, other.Id, attempt.Candidate, Learner.Cancel));
         Assert.Null(await Interviews.Create(
             other.Reviewer, other.Id, attempt.Candidate, "chat", InterviewLevel.Senior, 45, null, Learner.Cancel));
         Assert.False(await Interviews.Annotate(
@@ -164,7 +165,7 @@ public abstract class CandidateInterviewTests(Database database)
     public async Task An_export_of_five_interviews_takes_as_many_queries_as_one_of_one()
     {
         var (team, attempt) = await Applied();
-        var assessment = (await database.Assessments.Of(team.Viewer, team.Id, Learner.Cancel))!.Single().Id;
+        var assessment = (await database.Assessments.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!.Single().Id;
         var held = new List<Guid> { (await Held(team, attempt.Candidate)).Session };
         var forOne = await Queries();
         while (held.Count < 5)
@@ -180,19 +181,19 @@ public abstract class CandidateInterviewTests(Database database)
 
         Task<IReadOnlyList<string>> Queries() => QueryLog.Of<CandidateInterviews>(database, async interviews =>
         {
-            var read = (await interviews.OfAssessment(team.Viewer, team.Id, assessment, Learner.Cancel))!;
-            Assert.Equal(held, read.Select(one => one.Session.Id));
-            Assert.All(read, one => Assert.Equal(
+            var read = (await interviews.ListForAssessment(team.Viewer, team.Id, assessment, Learner.Cancel))!;
+            Assert.Equal(held, read.Select(interview => interview.Session.Id));
+            Assert.All(read, interview => Assert.Equal(
                 ("Payments", true, true, 3),
-                (one.Session.Host?.Team, one.Session.HasPartner, one.By is not null, one.Session.Events.Length)));
+                (interview.Session.Host?.Team, interview.Session.HasPartner, interview.By is not null, interview.Session.Events.Length)));
         });
     }
 
     private static IEnumerable<string> Marks(MockSession session) =>
-        session.Events.Where(one => one.Kind == MockEventKind.Marked).Select(one => one.Text);
+        session.Events.Where(other => other.Kind == MockEventKind.Marked).Select(other => other.Text);
 
     private async Task<IReadOnlyList<CandidateInterview>> Of(Team team, Guid member, Attempt attempt) =>
-        (await Interviews.Of(member, team.Id, attempt.Candidate, Learner.Cancel))!;
+        (await Interviews.ListForCandidate(member, team.Id, attempt.Candidate, Learner.Cancel))!;
 
     /// <summary>Somebody who has submitted their answers.</summary>
     private async Task<(Team Team, Attempt Attempt)> Applied()

@@ -216,7 +216,7 @@ public abstract class CorrectionTests(Database database)
         /// <summary>Decides about the candidates in their order; <see cref="Decision.Open"/> skips one.</summary>
         public async Task Decides(params Decision[] decisions)
         {
-            foreach (var (candidate, decision) in Candidates.Zip(decisions).Where(one => one.Second != Decision.Open))
+            foreach (var (candidate, decision) in Candidates.Zip(decisions).Where(item => item.Second != Decision.Open))
             {
                 await Database.Services.GetRequiredService<CandidateDecisions>()
                     .Decide(Team.Owner, Team.Id, candidate, decision, "Why", Later());
@@ -235,19 +235,21 @@ public abstract class CorrectionTests(Database database)
         public Task<bool> Undoes(int number) =>
             Database.Corrections.Undo(Team.Curator, Team.Id, Assessment, Question.ContentHash, number, Later());
 
-        public async Task<PaperItem> Item(int candidate) =>
-            (await Database.TeamReports.Report(Team.Viewer, Team.Id, Candidates[candidate], Learner.Cancel))!.Items[0];
+        public async Task<AttemptItem> Item(int candidate) =>
+            (await Database.TeamReports.GetReport(
+                Team.Viewer, Team.Id, Candidates[candidate], Learner.Cancel))!.Items[0];
 
         public async Task<ItemReport> Report() =>
-            (await Database.TeamReports.Statistics(Team.Viewer, Team.Id, Assessment, Learner.Cancel))!.Items[0];
+            (await Database.TeamReports.GetStatistics(Team.Viewer, Team.Id, Assessment, Learner.Cancel))!.Items[0];
 
         public async Task<string> Standing() => string.Join(
             ", ",
-            (await Database.TeamReports.RankedCandidates(Team.Viewer, Team.Id, Assessment, Learner.Cancel))!
-                .OrderBy(one => one.Number).Select(one => $"{(int)one.Points} {one.Decision}"));
+            (await Database.TeamReports.GetRanking(Team.Viewer, Team.Id, Assessment, Learner.Cancel))!
+                .OrderBy(candidate => candidate.Number)
+                .Select(candidate => $"{(int)candidate.Points} {candidate.Decision}"));
 
         public async Task<TeamAct> LastAct() =>
-            (await Database.Audit.Page(Team.Owner, Team.Id, 1, 1, Learner.Cancel))![0].Act;
+            (await Database.Audit.ListPage(Team.Owner, Team.Id, 1, 1, Learner.Cancel))![0].Act;
 
         /// <summary>Ids follow the clock.</summary>
         private CancellationToken Later()

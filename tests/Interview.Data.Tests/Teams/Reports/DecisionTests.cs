@@ -29,7 +29,8 @@ public abstract class DecisionTests(Database database)
         Assert.Equal([ScoreGroup.Above, halfCorrect, ScoreGroup.Below], await LoadApiGroups());
 
         async Task<IEnumerable<ScoreGroup?>> LoadApiGroups() => (await round.Service<CandidateResults>()
-            .Page(round.Team.Viewer, round.Team.Id, round.Id, 0, 10, round.Later))!.Select(row => row.Candidate.Group);
+            .ListPage(round.Team.Viewer, round.Team.Id, round.Id, 0, 10, round.Later))!.Select(
+                row => row.Candidate.Group);
     }
 
     [Fact]
@@ -48,7 +49,7 @@ public abstract class DecisionTests(Database database)
         }
 
         await SetPassingScore(round, 3);
-        var entry = (await database.Audit.Page(team.Owner, team.Id, 1, 1, round.Later))![0];
+        var entry = (await database.Audit.ListPage(team.Owner, team.Id, 1, 1, round.Later))![0];
         Assert.Equal((TeamAct.SetPassingScore, "none", "3 of 4 points"), (entry.Act, entry.Before, entry.After));
         Assert.Equal(3, (await round.Standing()).Scale.Line);
 
@@ -144,7 +145,8 @@ public abstract class DecisionTests(Database database)
             .Decide(team.Owner, team.Id, link.Candidate, Decision.Decline, "Why", round.Later);
         await SendRejection(round, assessment, link.Candidate);
 
-        Assert.Equal(isWanted, await round.Service<GroupAnswers>().AreGiven(link.Key, round.Later) is not null);
+        Assert.Equal(
+            isWanted, await round.Service<DemographicSurveys>().HasAnswered(link.Key, round.Later) is not null);
     }
 
     private static Task<bool> SetPassingScore(ScriptedRound round, double? points) =>

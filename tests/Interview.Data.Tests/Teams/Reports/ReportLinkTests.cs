@@ -20,11 +20,11 @@ public abstract class ReportLinkTests(Database database)
 
         database.Clock.Advance(TimeSpan.FromDays(7) - TimeSpan.FromMilliseconds(1));
         var report = (await Links.Open(key, reader: null, Learner.Cancel))!;
-        Assert.Equal([("Some Name", 0.5)], report.Ranking.Select(one => (one.Name, one.Points)));
+        Assert.Equal([("Some Name", 0.5)], report.Ranking.Select(candidate => (candidate.Name, candidate.Points)));
         database.Clock.Advance(TimeSpan.FromMilliseconds(1));
 
         Assert.Null(await Links.Open(key, reader: null, Learner.Cancel));
-        Assert.Empty((await Links.Of(team.Curator, team.Id, assessment, Learner.Cancel))!);
+        Assert.Empty((await Links.ListForAssessment(team.Curator, team.Id, assessment, Learner.Cancel))!);
     }
 
     [Fact]
@@ -35,7 +35,7 @@ public abstract class ReportLinkTests(Database database)
         database.Clock.Advance(TimeSpan.FromMilliseconds(1));
         var other = (await Links.Share(team.Curator, team.Id, assessment, 1, Learner.Cancel))!;
 
-        var first = (await Links.Of(team.Curator, team.Id, assessment, Learner.Cancel))![0];
+        var first = (await Links.ListForAssessment(team.Curator, team.Id, assessment, Learner.Cancel))![0];
         Assert.True(await Links.Withdraw(team.Curator, team.Id, first.Id, Learner.Cancel));
 
         Assert.Null(await Links.Open(withdrawn, reader: null, Learner.Cancel));
@@ -44,7 +44,7 @@ public abstract class ReportLinkTests(Database database)
 
     [Theory]
     [InlineData(0)]
-    [InlineData(ReportLinks.DaysMost + 1)]
+    [InlineData(ReportLinks.MaxDays + 1)]
     public async Task A_link_works_for_a_day_at_least_and_not_for_long(int days)
     {
         var (team, assessment) = await Assessment();

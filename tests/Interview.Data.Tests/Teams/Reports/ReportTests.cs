@@ -87,7 +87,7 @@ public abstract class ReportTests
         Assert.Equal((null, 75, 50), (before, viewer, after));
 
         async Task<double?> Facility(Guid member) =>
-            (await database.TeamReports.Statistics(member, team.Id, assessment, Learner.Cancel))!
+            (await database.TeamReports.GetStatistics(member, team.Id, assessment, Learner.Cancel))!
                 .Items.Single(item => item.Question is OpenQuestion).Statistics.Facility;
     }
 
@@ -108,12 +108,12 @@ public abstract class ReportTests
             await attempt.Submits();
         }
 
-        var ranking = (await database.TeamReports.RankedCandidates(team.Viewer, team.Id, assessment, Learner.Cancel))!;
-        var statistics = (await database.TeamReports.Statistics(team.Viewer, team.Id, assessment, Learner.Cancel))!;
+        var ranking = (await database.TeamReports.GetRanking(team.Viewer, team.Id, assessment, Learner.Cancel))!;
+        var statistics = (await database.TeamReports.GetStatistics(team.Viewer, team.Id, assessment, Learner.Cancel))!;
 
-        Assert.Equal(Enumerable.Range(1, 12), ranking.Select(one => one.Number));
-        Assert.All(ranking, one =>
-            Assert.InRange(one.Points, one.LikelyPoints!.Value.Low, one.LikelyPoints.Value.High));
+        Assert.Equal(Enumerable.Range(1, 12), ranking.Select(candidate => candidate.Number));
+        Assert.All(ranking, candidate =>
+            Assert.InRange(candidate.Points, candidate.LikelyPoints!.Value.Low, candidate.LikelyPoints.Value.High));
         Assert.Equal("DNS", statistics.Items.Single(item => item.Question.Id == bad).CommonMistake?.Text.Plain);
         Assert.Equal(12, statistics.Test.Count);
         Assert.Equal([4 / 12.0, 8 / 12.0, 0], statistics.Items
@@ -138,8 +138,8 @@ public abstract class ReportTests
         database.Clock.Advance(TimeSpan.FromDays(1));
         Assert.Equal(1, await database.CandidateData.DeleteDue(Learner.Cancel));
 
-        Assert.Empty((await database.TeamReports.RankedCandidates(team.Owner, team.Id, assessment, Learner.Cancel))!);
-        var statistics = (await database.TeamReports.Statistics(team.Owner, team.Id, assessment, Learner.Cancel))!;
+        Assert.Empty((await database.TeamReports.GetRanking(team.Owner, team.Id, assessment, Learner.Cancel))!);
+        var statistics = (await database.TeamReports.GetStatistics(team.Owner, team.Id, assessment, Learner.Cancel))!;
         Assert.Equal([50, 100], statistics.Items.Select(item => item.Statistics.Facility!.Value).Order());
         await using var db = database.Context();
         Assert.All(
@@ -154,11 +154,11 @@ public abstract class ReportTests
         (await team.Writes($"kind: {kind}", body)).Id;
 
     private static Task<bool> Mark(Team team, Guid member, Attempt attempt, params int[] found) =>
-        team.Database.Reviews.Mark(
+        team.Database.Reviews.Submit(
             member, team.Id, attempt.Candidate, [new ReviewMark(1, [.. found])], "", Learner.Cancel);
 
     private static async Task<CandidateReport> Report(Team team, Guid member, Attempt attempt) =>
-        (await team.Database.TeamReports.Report(member, team.Id, attempt.Candidate, Learner.Cancel))!;
+        (await team.Database.TeamReports.GetReport(member, team.Id, attempt.Candidate, Learner.Cancel))!;
 }
 
 public sealed class ReportsOnSqlite : ReportTests

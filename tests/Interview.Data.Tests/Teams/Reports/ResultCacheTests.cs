@@ -28,8 +28,10 @@ public abstract class ResultCacheTests(Database database)
 
         var queries = await QueryLog.Of<CandidateResults>(database, async results =>
         {
-            Assert.True(await results.Page(team.Owner, team.Id, round.Id, 0, 1, Cancel) is [{ Candidate.Points: 1 }]);
-            Assert.True(await results.Page(team.Owner, team.Id, round.Id, 1, 1, Cancel) is [{ Candidate.Points: 0 }]);
+            Assert.True(
+                await results.ListPage(team.Owner, team.Id, round.Id, 0, 1, Cancel) is [{ Candidate.Points: 1 }]);
+            Assert.True(
+                await results.ListPage(team.Owner, team.Id, round.Id, 1, 1, Cancel) is [{ Candidate.Points: 0 }]);
         });
 
         Assert.Single(queries, query => query.Contains("estimates", StringComparison.Ordinal));

@@ -20,13 +20,13 @@ public abstract class QuestionSetTests(Database database)
         var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel))!.Value;
         await Save(team, set, new FixedPart(first));
         Assert.Equal(1, (await Sets.Publish(team.Curator, team.Id, set, Learner.Cancel))!.Version);
-        var before = (await Sets.Version(team.Viewer, team.Id, set, 1, Learner.Cancel))!;
+        var before = (await Sets.GetVersion(team.Viewer, team.Id, set, 1, Learner.Cancel))!;
 
         database.Bank.Put(SelfGraded.Ask(first, "Another wording"));
         await Save(team, set, new FixedPart(first), new FixedPart(second));
         Assert.Equal(2, (await Sets.Publish(team.Curator, team.Id, set, Learner.Cancel))!.Version);
 
-        var after = (await Sets.Version(team.Viewer, team.Id, set, 1, Learner.Cancel))!;
+        var after = (await Sets.GetVersion(team.Viewer, team.Id, set, 1, Learner.Cancel))!;
         Assert.Equal(before.Items, after.Items);
         Assert.Equal([1, 2], (await Sets.Find(team.Viewer, team.Id, set, Learner.Cancel))!.Versions
             .Select(version => version.Number));
@@ -47,7 +47,7 @@ public abstract class QuestionSetTests(Database database)
         var check = (await Sets.Publish(team.Curator, team.Id, set, Learner.Cancel))!;
 
         Assert.Equal(new SetFault(0, 0, check.Faults[0].Problem), Assert.Single(check.Faults));
-        Assert.Null(await Sets.Version(team.Viewer, team.Id, set, 1, Learner.Cancel));
+        Assert.Null(await Sets.GetVersion(team.Viewer, team.Id, set, 1, Learner.Cancel));
     }
 
     [Fact]
@@ -69,13 +69,13 @@ public abstract class QuestionSetTests(Database database)
         var (team, other) = (await Team.Create(database), await Team.Create(database));
         var imports = database.Services.GetRequiredService<SetImports>();
         var questions = database.Own.NewIds().Take(2)
-            .Select(id => database.Own.Read(id, $"{id}: A question").Question!).ToList();
+            .Select(id => database.Own.Parse(id, $"{id}: A question").Question!).ToList();
         Assert.True(await database.TeamItems.Save(other.Curator, other.Id, questions[1], Learner.Cancel));
         var imported = new ImportedSet(null, "Senior", SetDefinition.Empty, [.. questions]);
 
         Assert.Null(await imports.Save(team.Curator, team.Id, imported, Learner.Cancel));
-        Assert.Empty((await database.TeamItems.Of(team.Viewer, team.Id, Learner.Cancel))!);
-        Assert.Empty((await Sets.Of(team.Viewer, team.Id, Learner.Cancel))!);
+        Assert.Empty((await database.TeamItems.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
+        Assert.Empty((await Sets.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
 
         var own = imported with { Questions = [questions[0]] };
         var set = await imports.Save(team.Curator, team.Id, own, Learner.Cancel);
@@ -83,10 +83,10 @@ public abstract class QuestionSetTests(Database database)
             team.Curator, team.Id, own with { Set = set, Title = "Staff" }, Learner.Cancel);
 
         Assert.Equal(set, again);
-        Assert.Equal("Staff", Assert.Single((await Sets.Of(team.Viewer, team.Id, Learner.Cancel))!).Title);
-        var item = Assert.Single((await database.TeamItems.Of(team.Viewer, team.Id, Learner.Cancel))!);
+        Assert.Equal("Staff", Assert.Single((await Sets.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!).Title);
+        var item = Assert.Single((await database.TeamItems.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
         Assert.Equal((questions[0].Id, ItemState.Draft), (item.Question.Id, item.State));
-        var log = (await database.Audit.Page(team.Owner, team.Id, page: 1, size: 50, Learner.Cancel))!;
+        var log = (await database.Audit.ListPage(team.Owner, team.Id, page: 1, size: 50, Learner.Cancel))!;
         Assert.Equal(
             ["1", "1"], log.Where(entry => entry.Act == TeamAct.ImportedSet).Select(entry => entry.Detail));
     }

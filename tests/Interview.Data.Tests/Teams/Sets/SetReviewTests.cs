@@ -23,7 +23,7 @@ public abstract class SetReviewTests(Database database)
 
         var after = (await Review(team, team.Reviewer, set))!;
         Assert.False(after.IsInReview);
-        Assert.Equal([ItemStep.SentToReview, ItemStep.Published], after.Events.Select(one => one.Step));
+        Assert.Equal([ItemStep.SentToReview, ItemStep.Published], after.Events.Select(other => other.Step));
         Assert.Equal(1, await Versions(team, set));
     }
 
@@ -65,7 +65,7 @@ public abstract class SetReviewTests(Database database)
     {
         // What happens is listed in the order of the clock.
         database.Clock.Advance(TimeSpan.FromMilliseconds(1));
-        return database.SetReviews.Take(member, team.Id, set, contentHash, step, comment, Learner.Cancel);
+        return database.SetReviews.ApplyStep(member, team.Id, set, contentHash, step, comment, Learner.Cancel);
     }
 
     private async Task<int> Versions(Team team, Guid set) =>
@@ -75,7 +75,8 @@ public abstract class SetReviewTests(Database database)
     private async Task<(Team Team, Guid Set)> SetInReview()
     {
         var team = await Team.Create(database);
-        Assert.True(await database.Organizations.ReviewSets(team.Owner, team.Id, isWanted: true, Learner.Cancel));
+        Assert.True(
+            await database.Organizations.RequireSetApproval(team.Owner, team.Id, isWanted: true, Learner.Cancel));
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id;
         var set = await team.Publishes(new FixedPart(question));
         Assert.Equal(0, await Versions(team, set));

@@ -23,7 +23,7 @@ public abstract class WebhookTests(Database database)
 
         var delivery = Assert.Single(await Deliveries(team));
         Assert.Equal(("candidate.finished", Address), (delivery.Event, delivery.Address));
-        var due = (await database.Deliveries.Take(100, Learner.Cancel)).Single(one => one.Id == delivery.Id);
+        var due = (await database.Deliveries.Take(100, Learner.Cancel)).Single(other => other.Id == delivery.Id);
         using var body = JsonDocument.Parse(due.Body);
         Assert.Equal("candidate.finished", body.RootElement.GetProperty("type").GetString());
         var data = body.RootElement.GetProperty("data");
@@ -49,13 +49,13 @@ public abstract class WebhookTests(Database database)
         await database.TimedEvents.PublishDue(Learner.Cancel);
         Assert.Equal(["assessment.closed", "candidate.finished"], await Events());
 
-        Assert.True(await database.Assessments.Change(
+        Assert.True(await database.Assessments.UpdateTerms(
             team.Curator, team.Id, assessment, Team.Terms(database), Learner.Cancel));
         database.Clock.Advance(TimeSpan.FromDays(7));
         await database.TimedEvents.PublishDue(Learner.Cancel);
         Assert.Equal(["assessment.closed", "assessment.closed", "candidate.finished"], await Events());
 
-        async Task<IEnumerable<string>> Events() => (await Deliveries(team)).Select(one => one.Event);
+        async Task<IEnumerable<string>> Events() => (await Deliveries(team)).Select(delivery => delivery.Event);
     }
 
     [Fact]
@@ -70,9 +70,10 @@ public abstract class WebhookTests(Database database)
         while ((await Deliveries(team))[0] is { DueAt: { } due })
         {
             database.Clock.Advance(due - database.Clock.Now);
-            Assert.Contains(await database.Deliveries.Take(100, Learner.Cancel), one => one.Id == id);
-            Assert.DoesNotContain(await database.Deliveries.Take(100, Learner.Cancel), one => one.Id == id);
-            await database.Deliveries.Note(id, new DeliveryOutcome(HasArrived: false, "Answered 500"), Learner.Cancel);
+            Assert.Contains(await database.Deliveries.Take(100, Learner.Cancel), delivery => delivery.Id == id);
+            Assert.DoesNotContain(await database.Deliveries.Take(100, Learner.Cancel), delivery => delivery.Id == id);
+            await database.Deliveries.RecordOutcome(
+                id, new DeliveryOutcome(HasArrived: false, "Answered 500"), Learner.Cancel);
             waits.Add(((await Deliveries(team))[0].DueAt ?? database.Clock.Now) - database.Clock.Now);
         }
 
@@ -81,8 +82,9 @@ public abstract class WebhookTests(Database database)
         Assert.Equal((TimeSpan.FromSeconds(5), TimeSpan.Zero), (waits[0], waits[^1]));
 
         Assert.True(await database.Webhooks.SendAgain(team.Owner, team.Id, id, Learner.Cancel));
-        Assert.Contains(await database.Deliveries.Take(100, Learner.Cancel), one => one.Id == id);
-        await database.Deliveries.Note(id, new DeliveryOutcome(HasArrived: true, "Answered 204"), Learner.Cancel);
+        Assert.Contains(await database.Deliveries.Take(100, Learner.Cancel), delivery => delivery.Id == id);
+        await database.Deliveries.RecordOutcome(
+            id, new DeliveryOutcome(HasArrived: true, "Answered 204"), Learner.Cancel);
         var arrived = (await Deliveries(team))[0];
         Assert.Equal((null, database.Clock.Now), (arrived.DueAt, arrived.DeliveredAt));
     }
@@ -103,7 +105,7 @@ public abstract class WebhookTests(Database database)
             RetryAfter = TimeSpan.FromSeconds(askedSeconds),
         };
 
-        await database.Deliveries.Note((await Deliveries(team))[0].Id, outcome, Learner.Cancel);
+        await database.Deliveries.RecordOutcome((await Deliveries(team))[0].Id, outcome, Learner.Cancel);
 
         Assert.Equal(pauseSeconds, (int?)((await Deliveries(team))[0].DueAt - database.Clock.Now)?.TotalSeconds);
     }
@@ -119,8 +121,8 @@ public abstract class WebhookTests(Database database)
     /// <summary>Without results and statuses, which RecordTests and InvitationStatusTests cover.</summary>
     private async Task<IReadOnlyList<Delivery>> Deliveries(Team team) =>
     [
-        .. (await database.Webhooks.Deliveries(team.Owner, team.Id, Learner.Cancel))!
-            .Where(one => one.Event is not ("result.final" or "invitation.updated")),
+        .. (await database.Webhooks.ListDeliveries(team.Owner, team.Id, Learner.Cancel))!
+            .Where(delivery => delivery.Event is not ("result.final" or "invitation.updated")),
     ];
 }
 

@@ -55,7 +55,7 @@ public sealed class LeaderLeaseTests
             new ClusterSystem<LeaseProcess, LeaseMessage>(
                 new LeaseNode(new LeaseOptions(1, 2)), new ClusterOptions(3, Network.Unordered))
             {
-                Within = state => state.Nodes.All(one => one is not LeaseHolder { Round: > 1 }),
+                Within = state => state.Nodes.All(node => node is not LeaseHolder { Round: > 1 }),
             },
             [LeaseNode.IsExclusive],
             new ExploreOptions(),

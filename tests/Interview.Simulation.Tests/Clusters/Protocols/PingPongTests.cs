@@ -51,7 +51,7 @@ public sealed class PingPongTests
         {
             var actions = new List<ClusterAction>();
             system.Enabled(state, actions);
-            var action = actions.Find(one => one.Kind == kind);
+            var action = actions.Find(action => action.Kind == kind);
             Assert.True(system.TryApply(state, action, out var next));
             narrator.Step(state, action, next);
             state = next;

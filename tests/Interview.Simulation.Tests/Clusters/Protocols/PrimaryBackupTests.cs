@@ -114,7 +114,7 @@ public sealed class PrimaryBackupTests
             TimedRecordings.Trace);
         run.RunUntil(Second);
         var trace = run.Trace()!;
-        var notes = trace.Events.Where(one => one.Kind == TraceEventKind.Local).Select(trace.Line);
+        var notes = trace.Events.Where(other => other.Kind == TraceEventKind.Local).Select(trace.Line);
 
         Assert.Equal(["M local: S1 1", $"S2 local: {writes}"], notes.TakeLast(2));
     }

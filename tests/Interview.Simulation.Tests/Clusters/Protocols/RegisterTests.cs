@@ -47,7 +47,7 @@ public sealed class RegisterTests
         foreach (var (process, from) in new[] { (1, 3), (3, 1), (0, 3), (3, 0) })
         {
             Assert.True(IsLinearizable(state.History));
-            var message = Assert.Single(state.InFlight, one => one.To == process && one.From == from);
+            var message = Assert.Single(state.InFlight, envelope => envelope.To == process && envelope.From == from);
             var delivery = new ClusterAction(ClusterActionKind.Deliver, process, from, message.Digest);
             Assert.True(system.TryApply(state, delivery, out state));
         }
@@ -177,8 +177,8 @@ public sealed class RegisterTests
                     judged.TryGetValue(state.History.Digest, out var isLinearizable)
                         ? isLinearizable
                         : judged[state.History.Digest] = IsLinearizable(state.History)),
-                new("a value is read", PropertyKind.Reachable, state => state.InFlight.Any(one =>
-                    one.Message is { Kind: RegisterMessageKind.GetOk, Value: not RegisterValue.Empty })),
+                new("a value is read", PropertyKind.Reachable, state => state.InFlight.Any(envelope =>
+                    envelope.Message is { Kind: RegisterMessageKind.GetOk, Value: not RegisterValue.Empty })),
             ],
             new ExploreOptions(),
             TestContext.Current.CancellationToken);

@@ -20,8 +20,8 @@ public sealed class SwimTests
             var run = Run(new SwimOptions(5), seed, [ScheduledFault.Crash(10 * Second, 4)]);
             run.RunUntil((10 + 5 + 3 + 4) * Second);
 
-            Assert.All(run.States[..4].ToArray(), one => Assert.Equal(SwimStatus.Dead, one.Views[4].Status));
-            Assert.All(run.States[..4].ToArray(), one => Assert.DoesNotContain(one.Views.Take(4), IsNotAlive));
+            Assert.All(run.States[..4].ToArray(), member => Assert.Equal(SwimStatus.Dead, member.Views[4].Status));
+            Assert.All(run.States[..4].ToArray(), member => Assert.DoesNotContain(member.Views.Take(4), IsNotAlive));
         }
     }
 
@@ -35,7 +35,7 @@ public sealed class SwimTests
         var seen = false;
         while (run.Now < 30 * Second && run.Step())
         {
-            seen |= run.States.ToArray().Any(one => one.Views.Any(IsNotAlive));
+            seen |= run.States.ToArray().Any(member => member.Views.Any(IsNotAlive));
         }
 
         Assert.Equal(isSuspected, seen);
@@ -78,7 +78,7 @@ public sealed class SwimTests
             new ClusterSystem<SwimMember, SwimMessage>(
                 new SwimNode(new SwimOptions(2)), new ClusterOptions(2, Network.Unordered))
             {
-                Within = state => state.Nodes.All(one => one.Period <= 2),
+                Within = state => state.Nodes.All(node => node.Period <= 2),
             },
             [SwimNode.KnowsOnlyWhatIs, new("somebody refutes", PropertyKind.Reachable, state =>
                 state.Nodes[0].Views[0].Incarnation > 0)],

@@ -19,7 +19,7 @@ public sealed class ThreePhaseCommitTests
             var ended = run.States[1..].ToArray();
 
             Assert.True(ThreePhaseNode.AllAgree(run.States), $"Crash at {at} microseconds");
-            Assert.All(ended, one => Assert.True(one.Phase >= ThreePhase.Committed));
+            Assert.All(ended, process => Assert.True(process.Phase >= ThreePhase.Committed));
             commits += ended[0].Phase == ThreePhase.Committed ? 1 : 0;
         }
 
@@ -41,7 +41,7 @@ public sealed class ThreePhaseCommitTests
         Assert.False(ThreePhaseNode.AllAgree(parted.States));
         Assert.Equal(
             [ThreePhase.Committed, ThreePhase.Aborted, ThreePhase.Aborted],
-            parted.States[1..].ToArray().Select(one => one.Phase));
+            parted.States[1..].ToArray().Select(process => process.Phase));
     }
 
     private static TimedRun<ThreePhaseProcess, ThreePhaseMessage> Run(params ScheduledFault[] faults) =>

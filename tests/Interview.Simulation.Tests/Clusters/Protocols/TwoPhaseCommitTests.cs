@@ -38,7 +38,7 @@ public sealed class TwoPhaseCommitTests
         var found = Search(
             new CommitNode(options),
             crashes: 0,
-            state => state.Nodes.OfType<Coordinator>().All(one => one.Promised <= 1));
+            state => state.Nodes.OfType<Coordinator>().All(coordinator => coordinator.Promised <= 1));
 
         Assert.True(found.Complete);
         Assert.All(found.Verdicts.Take(2), verdict => Assert.Equal(Outcome.Holds, verdict.Outcome));
@@ -115,7 +115,7 @@ public sealed class TwoPhaseCommitTests
             [
                 .. CommitSafety.Properties,
                 new("somebody commits", PropertyKind.Reachable, state =>
-                    state.Nodes.Any(one => one is Participant { Phase: ParticipantPhase.Committed })),
+                    state.Nodes.Any(process => process is Participant { Phase: ParticipantPhase.Committed })),
             ],
             new ExploreOptions(),
             TestContext.Current.CancellationToken);

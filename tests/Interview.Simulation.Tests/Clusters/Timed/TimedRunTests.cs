@@ -71,11 +71,12 @@ public sealed class TimedRunTests
         var fork = run.Fork(99, [ScheduledFault.Crash(0, up), ScheduledFault.Crash(Second / 2, up)]);
         fork.RunUntil(Second);
 
-        Assert.Equal(past.Select(one => one.Text), fork.Trace()!.Events.Take(past.Length).Select(one => one.Text));
+        Assert.Equal(
+            past.Select(other => other.Text), fork.Trace()!.Events.Take(past.Length).Select(other => other.Text));
         Assert.Equal(
             [up],
             fork.Trace()!.Events.Skip(past.Length)
-                .Where(one => one.Kind == TraceEventKind.Crash).Select(one => one.Lane));
+                .Where(other => other.Kind == TraceEventKind.Crash).Select(other => other.Lane));
     }
 
     [Fact]

@@ -35,7 +35,8 @@ public sealed class HashSlotTests
         var more = table.WithNode();
         var again = more.WithoutLastNode();
 
-        Assert.All((SlotTable[])[table, more, again], one => Assert.InRange(one.Sizes.Max() - one.Sizes.Min(), 0, 1));
+        Assert.All(
+            (SlotTable[])[table, more, again], table => Assert.InRange(table.Sizes.Max() - table.Sizes.Min(), 0, 1));
         Assert.Equal(HashSlot.Count / (nodes + 1), more.Sizes[nodes]);
         Assert.Equal(0, KeyMovement.Between(table.Owners, more.Owners, nodes).Needless);
         Assert.Equal(0, KeyMovement.Between(more.Owners, again.Owners, nodes).Needless);

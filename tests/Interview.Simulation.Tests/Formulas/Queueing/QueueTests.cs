@@ -123,7 +123,7 @@ public sealed class QueueTests
         }
 
         var (inside, before, area) = (0, 0.0, 0.0);
-        foreach (var (at, change) in events.OrderBy(one => one.At))
+        foreach (var (at, change) in events.OrderBy(other => other.At))
         {
             area += inside * (at - before);
             (inside, before) = (inside + change, at);

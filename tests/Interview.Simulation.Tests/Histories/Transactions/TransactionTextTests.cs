@@ -10,9 +10,10 @@ public sealed class TransactionTextTests
     {
         var transactions = TransactionText.Read("ax1 ry12 / !rx / ?ay2");
 
-        Assert.Equal(["T1", "T2", "T3"], transactions.Select(one => one.Name));
+        Assert.Equal(["T1", "T2", "T3"], transactions.Select(transaction => transaction.Name));
         Assert.Equal(
-            [OperationEnd.Returned, OperationEnd.Failed, OperationEnd.Unknown], transactions.Select(one => one.End));
+            [OperationEnd.Returned, OperationEnd.Failed, OperationEnd.Unknown],
+            transactions.Select(transaction => transaction.End));
         Assert.Equal([new AppendStep("x", 1), new ReadStep("y", [1, 2])], transactions[0].Steps);
         Assert.Equal([new ReadStep("x", [])], transactions[1].Steps);
     }

@@ -20,7 +20,7 @@ public sealed class BreachTests
         Assert.Equal((TraceEventKind.Violation, 1), (broken.Kind, broken.Lane));
         Assert.Contains("B counts", broken.Text, StringComparison.Ordinal);
         Assert.Equal("B send: 0", run.Trace.Lines()[4]);
-        Assert.Single(run.Trace.Events, one => one.Kind == TraceEventKind.Violation);
+        Assert.Single(run.Trace.Events, other => other.Kind == TraceEventKind.Violation);
 
         run.Back();
         Assert.Equal(5, run.Trace.FirstViolation());
@@ -34,8 +34,8 @@ public sealed class BreachTests
         var events = Play(Never("B counts", 1)).Replay([0, 0, 0]).Trace.Events;
 
         Assert.Equal(
-            ["2,4", "3,3", "4,3", "4,5", "4,6"], events.Skip(5).Select(one => string.Join(',', one.Stamp)));
-        Assert.Equal([null, 4, null, 7, null], events.Skip(5).Select(one => one.Cause));
+            ["2,4", "3,3", "4,3", "4,5", "4,6"], events.Skip(5).Select(other => string.Join(',', other.Stamp)));
+        Assert.Equal([null, 4, null, 7, null], events.Skip(5).Select(other => other.Cause));
         Assert.Equal(["B", "1"], Outline.Stated(events[8].Text));
     }
 
@@ -61,7 +61,7 @@ public sealed class BreachTests
             run.Trace.Events.Skip(5),
             first => Assert.Contains("B counts", first.Text, StringComparison.Ordinal),
             second => Assert.Contains("B has counted", second.Text, StringComparison.Ordinal));
-        Assert.Equal(["2,4", "2,5"], run.Trace.Events.Skip(5).Select(one => string.Join(',', one.Stamp)));
+        Assert.Equal(["2,4", "2,5"], run.Trace.Events.Skip(5).Select(other => string.Join(',', other.Stamp)));
     }
 
     [Fact]

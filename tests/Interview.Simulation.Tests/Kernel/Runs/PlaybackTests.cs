@@ -35,7 +35,7 @@ public sealed class PlaybackTests
 
         Assert.Equal(["0 T1 reads 0"], run.Options.Select(Text));
         Assert.Equal(
-            ["T2 takes the lock: T1 holds it."], run.Disabled.Select(one => $"{one.Name}: {one.Reason}"));
+            ["T2 takes the lock: T1 holds it."], run.Disabled.Select(action => $"{action.Name}: {action.Reason}"));
     }
 
     [Fact]

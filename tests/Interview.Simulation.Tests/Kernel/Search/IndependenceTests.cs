@@ -29,19 +29,19 @@ public sealed class IndependenceTests
         var pairs = 0;
         foreach (var state in states)
         {
-            foreach (var one in Enabled(system, state))
+            foreach (var item in Enabled(system, state))
             {
-                system.TryApply(state, one, out var afterOne);
+                system.TryApply(state, item, out var afterOne);
                 foreach (var other in Enabled(system, state).Union(Enabled(system, afterOne)))
                 {
-                    if (!Equals(one, other) && system.AreIndependent(one, other))
+                    if (!Equals(item, other) && system.AreIndependent(item, other))
                     {
                         pairs++;
                         Assert.Contains(other, Enabled(system, state));
                         Assert.Contains(other, Enabled(system, afterOne));
                         system.TryApply(state, other, out var afterOther);
                         system.TryApply(afterOne, other, out var oneWay);
-                        system.TryApply(afterOther, one, out var otherWay);
+                        system.TryApply(afterOther, item, out var otherWay);
                         Assert.Equal(oneWay, otherWay);
                     }
                 }

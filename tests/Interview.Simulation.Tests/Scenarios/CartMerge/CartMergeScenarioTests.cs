@@ -16,7 +16,8 @@ public sealed class CartMergeScenarioTests
         Assert.Equal(cart, played.Fact("cart"));
         Assert.Equal(
             kept,
-            string.Join(' ', played.Verdicts.Where(one => one.Holds).Select(one => one.Invariant.Name)));
+            string.Join(
+                ' ', played.Verdicts.Where(verdict => verdict.Holds).Select(verdict => verdict.Invariant.Name)));
         Assert.Equal(!played.Holds(), played.ShowsViolation());
     }
 

@@ -93,14 +93,14 @@ public sealed class ClusterSizeScenarioTests
                     var events = run.Trace.Events;
 
                     var result = events.First(
-                        one => one is { Lane: 0, Kind: TraceEventKind.Local or TraceEventKind.Violation });
+                        other => other is { Lane: 0, Kind: TraceEventKind.Local or TraceEventKind.Violation });
                     Assert.Equal(run.Verdicts[0].Holds, result.Kind == TraceEventKind.Local);
                     Assert.DoesNotContain(
-                        events.TakeWhile(one => one != result), one => one.Kind == TraceEventKind.Violation);
+                        events.TakeWhile(other => other != result), other => other.Kind == TraceEventKind.Violation);
                     Assert.Equal(
                         run.Verdicts.Count(verdict => !verdict.Holds),
-                        events.Count(one => one.Kind == TraceEventKind.Violation));
-                    Assert.Equal(down, events.Count(one => one.Kind == TraceEventKind.Crash));
+                        events.Count(other => other.Kind == TraceEventKind.Violation));
+                    Assert.Equal(down, events.Count(other => other.Kind == TraceEventKind.Crash));
                     Assert.InRange(events.Length, 1, 60);
                 }
             }

@@ -94,6 +94,8 @@ public sealed class FixDrillTests
             settings,
             [.. changes.Select(change => new Mitigation(change))],
             [],
-            fact is null ? [] : [FactCondition.Read(scenario.Facts.Single(one => one.Name == fact), value)]);
+            fact is null
+                ? []
+                : [FactCondition.Read(scenario.Facts.Single(definition => definition.Name == fact), value)]);
     }
 }

@@ -83,9 +83,11 @@ public sealed class RunDrillTests
     {
         foreach (var scenario in ScenarioCatalog.All)
         {
-            var names = Promise.All(scenario, Settings.Read(scenario, "").Settings).Select(one => one.Name).ToList();
+            var names =
+                Promise.All(scenario, Settings.Read(scenario, "").Settings).Select(promise => promise.Name).ToList();
             Assert.Equal(names, names.Distinct(StringComparer.Ordinal));
-            Assert.Equal(scenario.Invariants.Select(one => one.Name), names.Take(scenario.Invariants.Length));
+            Assert.Equal(
+                scenario.Invariants.Select(invariant => invariant.Name), names.Take(scenario.Invariants.Length));
         }
     }
 }

@@ -118,7 +118,7 @@ public sealed class GeoSearchScenarioTests
         var told = Ran.Scenario(Id, query).Trace.Events;
 
         Assert.Equal(events, told.Length);
-        Assert.Contains(driver, told.Single(one => one.Name == "stops searching").Text, StringComparison.Ordinal);
+        Assert.Contains(driver, told.Single(other => other.Name == "stops searching").Text, StringComparison.Ordinal);
     }
 
     private static double Exact(FactValue value) => value switch

@@ -60,7 +60,7 @@ public sealed class GossipScenarioTests
         Assert.Equal(run.Holds(), ignorant == 0);
         Assert.Equal(
             lanes < 16 || query.Length == 0 ? 0 : 1,
-            run.Trace.Events.Count(one => Outline.Stated(one.Text).ToArray() is [.., "16", "128"]));
+            run.Trace.Events.Count(other => Outline.Stated(other.Text).ToArray() is [.., "16", "128"]));
         Ran.Check(run);
     }
 

@@ -89,7 +89,8 @@ public sealed class HlcScenarioTests
     {
         foreach (var name in HlcScripts.Names)
         {
-            var most = ScenarioCatalog.Find("hlc")!.Parameters.OfType<WholeNumber>().Select(one => one.Max).ToArray();
+            var most =
+                ScenarioCatalog.Find("hlc")!.Parameters.OfType<WholeNumber>().Select(number => number.Max).ToArray();
             var script = HlcScripts.Read(name, most[0], most[1], most[2]);
 
             Assert.All(script.Events, happened => Assert.InRange(happened.Reading!.Value, 0, 100));

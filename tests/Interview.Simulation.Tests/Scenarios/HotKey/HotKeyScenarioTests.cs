@@ -63,8 +63,8 @@ public sealed class HotKeyScenarioTests
             .Select(happened => Outline.Stated(happened.Text).ToArray())
             .ToArray();
 
-        Assert.All(served.GroupBy(one => one[1], one => one[0]), key => Assert.Single(key.Distinct()));
-        Assert.Contains(served, one => one is ["1", "key-1"]);
+        Assert.All(served.GroupBy(item => item[1], item => item[0]), key => Assert.Single(key.Distinct()));
+        Assert.Contains(served, item => item is ["1", "key-1"]);
     }
 
     [Theory]

@@ -106,8 +106,8 @@ public sealed class LastItemScenarioTests
     {
         var run = Ran.Scenario(Scenario, "style=lost-reply");
         var told = run.Trace.Events
-            .Where(one => one.Kind is TraceEventKind.Drop or TraceEventKind.Violation
-                || (one.Lane == 0 && one.Kind == TraceEventKind.Receive))
+            .Where(other => other.Kind is TraceEventKind.Drop or TraceEventKind.Violation
+                || (other.Lane == 0 && other.Kind == TraceEventKind.Receive))
             .ToArray();
 
         Assert.Equal(["A drop from store", "A receive from store", "store violation"], told.Select(run.Trace.Line));
@@ -121,7 +121,7 @@ public sealed class LastItemScenarioTests
     {
         var events = Ran.Scenario(Scenario, $"stock={stock}&style=lost-reply-with-key").Trace.Events;
 
-        var reply = Assert.Single(events, one => one is { Lane: 0, Kind: TraceEventKind.Receive });
+        var reply = Assert.Single(events, other => other is { Lane: 0, Kind: TraceEventKind.Receive });
         Assert.Contains("served", reply.Text, StringComparison.Ordinal);
     }
 

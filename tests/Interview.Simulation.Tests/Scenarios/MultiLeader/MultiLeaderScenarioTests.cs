@@ -43,7 +43,7 @@ public sealed class MultiLeaderScenarioTests
     public void The_two_writes_shown_are_less_than_the_delay_apart()
     {
         var trace = Ran.Scenario("multi-leader", "delay=10").Trace;
-        var gap = trace.Events.First(one => trace.Lanes[one.Lane].Id == "C2").AtMicroseconds!.Value;
+        var gap = trace.Events.First(other => trace.Lanes[other.Lane].Id == "C2").AtMicroseconds!.Value;
 
         Assert.InRange(gap, 1, 9_999);
     }

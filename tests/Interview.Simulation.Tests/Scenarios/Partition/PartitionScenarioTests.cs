@@ -53,9 +53,9 @@ public sealed class PartitionScenarioTests
     public void A_write_is_acknowledged_only_when_the_votes_of_its_side_have_come_back()
     {
         var events = Run("n=3&a=2&b=1&policy=majority").Trace.Events;
-        var vote = events.Single(one => one is { Lane: 0, Kind: TraceEventKind.Receive, Cause: { } sending }
+        var vote = events.Single(other => other is { Lane: 0, Kind: TraceEventKind.Receive, Cause: { } sending }
             && events[sending].Lane == 1);
-        var acknowledged = events.Single(one => one is { Lane: 0, Name: "answers the write" });
+        var acknowledged = events.Single(other => other is { Lane: 0, Name: "answers the write" });
 
         Assert.True(vote.Stamp[1] > 0 && acknowledged.Stamp[1] == vote.Stamp[1]);
     }
@@ -66,9 +66,9 @@ public sealed class PartitionScenarioTests
     [InlineData("keys=7&n=7&a=3&b=2", "1 k1 1 S1, 4 k4 4 S4, 6 k6 6 S6")]
     public void A_client_of_every_side_writes(string query, string writes)
     {
-        var invoked = Run(query).Trace.Events.Where(one => one.Kind == TraceEventKind.Invoke);
+        var invoked = Run(query).Trace.Events.Where(other => other.Kind == TraceEventKind.Invoke);
 
-        Assert.Equal(writes, string.Join(", ", invoked.Select(one => string.Join(' ', Outline.Stated(one.Text)))));
+        Assert.Equal(writes, string.Join(", ", invoked.Select(other => string.Join(' ', Outline.Stated(other.Text)))));
     }
 
     [Fact]
@@ -103,8 +103,8 @@ public sealed class PartitionScenarioTests
             var run = Run(query);
 
             Assert.True(
-                run.Verdicts.All(one => one.Holds)
-                != run.Trace.Events.Any(one => one.Kind == TraceEventKind.Violation),
+                run.Verdicts.All(verdict => verdict.Holds)
+                != run.Trace.Events.Any(other => other.Kind == TraceEventKind.Violation),
                 query);
             Assert.InRange(run.Trace.Events.Length, 1, 64);
         }

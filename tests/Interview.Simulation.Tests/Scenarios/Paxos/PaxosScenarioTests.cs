@@ -47,7 +47,7 @@ public sealed class PaxosScenarioTests
     [Fact]
     public void One_by_one_the_majorities_give_the_counts()
     {
-        foreach (var (acceptors, accepted) in Everyone().Where(one => one.Acceptors is 3 or 5))
+        foreach (var (acceptors, accepted) in Everyone().Where(item => item.Acceptors is 3 or 5))
         {
             var words = Sets.Where(set => set.Length == (acceptors / 2) + 1 && set[^1] - 'a' < acceptors)
                 .Select(set => Text($"acceptors={acceptors}&accepted={accepted}&majority={set}", "may-propose"))

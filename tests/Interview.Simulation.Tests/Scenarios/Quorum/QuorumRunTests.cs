@@ -78,7 +78,8 @@ public sealed class QuorumRunTests
                 }
             }
 
-            var sent = trace.Events.Index().Where(one => one.Item.Kind == TraceEventKind.Send).Select(one => one.Index);
+            var sent =
+                trace.Events.Index().Where(item => item.Item.Kind == TraceEventKind.Send).Select(item => item.Index);
             Assert.Equal(sent, trace.Events.Select(happened => happened.Cause).OfType<int>());
         }
     }

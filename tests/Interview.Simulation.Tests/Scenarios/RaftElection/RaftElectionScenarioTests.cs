@@ -72,7 +72,7 @@ public sealed class RaftElectionScenarioTests
     public void Every_candidate_asks_all_servers_that_are_up()
     {
         var trace = Run("").Trace;
-        var asked = trace.Events.Where(one => one.Kind == TraceEventKind.Send).Select(trace.Line);
+        var asked = trace.Events.Where(other => other.Kind == TraceEventKind.Send).Select(trace.Line);
 
         Assert.Equal(
             [
@@ -114,7 +114,7 @@ public sealed class RaftElectionScenarioTests
         var run = Run("w=1");
 
         Assert.True(run.Find("split")!.Value.IsSaidBy("100 %"));
-        Assert.Equal(4, run.Trace.Events.Count(one => one.Kind == TraceEventKind.Timer));
+        Assert.Equal(4, run.Trace.Events.Count(other => other.Kind == TraceEventKind.Timer));
     }
 
     [Fact]
@@ -130,7 +130,7 @@ public sealed class RaftElectionScenarioTests
             select $"n={n}&w={w}&d={d}&logs={logs}&leader-up={up}")
         {
             var run = Run(query);
-            var violations = run.Trace.Events.Count(one => one.Kind == TraceEventKind.Violation);
+            var violations = run.Trace.Events.Count(other => other.Kind == TraceEventKind.Violation);
 
             Assert.True(run.Verdicts[0].Holds && run.Verdicts[1].Holds, query);
             Assert.True(violations == (run.Verdicts[2].Holds ? 0 : 1), query);

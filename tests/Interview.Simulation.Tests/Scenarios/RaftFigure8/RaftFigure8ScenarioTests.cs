@@ -43,7 +43,7 @@ public sealed class RaftFigure8ScenarioTests
             var breaks = query is "rule=any-term&reach=off&crash=after-copy";
 
             Assert.Equal(!breaks, run.Verdicts.Single().Holds);
-            Assert.Equal(breaks, run.Trace.Events.Any(one => one.Kind == TraceEventKind.Violation));
+            Assert.Equal(breaks, run.Trace.Events.Any(other => other.Kind == TraceEventKind.Violation));
             Assert.InRange(run.Trace.Events.Length, 20, 66);
         }
     }
@@ -104,8 +104,8 @@ public sealed class RaftFigure8ScenarioTests
     {
         var run = new RaftFigure8Scenario().Model(Read("")).Start();
 
-        Assert.Contains(run.Disabled, one => one.Reason == "S1 reaches only S2 and S3 in this model.");
-        Assert.Contains(run.Disabled, one => one.Reason == "S1 leads term 4.");
+        Assert.Contains(run.Disabled, action => action.Reason == "S1 reaches only S2 and S3 in this model.");
+        Assert.Contains(run.Disabled, action => action.Reason == "S1 leads term 4.");
         Assert.Equal(
             ["S1 copies its log to S2", "S1 copies its log to S3"], run.Options.Select(option => option.Name));
     }

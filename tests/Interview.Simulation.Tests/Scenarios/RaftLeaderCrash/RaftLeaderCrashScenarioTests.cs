@@ -55,7 +55,7 @@ public sealed class RaftLeaderCrashScenarioTests
         foreach (var query in Everything())
         {
             var run = Run(query);
-            var isWrong = run.Trace.Events.Any(one => one.Kind == TraceEventKind.Violation);
+            var isWrong = run.Trace.Events.Any(other => other.Kind == TraceEventKind.Violation);
 
             Assert.True(run.Verdicts[0].Holds);
             Assert.NotEqual(isWrong, run.Verdicts[1].Holds);
@@ -115,7 +115,7 @@ public sealed class RaftLeaderCrashScenarioTests
         var run = Run(query);
 
         Assert.Contains(text, run.Lines());
-        Assert.Equal(hasSerial, run.Trace.Events.Any(one => one.Text.Contains("serial", StringComparison.Ordinal)));
+        Assert.Equal(hasSerial, run.Trace.Events.Any(other => other.Text.Contains("serial", StringComparison.Ordinal)));
     }
 
     private static string[] Names(IModel model, IEnumerable<ushort> choices)

@@ -50,7 +50,7 @@ public sealed class RateLimitScenarioTests
     [InlineData(5, "clients local")]
     [InlineData(6, "clients local: 2")]
     public void Counters_that_are_not_shown_are_counted(int nodes, string text) =>
-        Assert.Equal(2, Ran.Lines(Id, $"algorithm=sliding&nodes={nodes}").Count(one => one == text));
+        Assert.Equal(2, Ran.Lines(Id, $"algorithm=sliding&nodes={nodes}").Count(value => value == text));
 
     [Fact]
     public void The_run_shows_the_burst_around_the_boundary() => Assert.Equal(

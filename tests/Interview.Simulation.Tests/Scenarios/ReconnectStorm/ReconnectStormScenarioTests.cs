@@ -64,7 +64,7 @@ public sealed class ReconnectStormScenarioTests
         Assert.Equal(19, events.Length);
         Assert.Equal(
             [5, 18],
-            events.Index().Where(one => one.Item.Kind == TraceEventKind.Violation).Select(one => one.Index));
+            events.Index().Where(item => item.Item.Kind == TraceEventKind.Violation).Select(item => item.Index));
         Assert.Equal(["59", "50,000"], Outline.Stated(events[14].Text));
     }
 

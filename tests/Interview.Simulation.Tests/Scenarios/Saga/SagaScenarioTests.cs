@@ -82,8 +82,8 @@ public sealed class SagaScenarioTests
         var run = Ran.Scenario("saga", "");
         var lines = run.Lines();
 
-        Assert.Contains(run.Trace.Events, one => run.Trace.Line(one) == "O receive from T2: 2"
-            && one.Text.Contains("failed", StringComparison.Ordinal));
+        Assert.Contains(run.Trace.Events, other => run.Trace.Line(other) == "O receive from T2: 2"
+            && other.Text.Contains("failed", StringComparison.Ordinal));
         Assert.Contains("R receive from T1: \"done\" {acted = yes}", lines);
         Assert.Equal("R violation: 1", lines[^1]);
     }

@@ -30,7 +30,7 @@ public sealed class StaleLeaderScenarioTests
         Assert.Equal(stale, run.Find("stale")!.Value.Text);
         Assert.Equal(stale == "yes" ? "1" : "0", run.Find("behind")!.Value.Text);
         Assert.Equal(stale == "no", run.Verdicts.Single().Holds);
-        Assert.Equal(stale == "yes", run.Trace.Events.Any(one => one.Kind == TraceEventKind.Violation));
+        Assert.Equal(stale == "yes", run.Trace.Events.Any(other => other.Kind == TraceEventKind.Violation));
         Assert.InRange(run.Trace.Events.Length, 10, 60);
     }
 

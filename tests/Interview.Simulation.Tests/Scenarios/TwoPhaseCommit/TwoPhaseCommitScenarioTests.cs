@@ -134,8 +134,8 @@ public sealed class TwoPhaseCommitScenarioTests
     {
         var trace = Ran.Scenario("two-phase-commit", query).Trace;
 
-        Assert.Contains(trace.Events, one => one.Name == $"sends to {to}" && trace.Lanes[one.Lane].Id == from
-            && one.Text.Contains(says, StringComparison.Ordinal));
+        Assert.Contains(trace.Events, other => other.Name == $"sends to {to}" && trace.Lanes[other.Lane].Id == from
+            && other.Text.Contains(says, StringComparison.Ordinal));
     }
 
     private static string Fact(string query, string name) => Ran.Fact("two-phase-commit", query, name);

@@ -62,7 +62,7 @@ public sealed class VersionCheckScenarioTests
     {
         var run = Ran.Scenario(Scenario, $"arrival=lockstep&resend=blind&{query}");
         var matches = run.Trace.Events
-            .Where(one => run.Trace.Lanes[one.Lane].Id == "store" && !one.Changes.IsEmpty);
+            .Where(other => run.Trace.Lanes[other.Lane].Id == "store" && !other.Changes.IsEmpty);
 
         Assert.Equal(["0", "W1"], Outline.Stated(Assert.Single(matches).Text));
         Ran.Check(run);

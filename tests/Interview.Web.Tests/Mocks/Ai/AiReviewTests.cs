@@ -91,7 +91,7 @@ public sealed class AiReviewTests : IAsyncDisposable
     [Fact]
     public async Task The_model_gets_the_first_line_of_a_talkative_round_and_the_arrows_but_no_private_notes()
     {
-        Enumerable.Range(0, 10).ToList().ForEach(_ => _round.Hear(new string('x', MockSessions.SaidMost)));
+        Enumerable.Range(0, 10).ToList().ForEach(_ => _round.Hear(new string('x', MockSessions.MaxMessageLength)));
         _round.Draw("API → Redis: GET code");
         _round.Write(MockPaper.Private, "Forgot the hot keys.");
 

@@ -166,7 +166,7 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
             "The model hasn't answered, so the suggestions are rule-based.",
             Text(page.QuerySelector(".model-note p")));
         Assert.Equal(1, server.ReviewCount);
-        var line = Weak.Value.Round.Lines.First(one => one.Words == Saves).Number;
+        var line = Weak.Value.Round.Lines.First(line => line.Words == Saves).Number;
         (server.Status, server.Says) = (200, $$"""
             {"points": [{"id": "p6", "line": {{line}}, "quote": "{{Saves}}"}], "dives": [{"id": "d1", "level": "none"}]}
             """);
@@ -217,12 +217,12 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
             ("$id", (await browser.StartMock()).Split('/')[^1].ToUpperInvariant())))!);
         var id = await sessions.Create(user, round.Session.Mock, round.Session.Level, 45, partner: null, Cancel);
         var (stage, before) = (0, PlayedRound.Start);
-        foreach (var events in round.Session.Events.GroupBy(one => stage = one.Stage ?? stage))
+        foreach (var events in round.Session.Events.GroupBy(other => stage = other.Stage ?? stage))
         {
             App.Pass(events.First().At - before);
             before = events.First().At;
             Assert.True(await sessions.Add(
-                user, id, _ => events.Select(one => new NewMockEvent(one.By, one.Kind, one.Text)), Cancel));
+                user, id, _ => events.Select(other => new NewMockEvent(other.By, other.Kind, other.Text)), Cancel));
         }
 
         foreach (var (paper, text) in round.Papers)

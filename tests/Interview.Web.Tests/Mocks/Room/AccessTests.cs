@@ -111,7 +111,7 @@ public sealed class AccessTests(App app)
         var asking = (await _owner.Act(room, "start")).Body!.TextContent;
         var asked = (await _other.Page(room)).Body!.TextContent;
 
-        var mock = app.Services.GetRequiredService<QuestionBank>().Mocks.Single(one => one.Slug == Rehearsal.Slug);
+        var mock = app.Services.GetRequiredService<QuestionBank>().Mocks.Single(mock => mock.Slug == Rehearsal.Slug);
         var first = mock.Stages[0];
         foreach (var secret in first.Rubric.Select(point => point.Plain).Append(first.Prompts[0].Question))
         {

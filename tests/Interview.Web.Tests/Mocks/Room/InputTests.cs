@@ -26,8 +26,8 @@ public sealed class InputTests(App app)
     }
 
     [Theory]
-    [InlineData(MockSessions.SaidMost, HttpStatusCode.Redirect)]
-    [InlineData(MockSessions.SaidMost + 1, HttpStatusCode.Conflict)]
+    [InlineData(MockSessions.MaxMessageLength, HttpStatusCode.Redirect)]
+    [InlineData(MockSessions.MaxMessageLength + 1, HttpStatusCode.Conflict)]
     public async Task What_is_said_has_a_limit(int length, HttpStatusCode status)
     {
         var room = await _browser.StartMock();
@@ -42,7 +42,7 @@ public sealed class InputTests(App app)
     {
         var room = await _browser.StartMock();
         await _browser.Act(room, "stage", ("stage", "4")); // begins with a curveball
-        var words = new string('x', MockSessions.SaidMost);
+        var words = new string('x', MockSessions.MaxMessageLength);
 
         var page = await _browser.Act(room, "say", ("text", words));
 
@@ -50,8 +50,8 @@ public sealed class InputTests(App app)
     }
 
     [Theory]
-    [InlineData(MockSessions.PaperMost, HttpStatusCode.OK)]
-    [InlineData(MockSessions.PaperMost + 1, HttpStatusCode.RequestEntityTooLarge)]
+    [InlineData(MockSessions.MaxDocumentLength, HttpStatusCode.OK)]
+    [InlineData(MockSessions.MaxDocumentLength + 1, HttpStatusCode.RequestEntityTooLarge)]
     public async Task A_paper_has_a_limit(int length, HttpStatusCode status)
     {
         var room = await _browser.StartMock();

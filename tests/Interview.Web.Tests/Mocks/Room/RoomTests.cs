@@ -82,7 +82,7 @@ public sealed class RoomTests(App app) : IClassFixture<App>
         var room = await _browser.StartMock();
 
         var page = await _browser.Act(room, "say", ("text", "What about the keys?"));
-        var offers = page.QuerySelectorAll(".offers button").Select(one => one.GetAttribute("value")!).ToList();
+        var offers = page.QuerySelectorAll(".offers button").Select(element => element.GetAttribute("value")!).ToList();
         var answered = await _browser.Act(room, "choose", ("intent", offers[1]));
 
         Assert.StartsWith("Do you mean ", page.LastLine(), StringComparison.Ordinal);
@@ -124,7 +124,7 @@ public sealed class RoomTests(App app) : IClassFixture<App>
 
         var lines = (await _browser.Page($"{room}?after={last}")).QuerySelectorAll("#lines > li");
 
-        Assert.Equal([Unanswered, Script.Replies.Unknown[0]], lines.Select(one => one.TextContent.Trim()));
+        Assert.Equal([Unanswered, Script.Replies.Unknown[0]], lines.Select(line => line.TextContent.Trim()));
     }
 
     [Fact]

@@ -31,6 +31,6 @@ public sealed class SpeechSettingsTests
             says, Assert.Throws<SettingException>(() => Read(settings)).Message, StringComparison.Ordinal);
 
     private static SpeechSettings? Read(string settings) => SpeechSettings.Of(new ConfigurationBuilder()
-        .AddCommandLine([.. settings.Trim().Split(' ').Select(one => $"Interviewer:{one}")])
+        .AddCommandLine([.. settings.Trim().Split(' ').Select(value => $"Interviewer:{value}")])
         .Build());
 }

@@ -78,7 +78,7 @@ internal sealed class RandomSessionPlayer(IServiceProvider services, Guid user, 
         var hints = random.GetItems([0, 0, 0, 1, 2], 1)[0];
         for (var hint = 0; hint < hints; hint++)
         {
-            Assert.True(await _practice.Hint(user, session.Id, item.Index, Cancel));
+            Assert.True(await _practice.RecordHint(user, session.Id, item.Index, Cancel));
         }
 
         var penalty = hints == 2 ? 1.0 / 3 : 0;

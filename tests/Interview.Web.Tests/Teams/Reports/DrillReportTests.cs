@@ -71,7 +71,7 @@ public sealed class DrillReportTests(TeamApp app)
         var second = Variant(await team.Browser.Page(await team.Hears(assessment, "Another Name", "0")));
 
         Assert.NotEqual(first, second);
-        Assert.All([first, second], one => Assert.Matches("^Of [579] replicas 2 are down", one.Prompt));
+        Assert.All([first, second], item => Assert.Matches("^Of [579] replicas 2 are down", item.Prompt));
     }
 
     [Fact]

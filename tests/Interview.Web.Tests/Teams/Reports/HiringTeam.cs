@@ -49,7 +49,7 @@ internal sealed class HiringTeam
         var texts = _app.Services.GetRequiredService<OwnQuestions>();
         var items = _app.Services.GetRequiredService<TeamItems>();
         var id = known ?? texts.NewIds().First();
-        var question = texts.Read(id, ItemText.WithId(id, ItemText.WithoutId(file))).Question!;
+        var question = texts.Parse(id, ItemText.WithId(id, ItemText.WithoutId(file))).Question!;
         Assert.True(await items.Save(_owner, Id, question, Cancel));
         return id;
     }
@@ -129,7 +129,7 @@ internal sealed class HiringTeam
         var organizations = _app.Services.GetRequiredService<Organizations>();
         var key = await organizations.Invite(_owner, Id, role, Cancel);
         Assert.Equal(Id, await organizations.Join(member.User, key!, Cancel));
-        await _app.Services.GetRequiredService<GivenAssessments>().Give(_owner, Id, member.User, null, Cancel);
+        await _app.Services.GetRequiredService<ViewerAccess>().SetAssessments(_owner, Id, member.User, null, Cancel);
         return member;
     }
 }

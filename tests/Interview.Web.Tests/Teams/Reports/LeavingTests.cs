@@ -132,7 +132,7 @@ public sealed class LeavingTests(TeamApp app) : IAsyncLifetime
     [InlineData("becomes a viewer", HttpStatusCode.OK)]
     public async Task Their_trial_runs_end_with_the_membership(string way, HttpStatusCode status)
     {
-        var set = (await app.Services.GetRequiredService<QuestionSets>().Of(_user, _team.Id, Cancel))![0].Id;
+        var set = (await app.Services.GetRequiredService<QuestionSets>().ListForTeam(_user, _team.Id, Cancel))![0].Id;
         var run = (await app.Services.GetRequiredService<SetTrial>().Start(_user, _team.Id, set))!;
         await _leaver.Page(run);
 

@@ -38,7 +38,8 @@ public sealed class OutdatedKeyTests(TeamApp app)
         var id = await team.Writes(Text);
         var assessment = Guid.Parse((await team.Assesses(id)).Split('/')[^1]);
         var hash = (await items.Find(team.Owner, team.Id, id, Cancel))!.Question.ContentHash;
-        var set = (await app.Services.GetRequiredService<QuestionSets>().Of(team.Owner, team.Id, Cancel))![0].Id;
+        var set =
+            (await app.Services.GetRequiredService<QuestionSets>().ListForTeam(team.Owner, team.Id, Cancel))![0].Id;
         string[] pages = [$"/teams/{team.Id}/items/{ItemIds.ToSlug(id)}", $"/teams/{team.Id}/sets/{set}"];
         await app.Services.GetRequiredService<Corrections>().Apply(
             team.Owner, team.Id, assessment, new(hash, hash) { Key = key.ToHashSet() }, "Wrong key", Cancel);

@@ -16,7 +16,7 @@ public sealed class RankingWordTests
     {
         var candidate = Scored(20) with { ReviewsMissing = missing, IsFinal = missing == 0, Decision = decision };
 
-        Assert.Equal(next, CandidateNextStep.Of(candidate).Words);
+        Assert.Equal(next, CandidateNextStep.Of(candidate).Label);
     }
 
     [Fact]

@@ -101,7 +101,7 @@ public sealed class RecordPageTests(TeamApp app)
         }
 
         var members = await app.Services.GetRequiredService<Organizations>().Find(team.Owner, team.Id, Cancel);
-        Assert.Equal([Guid.Parse(Last(given))], members!.Members.Single(one => one.Id == id).Assessments);
+        Assert.Equal([Guid.Parse(Last(given))], members!.Members.Single(member => member.Id == id).Assessments);
     }
 
     [Fact]

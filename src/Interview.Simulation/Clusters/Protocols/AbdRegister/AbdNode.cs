@@ -117,18 +117,18 @@ public sealed class AbdNode(int servers) : RegisterNode<AbdServer, AbdMessage>(s
                 effects.Send(from, ToServer(new(AbdMessageKind.QueryAnswer, message.Request, version)));
                 return state;
             case AbdMessageKind.QueryAnswer when state.Phase is AbdQuery query && query.Request == message.Request:
-                return Note(self, state, query, from, message.Version, effects);
+                return OnReply(self, state, query, from, message.Version, effects);
             case AbdMessageKind.Record:
                 effects.Send(from, ToServer(new(AbdMessageKind.RecordAnswer, message.Request, default)));
                 return state.Adopt(message.Version.Sequencer, message.Version.Value);
             case AbdMessageKind.RecordAnswer when state.Phase is AbdRecord record && record.Request == message.Request:
-                return Note(state, record, from, effects);
+                return OnReply(state, record, from, effects);
             default:
                 return state;
         }
     }
 
-    private AbdServer Note(
+    private AbdServer OnReply(
         int self,
         AbdServer state,
         AbdQuery query,
@@ -160,7 +160,7 @@ public sealed class AbdNode(int servers) : RegisterNode<AbdServer, AbdMessage>(s
         };
     }
 
-    private AbdServer Note(
+    private AbdServer OnReply(
         AbdServer state, AbdRecord record, int from, Effects<RegisterMessage<AbdMessage>> effects)
     {
         var acknowledged = record.Acknowledged | 1UL << from;

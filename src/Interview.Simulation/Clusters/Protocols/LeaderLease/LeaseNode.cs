@@ -16,14 +16,14 @@ namespace Interview.Simulation.Clusters.Protocols.LeaderLease;
 public sealed class LeaseNode(LeaseOptions options)
     : INode<LeaseProcess, LeaseMessage>, INarratedNode<LeaseProcess, LeaseMessage>
 {
-    private const int Begin = 0;
-    private const int End = 1;
+    private const int RetryTimer = 0;
+    private const int ExpiryTimer = 1;
 
     /// <summary>The grants value that marks a finished round.</summary>
-    private const ulong Over = ulong.MaxValue;
+    private const ulong RoundEnded = ulong.MaxValue;
 
     /// <summary>The lease protocol's process counts, lease duration, and clock drift bound.</summary>
-    public LeaseOptions Options { get; } = options.Checked();
+    public LeaseOptions Options { get; } = options.Validate();
 
     /// <summary>The invariant that at most one process believes it holds the lease.</summary>
     public static Property<ClusterState<LeaseProcess, LeaseMessage>> IsExclusive { get; } =
@@ -32,7 +32,7 @@ public sealed class LeaseNode(LeaseOptions options)
     /// <summary>Returns the number of processes that believe they hold the lease.</summary>
     /// <param name="processes">The states of all processes.</param>
     public static int Holding(IEnumerable<LeaseProcess> processes) =>
-        processes.Count(one => one is LeaseHolder { IsHolding: true });
+        processes.Count(process => process is LeaseHolder { IsHolding: true });
 
     /// <inheritdoc/>
     public LeaseProcess Start(int self, Effects<LeaseMessage> effects)
@@ -42,7 +42,7 @@ public sealed class LeaseNode(LeaseOptions options)
             return new LeaseGrantor(LeaseGrantor.Nobody);
         }
 
-        effects.SetTimer(Begin, 0, Options.RetryMicroseconds);
+        effects.SetTimer(RetryTimer, 0, Options.RetryMicroseconds);
         return new LeaseHolder(0, 0, IsHolding: false);
     }
 
@@ -54,7 +54,7 @@ public sealed class LeaseNode(LeaseOptions options)
             (LeaseGrantor one, InputKind.Deliver) => Grant(one, input.From, input.Message, effects),
             (LeaseGrantor, _) => new LeaseGrantor(LeaseGrantor.Nobody),
             (LeaseHolder one, InputKind.Deliver) => Count(one, input.From, input.Message),
-            _ => input.Timer == Begin ? Ask((LeaseHolder)state, effects) : Stop((LeaseHolder)state, effects),
+            _ => input.Timer == RetryTimer ? Ask((LeaseHolder)state, effects) : Stop((LeaseHolder)state, effects),
         };
 
     /// <inheritdoc/>
@@ -62,7 +62,7 @@ public sealed class LeaseNode(LeaseOptions options)
     {
         if (crashed is LeaseHolder holder)
         {
-            effects.SetTimer(Begin, 0, Options.RetryMicroseconds);
+            effects.SetTimer(RetryTimer, 0, Options.RetryMicroseconds);
             return new LeaseHolder(holder.Round, 0, IsHolding: false);
         }
 
@@ -71,7 +71,7 @@ public sealed class LeaseNode(LeaseOptions options)
             return new LeaseGrantor(LeaseGrantor.Nobody);
         }
 
-        effects.SetTimer(End, Options.LengthMicroseconds, Options.LengthMicroseconds);
+        effects.SetTimer(ExpiryTimer, Options.LengthMicroseconds, Options.LengthMicroseconds);
         return new LeaseGrantor(LeaseGrantor.Unknown);
     }
 
@@ -111,7 +111,7 @@ public sealed class LeaseNode(LeaseOptions options)
     });
 
     /// <inheritdoc/>
-    public string DescribeTimer(int timer) => timer == Begin ? "the retry timer" : "the lease timer";
+    public string DescribeTimer(int timer) => timer == RetryTimer ? "the retry timer" : "the lease timer";
 
     private LeaseGrantor Grant(LeaseGrantor state, int from, in LeaseMessage message, Effects<LeaseMessage> effects)
     {
@@ -120,7 +120,7 @@ public sealed class LeaseNode(LeaseOptions options)
             return state;
         }
 
-        effects.SetTimer(End, Options.LengthMicroseconds, Options.LengthMicroseconds);
+        effects.SetTimer(ExpiryTimer, Options.LengthMicroseconds, Options.LengthMicroseconds);
         effects.Send(from, message with { IsGrant = true });
         return new LeaseGrantor(from);
     }
@@ -128,7 +128,7 @@ public sealed class LeaseNode(LeaseOptions options)
     private LeaseHolder Count(LeaseHolder state, int from, in LeaseMessage message)
     {
         var grants = state.Grants | 1UL << from;
-        return message.Round == state.Round && state.Grants != Over
+        return message.Round == state.Round && state.Grants != RoundEnded
             ? state with { Grants = grants, IsHolding = BitOperations.PopCount(grants) >= Options.Majority }
             : state;
     }
@@ -140,14 +140,14 @@ public sealed class LeaseNode(LeaseOptions options)
             effects.Send(grantor, new(IsGrant: false, state.Round + 1));
         }
 
-        effects.SetTimer(End, Options.UsableMicroseconds, Options.UsableMicroseconds);
+        effects.SetTimer(ExpiryTimer, Options.UsableMicroseconds, Options.UsableMicroseconds);
         return new(state.Round + 1, 0, IsHolding: false);
     }
 
     /// <summary>Ends the round, so that late grants are ignored.</summary>
     private LeaseHolder Stop(LeaseHolder state, Effects<LeaseMessage> effects)
     {
-        effects.SetTimer(Begin, 0, Options.RetryMicroseconds);
-        return state with { Grants = Over, IsHolding = false };
+        effects.SetTimer(RetryTimer, 0, Options.RetryMicroseconds);
+        return state with { Grants = RoundEnded, IsHolding = false };
     }
 }

@@ -34,7 +34,7 @@ public sealed record LeaseOptions(int Grantors, int Holders)
 
     internal int Majority => (Grantors / 2) + 1;
 
-    internal LeaseOptions Checked()
+    internal LeaseOptions Validate()
     {
         Cluster.CheckRange(Grantors, 1, 31, nameof(Grantors));
         Cluster.CheckRange(Holders, 1, 31, nameof(Holders));

@@ -110,12 +110,12 @@ public sealed class PaxosNode(int servers) : RegisterNode<PaxosServer, PaxosMess
                 effects.Send(from, ToServer(new(PaxosMessageKind.Prepared, message.Ballot, state.Accepted, null)));
                 return state with { Ballot = message.Ballot };
             case PaxosMessageKind.Prepared when message.Ballot == state.Ballot && state.Proposal is not null:
-                return Note(self, state, from, new Promise(message.Accepted), effects);
+                return OnReply(self, state, from, new Promise(message.Accepted), effects);
             case PaxosMessageKind.Accept when !state.Ballot.IsAfter(message.Ballot):
                 effects.Send(from, ToServer(new(PaxosMessageKind.Accepted, message.Ballot, null, null)));
                 return state with { Ballot = message.Ballot, Accepted = new(message.Ballot, message.Proposal!.Value) };
             case PaxosMessageKind.Accepted when message.Ballot == state.Ballot && state.Proposal is not null:
-                return Note(self, state, from, effects);
+                return OnReply(self, state, from, effects);
             case PaxosMessageKind.Decided:
                 return state with
                 {
@@ -128,16 +128,16 @@ public sealed class PaxosNode(int servers) : RegisterNode<PaxosServer, PaxosMess
         }
     }
 
-    private PaxosServer Note(
+    private PaxosServer OnReply(
         int self, PaxosServer state, int from, Promise promise, Effects<RegisterMessage<PaxosMessage>> effects)
     {
         var promises = state.Promises.With(from, promise);
         var promised = 0;
         AcceptedProposal? highest = null;
-        foreach (var one in promises)
+        foreach (var other in promises)
         {
-            promised += one is null ? 0 : 1;
-            if (one?.Accepted is { } accepted && highest?.Ballot.IsAfter(accepted.Ballot) != true)
+            promised += other is null ? 0 : 1;
+            if (other?.Accepted is { } accepted && highest?.Ballot.IsAfter(accepted.Ballot) != true)
             {
                 highest = accepted;
             }
@@ -159,7 +159,7 @@ public sealed class PaxosNode(int servers) : RegisterNode<PaxosServer, PaxosMess
         };
     }
 
-    private PaxosServer Note(
+    private PaxosServer OnReply(
         int self, PaxosServer state, int from, Effects<RegisterMessage<PaxosMessage>> effects)
     {
         var accepts = state.Accepts | 1UL << from;

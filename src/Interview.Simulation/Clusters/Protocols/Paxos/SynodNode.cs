@@ -48,7 +48,7 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
     {
         if (self == FirstProposer)
         {
-            var others = _options.Everybody & ~((1UL << _options.AcceptedBy) - 1);
+            var others = _options.AllAcceptors & ~((1UL << _options.AcceptedBy) - 1);
             Send(others, new SynodMessage(SynodMessageKind.Accept, 1, 0, X), effects);
             return SynodProcess.Proposer(1, X) with { IsAccepting = true };
         }
@@ -163,9 +163,9 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
         switch (message.Kind)
         {
             case SynodMessageKind.Promise when !state.IsAccepting:
-                return Promised(state with { Heard = state.Heard | 1UL << from }, message, effects);
+                return OnPromise(state with { Heard = state.Heard | 1UL << from }, message, effects);
             case SynodMessageKind.Accepted when state.IsAccepting:
-                return Accepted(state with { Heard = state.Heard | 1UL << from }, effects);
+                return OnAccepted(state with { Heard = state.Heard | 1UL << from }, effects);
             case SynodMessageKind.Refused when _options.Duel && _options.BackOff:
                 effects.SetTimer(RetryTimer, 1_000, 50_000);
                 return state with { Round = state.Round + 2, Heard = 0, IsAccepting = false };
@@ -180,13 +180,13 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
     {
         var isMajority = BitOperations.PopCount(_options.Answering) >= _options.Majority;
         Send(
-            isMajority ? _options.Answering : _options.Everybody,
+            isMajority ? _options.Answering : _options.AllAcceptors,
             new SynodMessage(SynodMessageKind.Prepare, state.Round, 0, SynodProcess.NoValue),
             effects);
         return state;
     }
 
-    private SynodProcess Promised(in SynodProcess state, SynodMessage promise, Effects<SynodMessage> effects)
+    private SynodProcess OnPromise(in SynodProcess state, SynodMessage promise, Effects<SynodMessage> effects)
     {
         var next = _options.Adopts && promise.AcceptedRound > state.AcceptedRound
             ? state with { AcceptedRound = promise.AcceptedRound, Value = promise.Value }
@@ -202,7 +202,7 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
         return next with { Heard = 0, IsAccepting = true };
     }
 
-    private SynodProcess Accepted(in SynodProcess state, Effects<SynodMessage> effects)
+    private SynodProcess OnAccepted(in SynodProcess state, Effects<SynodMessage> effects)
     {
         if (BitOperations.PopCount(state.Heard) < _options.Majority)
         {

@@ -19,12 +19,12 @@ public sealed record SynodOptions(
     public int Majority => (Acceptors / 2) + 1;
 
     /// <summary>A bitmask of all acceptors.</summary>
-    internal ulong Everybody => (1UL << Acceptors) - 1;
+    internal ulong AllAcceptors => (1UL << Acceptors) - 1;
 
     internal void Check()
     {
         Cluster.CheckRange(Acceptors, 1, 62, nameof(Acceptors));
         Cluster.CheckRange(AcceptedBy, 0, Acceptors, nameof(AcceptedBy));
-        Cluster.CheckRange(Answering, 0, Everybody, nameof(Answering));
+        Cluster.CheckRange(Answering, 0, AllAcceptors, nameof(Answering));
     }
 }

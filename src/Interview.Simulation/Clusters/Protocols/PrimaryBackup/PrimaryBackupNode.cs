@@ -25,7 +25,7 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
     internal const int HeartbeatTimer = 1;
     internal const int SuspicionTimer = 2;
 
-    private readonly Replication _replication = new(options.Checked());
+    private readonly Replication _replication = new(options.Validate());
 
     /// <summary>The replication and failover settings of a primary-backup group.</summary>
     public ReplicationOptions Options { get; } = options;
@@ -56,8 +56,8 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
         in Input<ReplicationMessage> input,
         Effects<ReplicationMessage> effects) => (state, input.Kind) switch
         {
-            (Replica one, InputKind.Deliver) => _replication.Get(self, one, input.From, input.Message, effects),
-            (Replica one, _) => _replication.Beat(one, effects),
+            (Replica one, InputKind.Deliver) => _replication.OnMessage(self, one, input.From, input.Message, effects),
+            (Replica one, _) => _replication.SendHeartbeat(one, effects),
             (Monitor one, InputKind.Deliver) => MonitorAfter(one, input.From, input.Message, effects),
             (Monitor one, _) => Seal(one, effects),
             (ReplicationClient one, InputKind.Deliver) => ClientAfter(one, input.Message),
@@ -147,7 +147,7 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
 
         var heard = state.Heard | 1UL << from;
         var count = BitOperations.PopCount(state.Heard);
-        if (message.Kind != ReplicationMessageKind.Sealed || heard == state.Heard || count == Options.HeardNeeded)
+        if (message.Kind != ReplicationMessageKind.Sealed || heard == state.Heard || count == Options.RequiredReplies)
         {
             return state;
         }
@@ -158,7 +158,7 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
         var after = isBetter
             ? state with { Heard = heard, Candidate = from, LogEpoch = message.Epoch, Count = message.Number }
             : state with { Heard = heard };
-        return count + 1 == Options.HeardNeeded ? Promote(after, effects) : after;
+        return count + 1 == Options.RequiredReplies ? Promote(after, effects) : after;
     }
 
     private Monitor Promote(Monitor state, Effects<ReplicationMessage> effects)

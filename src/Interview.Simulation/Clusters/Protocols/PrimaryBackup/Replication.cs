@@ -5,15 +5,15 @@ namespace Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 /// <summary>A replica's message and timer handlers.</summary>
 internal sealed class Replication(ReplicationOptions options)
 {
-    public Replica Get(
+    public Replica OnMessage(
         int self, Replica state, int from, in ReplicationMessage message, Effects<ReplicationMessage> effects) =>
         message.Kind switch
         {
             ReplicationMessageKind.Write when state.IsPrimary => Write(self, state, message.Number, effects),
-            ReplicationMessageKind.Ship => Take(state, from, message, effects),
+            ReplicationMessageKind.Ship => OnShip(state, from, message, effects),
             ReplicationMessageKind.Holds when state.IsPrimary && message.Epoch == state.Epoch =>
-                Answer(Counted(state, from, message.Number), effects),
-            ReplicationMessageKind.Refuse when message.Epoch > state.Epoch => Yield(state, effects),
+                Answer(RecordAck(state, from, message.Number), effects),
+            ReplicationMessageKind.Refuse when message.Epoch > state.Epoch => StepDown(state, effects),
             ReplicationMessageKind.Seal => Seal(state, from, message.Epoch, effects),
             ReplicationMessageKind.Promote => Promote(self, state, message.Epoch, effects),
             _ => state,
@@ -32,7 +32,7 @@ internal sealed class Replication(ReplicationOptions options)
         return leads;
     }
 
-    public Replica Beat(Replica state, Effects<ReplicationMessage> effects)
+    public Replica SendHeartbeat(Replica state, Effects<ReplicationMessage> effects)
     {
         if (state.IsPrimary)
         {
@@ -64,7 +64,7 @@ internal sealed class Replication(ReplicationOptions options)
     /// <summary>
     /// Handles a shipped log. A newer epoch's log replaces the local one, which can have unacknowledged writes.
     /// </summary>
-    private static Replica Take(
+    private static Replica OnShip(
         Replica state, int from, in ReplicationMessage message, Effects<ReplicationMessage> effects)
     {
         if (message.Epoch < state.Epoch)
@@ -80,16 +80,16 @@ internal sealed class Replication(ReplicationOptions options)
 
         effects.Send(from, new(ReplicationMessageKind.Holds, message.Epoch, message.Number));
         var isNews = message.Epoch > state.LogEpoch || message.Number > state.Log.Count;
-        return isNews ? Yield(new Replica(message.Epoch, message.Epoch, message.Log), effects) : state;
+        return isNews ? StepDown(new Replica(message.Epoch, message.Epoch, message.Log), effects) : state;
     }
 
-    private static Replica Counted(Replica state, int from, int count) =>
+    private static Replica RecordAck(Replica state, int from, int count) =>
         count > state.Held[from] ? state with { Held = state.Held.With(from, count) } : state;
 
     private Replica Answer(Replica state, Effects<ReplicationMessage> effects)
     {
         var answered = state.Answered;
-        while (answered < state.Log.Count && state.Held.Count(held => held > answered) >= options.Needed)
+        while (answered < state.Log.Count && state.Held.Count(held => held > answered) >= options.RequiredAcks)
         {
             effects.Send(options.Client, new(ReplicationMessageKind.Written, state.Epoch, state.Log[answered]));
             answered++;
@@ -98,7 +98,7 @@ internal sealed class Replication(ReplicationOptions options)
         return answered == state.Answered ? state : state with { Answered = answered };
     }
 
-    private static Replica Yield(Replica state, Effects<ReplicationMessage> effects)
+    private static Replica StepDown(Replica state, Effects<ReplicationMessage> effects)
     {
         effects.CancelTimer(PrimaryBackupNode.HeartbeatTimer);
         return new Replica(state.Epoch, state.LogEpoch, state.Log);
@@ -112,7 +112,7 @@ internal sealed class Replication(ReplicationOptions options)
         }
 
         effects.Send(from, new(ReplicationMessageKind.Sealed, state.LogEpoch, state.Log.Count));
-        return options.IsFenced ? Yield(state with { Epoch = epoch }, effects) : state;
+        return options.IsFenced ? StepDown(state with { Epoch = epoch }, effects) : state;
     }
 
     private Replica Promote(int self, Replica state, int epoch, Effects<ReplicationMessage> effects)

@@ -42,19 +42,19 @@ public sealed record ReplicationOptions(int Replicas)
 
     internal int Client => Replicas + 1;
 
-    internal int Needed => Acknowledgement switch
+    internal int RequiredAcks => Acknowledgement switch
     {
         Acknowledgement.Asynchronous => 0,
         Acknowledgement.SemiSynchronous => 1,
         _ => Replicas - 1,
     };
 
-    internal int HeardNeeded => Heard ?? Replicas - 1;
+    internal int RequiredReplies => Heard ?? Replicas - 1;
 
-    internal ReplicationOptions Checked()
+    internal ReplicationOptions Validate()
     {
         Cluster.CheckRange(Replicas, 2, 16, nameof(Replicas));
-        Cluster.CheckRange(HeardNeeded, 1, Replicas - 1, nameof(Heard));
+        Cluster.CheckRange(RequiredReplies, 1, Replicas - 1, nameof(Heard));
         Cluster.CheckRange(Writes, 0, int.MaxValue, nameof(Writes));
         Cluster.CheckRange(WriteMicroseconds, 0, int.MaxValue, nameof(WriteMicroseconds));
         Cluster.CheckRange(HeartbeatMicroseconds, 0, int.MaxValue, nameof(HeartbeatMicroseconds));

@@ -26,7 +26,8 @@ public static class ReplicationSafety
     /// <param name="processes">The states of all processes.</param>
     public static bool HasOnePrimary(IEnumerable<ReplicationProcess> processes)
     {
-        var epochs = processes.OfType<Replica>().Where(one => one.IsPrimary).Select(one => one.Epoch).ToArray();
+        var epochs =
+            processes.OfType<Replica>().Where(replica => replica.IsPrimary).Select(replica => replica.Epoch).ToArray();
         return epochs.Distinct().Count() == epochs.Length;
     }
 }

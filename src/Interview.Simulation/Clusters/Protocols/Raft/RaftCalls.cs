@@ -12,7 +12,7 @@ internal sealed class RaftCalls(RaftOptions options)
     public RaftNode Node { get; } = new(options);
 
     /// <summary>Replicates the leader's log until the follower catches up or rejects the leader.</summary>
-    public Sequence<RaftServer> Copy(Sequence<RaftServer> servers, int leader, int follower)
+    public Sequence<RaftServer> Replicate(Sequence<RaftServer> servers, int leader, int follower)
     {
         servers = Fire(servers, leader, RaftNode.HeartbeatTimer);
         while (SentTo(follower) is { } request)
@@ -25,11 +25,11 @@ internal sealed class RaftCalls(RaftOptions options)
     }
 
     /// <summary>Starts an election in the server's next term.</summary>
-    public Sequence<RaftServer> Stand(Sequence<RaftServer> servers, int candidate) =>
+    public Sequence<RaftServer> StartElection(Sequence<RaftServer> servers, int candidate) =>
         Fire(servers, candidate, RaftNode.ElectionTimer);
 
     /// <summary>Runs one RequestVote RPC.</summary>
-    public Sequence<RaftServer> Ask(Sequence<RaftServer> servers, int candidate, int voter)
+    public Sequence<RaftServer> RequestVote(Sequence<RaftServer> servers, int candidate, int voter)
     {
         var (term, log) = (servers[candidate].Term, servers[candidate].Log);
         var request = new VoteRequest(term, log.LastTerm, log.LastIndex, IsTrial: false);
@@ -38,7 +38,7 @@ internal sealed class RaftCalls(RaftOptions options)
     }
 
     /// <summary>Delivers a client's command to a server.</summary>
-    public Sequence<RaftServer> Order(Sequence<RaftServer> servers, int server, RaftCommand command) =>
+    public Sequence<RaftServer> Submit(Sequence<RaftServer> servers, int server, RaftCommand command) =>
         Deliver(servers, command.Client, server, new ClientRequest(command));
 
     private Sequence<RaftServer> Fire(Sequence<RaftServer> servers, int server, int timer) =>

@@ -71,9 +71,9 @@ internal static class RaftDigest
     private static void Add(Fingerprint digest, RaftLeadership leadership)
     {
         digest.Add(leadership.Round).Add(leadership.Reads.Count);
-        foreach (var one in leadership.Progress)
+        foreach (var progress in leadership.Progress)
         {
-            digest.Add(one.Next).Add(one.Match).Add(one.Round).Add(one.ConfirmedAt);
+            digest.Add(progress.Next).Add(progress.Match).Add(progress.Round).Add(progress.ConfirmedAt);
         }
 
         foreach (var read in leadership.Reads)

@@ -21,8 +21,8 @@ internal sealed class RaftElections(RaftOptions options, RaftReplication replica
         }
 
         return options.PreVote && options.Servers > 1
-            ? Try(self, server, effects)
-            : Stand(self, server, at, effects);
+            ? StartPreVote(self, server, effects)
+            : StartElection(self, server, at, effects);
     }
 
     /// <summary>Starts the election timer.</summary>
@@ -33,11 +33,11 @@ internal sealed class RaftElections(RaftOptions options, RaftReplication replica
     }
 
     /// <summary>Handles a vote request.</summary>
-    public RaftServer Asked(RaftStep step, RaftServer server, VoteRequest request)
+    public RaftServer OnVoteRequest(RaftStep step, RaftServer server, VoteRequest request)
     {
         if (request.IsTrial)
         {
-            return AskedOnTrial(step, server, request);
+            return OnPreVoteRequest(step, server, request);
         }
 
         if (server.HearsLeader && request.Term > server.Term)
@@ -64,7 +64,7 @@ internal sealed class RaftElections(RaftOptions options, RaftReplication replica
     }
 
     /// <summary>Handles a vote reply.</summary>
-    public RaftServer Answered(RaftStep step, RaftServer server, VoteReply reply)
+    public RaftServer OnVoteReply(RaftStep step, RaftServer server, VoteReply reply)
     {
         var wanted = reply.IsTrial ? RaftRole.Trial : RaftRole.Candidate;
         var term = reply.IsTrial ? server.Term + 1 : server.Term;
@@ -91,11 +91,11 @@ internal sealed class RaftElections(RaftOptions options, RaftReplication replica
         }
 
         return reply.IsTrial
-            ? Stand(step.Self, server, step.At, step.Effects)
-            : replication.Lead(step.Self, server, step.At, step.Effects);
+            ? StartElection(step.Self, server, step.At, step.Effects)
+            : replication.BecomeLeader(step.Self, server, step.At, step.Effects);
     }
 
-    private static RaftServer AskedOnTrial(RaftStep step, RaftServer server, VoteRequest request)
+    private static RaftServer OnPreVoteRequest(RaftStep step, RaftServer server, VoteRequest request)
     {
         var isGranted = request.Term > server.Term
             && !server.HearsLeader
@@ -106,13 +106,13 @@ internal sealed class RaftElections(RaftOptions options, RaftReplication replica
         return server;
     }
 
-    private RaftServer Try(int self, RaftServer server, Effects<RaftMessage> effects)
+    private RaftServer StartPreVote(int self, RaftServer server, Effects<RaftMessage> effects)
     {
-        AskAll(self, server, server.Term + 1, isTrial: true, effects);
+        RequestVotes(self, server, server.Term + 1, isTrial: true, effects);
         return server with { Role = RaftRole.Trial, Votes = Bit(self), Leader = -1 };
     }
 
-    private RaftServer Stand(int self, RaftServer server, long at, Effects<RaftMessage> effects)
+    private RaftServer StartElection(int self, RaftServer server, long at, Effects<RaftMessage> effects)
     {
         var candidate = server with
         {
@@ -122,11 +122,11 @@ internal sealed class RaftElections(RaftOptions options, RaftReplication replica
             Votes = Bit(self),
             Leader = -1,
         };
-        AskAll(self, candidate, candidate.Term, isTrial: false, effects);
-        return IsMajority(candidate.Votes) ? replication.Lead(self, candidate, at, effects) : candidate;
+        RequestVotes(self, candidate, candidate.Term, isTrial: false, effects);
+        return IsMajority(candidate.Votes) ? replication.BecomeLeader(self, candidate, at, effects) : candidate;
     }
 
-    private void AskAll(int self, RaftServer server, int term, bool isTrial, Effects<RaftMessage> effects)
+    private void RequestVotes(int self, RaftServer server, int term, bool isTrial, Effects<RaftMessage> effects)
     {
         effects.SetTimer(RaftNode.ElectionTimer, options.ShortestTimeout, options.LongestTimeout);
         var request = new VoteRequest(term, server.Log.LastTerm, server.Log.LastIndex, isTrial);

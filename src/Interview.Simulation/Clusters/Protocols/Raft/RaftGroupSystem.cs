@@ -28,14 +28,14 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
         return shown;
     }
 
-    public override void Begin(Telling telling)
+    public override void Begin(TraceWriter telling)
     {
         for (var i = 0; i < options.Servers; i++)
         {
-            telling.Say(i, $"{Name(i)} starts.");
+            telling.AddEvent(i, $"{Name(i)} starts.");
             if (!Initial.IsUp(i))
             {
-                telling.Say(i, TraceEventKind.Crash, $"{Name(i)} is down.");
+                telling.AddEvent(i, TraceEventKind.Crash, $"{Name(i)} is down.");
             }
         }
     }
@@ -49,7 +49,7 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
     protected abstract string? WhyNotStand(RaftGroup group, int server);
 
     /// <summary>Returns the replication and election commands of the live servers.</summary>
-    protected IEnumerable<GuardedCommand<RaftGroup>> Calling(RaftGroup group) =>
+    protected IEnumerable<GuardedCommand<RaftGroup>> ListRpcCommands(RaftGroup group) =>
         Enumerable.Range(0, options.Servers).Where(group.IsUp).SelectMany(server => group.Servers[server].Role switch
         {
             RaftRole.Leader => Others(server).Select(other => Copy(group, server, other)),
@@ -57,7 +57,7 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
             _ => [Stand(group, server)],
         });
 
-    private IEnumerable<int> Others(int server) => Enumerable.Range(0, options.Servers).Where(one => one != server);
+    private IEnumerable<int> Others(int server) => Enumerable.Range(0, options.Servers).Where(value => value != server);
 
     private GuardedCommand<RaftGroup> Copy(RaftGroup group, int leader, int follower)
     {
@@ -68,7 +68,7 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
             return Cannot(name, group, refusal);
         }
 
-        var servers = Calls.Copy(group.Servers, leader, follower);
+        var servers = Calls.Replicate(group.Servers, leader, follower);
         var log = servers[follower].Log;
         return servers == group.Servers
             ? Cannot(name, group, "It has the log and knows what is committed.")
@@ -89,13 +89,17 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
             : term < lastTerm ? $"A majority has already voted in term {term}." : null);
         return refusal is not null
             ? Cannot(name, group, refusal)
-            : Can(name, group with { Servers = Calls.Stand(group.Servers, server) }, server, TraceEventKind.Timer);
+            : Can(
+                name,
+                group with { Servers = Calls.StartElection(group.Servers, server) },
+                server,
+                TraceEventKind.Timer);
     }
 
     private GuardedCommand<RaftGroup> Ask(RaftGroup group, int candidate, int voter)
     {
         var (from, to) = (Name(candidate), Name(voter));
-        var servers = Calls.Ask(group.Servers, candidate, voter);
+        var servers = Calls.RequestVote(group.Servers, candidate, voter);
         var (term, log) = (servers[candidate].Term, group.Servers[voter].Log);
         var isGranted = servers[voter].VotedFor == candidate && servers[voter].Term == term;
         var name = isGranted ? $"{to} votes for {from}" : $"{to} refuses {from} its vote";

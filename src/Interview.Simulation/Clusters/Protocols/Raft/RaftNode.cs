@@ -100,11 +100,11 @@ public sealed class RaftNode : INode<RaftProcess, RaftMessage>, INarratedNode<Ra
         var step = new RaftStep(self, input.From, input.AtMicroseconds, effects);
         return input.Message switch
         {
-            VoteRequest message => _elections.Asked(step, server, message),
-            VoteReply message => _elections.Answered(step, server, message),
-            AppendRequest message => _replication.Asked(step, server, message),
-            AppendReply message => _replication.Answered(step, server, message),
-            ClientRequest message => _requests.Asked(step, server, message),
+            VoteRequest message => _elections.OnVoteRequest(step, server, message),
+            VoteReply message => _elections.OnVoteReply(step, server, message),
+            AppendRequest message => _replication.OnAppendRequest(step, server, message),
+            AppendReply message => _replication.OnAppendReply(step, server, message),
+            ClientRequest message => _requests.OnRequest(step, server, message),
             _ => server,
         };
     }

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Clusters.Protocols.Raft;
 internal static class RaftReads
 {
     /// <summary>Handles a client's read on the leader.</summary>
-    public static RaftServer Asked(
+    public static RaftServer OnRead(
         RaftOptions options, RaftStep step, RaftServer leader, int serial, RaftReplication replication)
     {
         if (options.Reads == ReadMode.Local || (options.Reads == ReadMode.Lease && HasLease(options, step, leader)))
@@ -23,7 +23,7 @@ internal static class RaftReads
         {
             Leadership = leadership with { Round = read.Round, Reads = leadership.Reads.Add(read) },
         };
-        replication.Spread(step.Self, waiting, step.At, step.Effects);
+        replication.Replicate(step.Self, waiting, step.At, step.Effects);
         return Answer(options, step.Self, waiting, step.Effects);
     }
 

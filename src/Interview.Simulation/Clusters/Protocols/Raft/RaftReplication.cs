@@ -10,7 +10,7 @@ internal sealed class RaftReplication(RaftOptions options)
             hearsLeader ? options.ShortestTimeout : options.LongestTimeout);
 
     /// <summary>Makes a newly elected server the leader.</summary>
-    public RaftServer Lead(int self, RaftServer server, long at, Effects<RaftMessage> effects)
+    public RaftServer BecomeLeader(int self, RaftServer server, long at, Effects<RaftMessage> effects)
     {
         effects.CancelTimer(RaftNode.ElectionTimer);
         effects.Note($"S{self + 1} leads term {server.Term}.");
@@ -30,12 +30,12 @@ internal sealed class RaftReplication(RaftOptions options)
         }
 
         effects.SetTimer(RaftNode.HeartbeatTimer, options.Heartbeat, options.Heartbeat);
-        Spread(self, server, at, effects);
+        Replicate(self, server, at, effects);
         return server;
     }
 
     /// <summary>Sends each follower its missing entries, without changing the leader's state.</summary>
-    public void Spread(int self, RaftServer leader, long at, Effects<RaftMessage> effects)
+    public void Replicate(int self, RaftServer leader, long at, Effects<RaftMessage> effects)
     {
         AppendRequest? last = null;
         for (var other = 0; other < options.Servers; other++)
@@ -54,11 +54,11 @@ internal sealed class RaftReplication(RaftOptions options)
 
     /// <summary>Adds an entry to a leader's log.</summary>
     public RaftServer Append(int self, RaftServer leader, in RaftCommand command, Effects<RaftMessage> effects) =>
-        CountCopies(
+        AdvanceCommit(
             self, leader with { Log = leader.Log.Append(new RaftEntry(leader.Term, command)) }, effects);
 
     /// <summary>Handles an AppendEntries request.</summary>
-    public RaftServer Asked(RaftStep step, RaftServer server, AppendRequest request)
+    public RaftServer OnAppendRequest(RaftStep step, RaftServer server, AppendRequest request)
     {
         if (request.Term < server.Term)
         {
@@ -89,11 +89,11 @@ internal sealed class RaftReplication(RaftOptions options)
         }
 
         server = ReferenceEquals(log, server.Log) ? server : server with { Log = log };
-        return CarryOut(server, Math.Min(request.Commit, reached));
+        return Apply(server, Math.Min(request.Commit, reached));
     }
 
     /// <summary>Handles an AppendEntries reply.</summary>
-    public RaftServer Answered(RaftStep step, RaftServer server, AppendReply reply)
+    public RaftServer OnAppendReply(RaftStep step, RaftServer server, AppendReply reply)
     {
         if (reply.Term > server.Term)
         {
@@ -121,7 +121,7 @@ internal sealed class RaftReplication(RaftOptions options)
             step.Effects.Send(step.From, Request(leader, now.Next - 1, step.At));
         }
 
-        leader = match == known.Match ? leader : CountCopies(step.Self, leader, step.Effects);
+        leader = match == known.Match ? leader : AdvanceCommit(step.Self, leader, step.Effects);
         return RaftReads.Answer(options, step.Self, leader, step.Effects);
     }
 
@@ -155,7 +155,7 @@ internal sealed class RaftReplication(RaftOptions options)
         leader.Leadership!.Round,
         options.Reads == ReadMode.Lease ? at : 0);
 
-    private RaftServer CountCopies(int self, RaftServer leader, Effects<RaftMessage> effects)
+    private RaftServer AdvanceCommit(int self, RaftServer leader, Effects<RaftMessage> effects)
     {
         var progress = leader.Leadership!.Progress;
         Span<int> reached = stackalloc int[progress.Count];
@@ -166,7 +166,7 @@ internal sealed class RaftReplication(RaftOptions options)
 
         var commit = RaftRules.Commit(
             leader.Log, leader.Term, leader.Commit, RaftRules.ReachedByMajority<int>(reached), options.CommitRule);
-        var done = CarryOut(leader, commit);
+        var done = Apply(leader, commit);
         for (var index = leader.Commit + 1; index <= commit; index++)
         {
             Acknowledge(done, leader.Log[index], effects);
@@ -176,7 +176,7 @@ internal sealed class RaftReplication(RaftOptions options)
     }
 
     /// <summary>Applies entries up to an index. The commit index never decreases.</summary>
-    private RaftServer CarryOut(RaftServer server, int commit)
+    private RaftServer Apply(RaftServer server, int commit)
     {
         if (commit <= server.Commit)
         {

@@ -3,7 +3,7 @@ namespace Interview.Simulation.Clusters.Protocols.Raft;
 /// <summary>Handles client requests on a Raft server.</summary>
 internal sealed class RaftRequests(RaftOptions options, RaftReplication replication)
 {
-    public RaftServer Asked(RaftStep step, RaftServer server, ClientRequest request)
+    public RaftServer OnRequest(RaftStep step, RaftServer server, ClientRequest request)
     {
         var command = request.Command;
         if (server.Role != RaftRole.Leader)
@@ -14,7 +14,7 @@ internal sealed class RaftRequests(RaftOptions options, RaftReplication replicat
 
         if (command.Kind == RaftCommandKind.Read)
         {
-            return RaftReads.Asked(options, step, server, command.Serial, replication);
+            return RaftReads.OnRead(options, step, server, command.Serial, replication);
         }
 
         if (options.Deduplicate && server.Register.Find(command.Client) is { } done && done.Serial >= command.Serial)
@@ -29,7 +29,7 @@ internal sealed class RaftRequests(RaftOptions options, RaftReplication replicat
         }
 
         var leader = replication.Append(step.Self, server, command, step.Effects);
-        replication.Spread(step.Self, leader, step.At, step.Effects);
+        replication.Replicate(step.Self, leader, step.At, step.Effects);
 
         // A single server commits immediately, which can unblock reads waiting for the term's first entry.
         return RaftReads.Answer(options, step.Self, leader, step.Effects);

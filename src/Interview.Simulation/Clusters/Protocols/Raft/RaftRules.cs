@@ -7,7 +7,7 @@ namespace Interview.Simulation.Clusters.Protocols.Raft;
 /// </remarks>
 public static class RaftRules
 {
-    private const int MostOnStack = 64;
+    private const int MaxStackItems = 64;
 
     /// <summary>Returns the smallest number of servers that is more than half.</summary>
     /// <param name="servers">The number of servers; at least 1.</param>
@@ -41,7 +41,7 @@ public static class RaftRules
             throw new ArgumentException("There must be at least one server.", nameof(reached));
         }
 
-        var sorted = reached.Length <= MostOnStack ? stackalloc T[reached.Length] : new T[reached.Length];
+        var sorted = reached.Length <= MaxStackItems ? stackalloc T[reached.Length] : new T[reached.Length];
         reached.CopyTo(sorted);
         sorted.Sort();
         return sorted[reached.Length - Majority(reached.Length)];

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Clusters.Protocols.Raft;
 /// <summary>Trace text for Raft states and messages.</summary>
 internal sealed class RaftWords(RaftOptions options)
 {
-    private const int MostShown = 12;
+    private const int MaxShownTerms = 12;
 
     public Lane Lane(int process) => new(Name(process), process < options.Servers ? "server" : "client");
 
@@ -77,8 +77,8 @@ internal sealed class RaftWords(RaftOptions options)
     private static string Ending(RaftLog log) => log.LastIndex switch
     {
         0 => "empty",
-        <= MostShown => log.ToString(),
-        _ => $"… {log.LastTerms(MostShown)}",
+        <= MaxShownTerms => log.ToString(),
+        _ => $"… {log.LastTerms(MaxShownTerms)}",
     };
 
     private static string DescribeCommand(RaftCommandKind kind, long value) => kind switch
@@ -106,6 +106,7 @@ internal sealed class RaftWords(RaftOptions options)
         var (first, last) = (request.PreviousIndex + 1, request.PreviousIndex + request.Entries.Count);
         return first == last
             ? Text($"entry {first} of term {request.Entries[0].Term}")
-            : Text($"entries {first} to {last} of terms {string.Join(' ', request.Entries.Select(one => one.Term))}");
+            : Text(
+                $"entries {first} to {last} of terms {string.Join(' ', request.Entries.Select(entry => entry.Term))}");
     }
 }

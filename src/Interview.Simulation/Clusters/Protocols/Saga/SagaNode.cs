@@ -19,9 +19,9 @@ public sealed class SagaNode(SagaOptions options)
     : INode<SagaProcess, SagaMessage>, INarratedNode<SagaProcess, SagaMessage>
 {
     private const int Resend = 0;
-    private const int Look = 1;
+    private const int ReadTimer = 1;
 
-    private readonly SagaOrchestration _orchestration = new(options.Checked());
+    private readonly SagaOrchestration _orchestration = new(options.Validate());
     private readonly SagaServing _serving = new(options);
 
     /// <summary>A saga's steps and injected failures.</summary>
@@ -32,7 +32,7 @@ public sealed class SagaNode(SagaOptions options)
     {
         if (self == 0)
         {
-            return Commanded(new(SagaStage.Forward, 1), effects);
+            return SendCommand(new(SagaStage.Forward, 1), effects);
         }
 
         if (self <= Options.Steps)
@@ -40,7 +40,7 @@ public sealed class SagaNode(SagaOptions options)
             return new SagaService(SagaEffect.Nothing, 0, IsUndoing: false);
         }
 
-        effects.SetTimer(Look, Options.ReadMicroseconds, Options.ReadMicroseconds);
+        effects.SetTimer(ReadTimer, Options.ReadMicroseconds, Options.ReadMicroseconds);
         return new SagaReader(HasActed: false);
     }
 
@@ -52,14 +52,14 @@ public sealed class SagaNode(SagaOptions options)
             case SagaOrchestrator { IsOver: true }:
                 return state;
             case SagaOrchestrator waiting when input.Kind == InputKind.Timer:
-                return Commanded(waiting, effects);
+                return SendCommand(waiting, effects);
             case SagaOrchestrator waiting:
-                var after = _orchestration.Hear(waiting, input.Message);
-                return after is null ? state : Commanded(after, effects);
+                var after = _orchestration.OnReply(waiting, input.Message);
+                return after is null ? state : SendCommand(after, effects);
             case SagaService service:
                 return input.Kind == InputKind.Timer
-                    ? SagaServing.Fire(self, service, input.Timer, effects)
-                    : _serving.Get(self, service, input.From, input.Message, effects);
+                    ? SagaServing.OnTimer(self, service, input.Timer, effects)
+                    : _serving.OnMessage(self, service, input.From, input.Message, effects);
             default:
                 return Read((SagaReader)state, input, effects);
         }
@@ -68,7 +68,7 @@ public sealed class SagaNode(SagaOptions options)
     /// <inheritdoc/>
     public SagaProcess Restart(int self, in SagaProcess crashed, Effects<SagaMessage> effects) => crashed switch
     {
-        SagaOrchestrator { IsOver: false } waiting => Commanded(waiting, effects),
+        SagaOrchestrator { IsOver: false } waiting => SendCommand(waiting, effects),
         SagaService service => service with { IsUndoing = false },
         _ => crashed,
     };
@@ -112,13 +112,13 @@ public sealed class SagaNode(SagaOptions options)
     public string DescribeTimer(int timer) => timer switch
     {
         Resend => "the resend timer",
-        Look => "the reading timer",
+        ReadTimer => "the reading timer",
         SagaServing.Succeeds => "the end of the compensation",
         _ => "the failure of the compensation",
     };
 
     /// <summary>Sends the orchestrator's current command, unless the saga has ended.</summary>
-    private SagaOrchestrator Commanded(SagaOrchestrator state, Effects<SagaMessage> effects)
+    private SagaOrchestrator SendCommand(SagaOrchestrator state, Effects<SagaMessage> effects)
     {
         if (state.IsOver)
         {

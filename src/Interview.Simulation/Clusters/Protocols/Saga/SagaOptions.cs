@@ -43,7 +43,7 @@ public sealed record SagaOptions(int Steps)
 
     internal bool CanFail(int step) => FailureChance > 0 && (StubbornStep == 0 || StubbornStep == step);
 
-    internal SagaOptions Checked()
+    internal SagaOptions Validate()
     {
         Cluster.CheckRange(Steps, 1, 32, nameof(Steps));
         Cluster.CheckRange(FailingStep, 0, Steps, nameof(FailingStep));

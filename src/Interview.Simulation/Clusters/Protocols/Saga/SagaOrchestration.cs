@@ -14,7 +14,7 @@ internal sealed class SagaOrchestration(SagaOptions options)
         state.Step);
 
     /// <summary>Returns the orchestrator's state after a reply, or null if the reply is unexpected.</summary>
-    public SagaOrchestrator? Hear(SagaOrchestrator state, SagaMessage answer) => answer.Step != state.Step
+    public SagaOrchestrator? OnReply(SagaOrchestrator state, SagaMessage answer) => answer.Step != state.Step
         ? null
         : (state.Stage, answer.Kind) switch
         {

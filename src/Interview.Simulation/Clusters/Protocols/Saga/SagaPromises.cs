@@ -29,8 +29,8 @@ public static class SagaPromises
         var services = processes.OfType<SagaService>().ToArray();
         return ((SagaOrchestrator)processes[0]).Stage switch
         {
-            SagaStage.Done => Array.TrueForAll(services, one => one.Effect == SagaEffect.Done),
-            SagaStage.Compensated => Array.TrueForAll(services, one => !one.IsInForce),
+            SagaStage.Done => Array.TrueForAll(services, service => service.Effect == SagaEffect.Done),
+            SagaStage.Compensated => Array.TrueForAll(services, service => !service.IsInForce),
             _ => false,
         };
     }
@@ -43,5 +43,5 @@ public static class SagaPromises
     /// <summary>Counts committed local transactions, including compensations but not confirmations.</summary>
     /// <param name="processes">The states of all processes.</param>
     public static int Commits(IEnumerable<SagaProcess> processes) =>
-        processes.OfType<SagaService>().Sum(one => one.Commits);
+        processes.OfType<SagaService>().Sum(service => service.Commits);
 }

@@ -6,7 +6,7 @@ internal sealed class SagaServing(SagaOptions options)
     public const int Succeeds = 2;
     public const int Fails = 3;
 
-    public SagaService Get(
+    public SagaService OnMessage(
         int self, SagaService state, int from, in SagaMessage message, Effects<SagaMessage> effects)
     {
         switch (message.Kind)
@@ -35,7 +35,7 @@ internal sealed class SagaServing(SagaOptions options)
         }
     }
 
-    public static SagaService Fire(int self, SagaService state, int timer, Effects<SagaMessage> effects)
+    public static SagaService OnTimer(int self, SagaService state, int timer, Effects<SagaMessage> effects)
     {
         effects.CancelTimer(timer == Succeeds ? Fails : Succeeds);
         effects.Send(0, new(timer == Succeeds ? SagaMessageKind.Undone : SagaMessageKind.UndoFailed, self));

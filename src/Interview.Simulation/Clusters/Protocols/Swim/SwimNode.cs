@@ -23,13 +23,13 @@ public sealed class SwimNode(SwimOptions options)
     private const int Suspicion = 2;
 
     /// <summary>The group size and failure detection settings for SWIM.</summary>
-    public SwimOptions Options { get; } = options.Checked();
+    public SwimOptions Options { get; } = options.Validate();
 
     /// <summary>The invariant that no view has a higher incarnation for a member than the member itself.</summary>
     public static Property<ClusterState<SwimMember, SwimMessage>> KnowsOnlyWhatIs { get; } = new(
         "nobody knows of an incarnation before the member itself",
         PropertyKind.Always,
-        state => state.Nodes.All(one => one.Views.Index().All(view =>
+        state => state.Nodes.All(node => node.Views.Index().All(view =>
             view.Item.Incarnation <= state.Nodes[view.Index].Views[view.Index].Incarnation)));
 
     /// <inheritdoc/>
@@ -44,7 +44,8 @@ public sealed class SwimNode(SwimOptions options)
     {
         if (input.Kind == InputKind.Deliver)
         {
-            return Get(self, Learn(self, state, input.Message.Views, effects), input.From, input.Message, effects);
+            return OnMessage(
+                self, Learn(self, state, input.Message.Views, effects), input.From, input.Message, effects);
         }
 
         return input.Timer switch
@@ -52,7 +53,7 @@ public sealed class SwimNode(SwimOptions options)
             Period => Begin(self, state, effects),
             Answer => AskProxies(self, state, effects),
             _ when state.Views[input.Timer - Suspicion].Status == SwimStatus.Suspected =>
-                Believe(state, input.Timer - Suspicion, SwimStatus.Dead, effects),
+                SetStatus(state, input.Timer - Suspicion, SwimStatus.Dead, effects),
             _ => state,
         };
     }
@@ -115,7 +116,7 @@ public sealed class SwimNode(SwimOptions options)
 
     private static string Names(SwimMember state, SwimStatus status)
     {
-        var names = state.Views.Index().Where(one => one.Item.Status == status).Select(one => Name(one.Index));
+        var names = state.Views.Index().Where(item => item.Item.Status == status).Select(item => Name(item.Index));
         return string.Join(' ', names) is { Length: > 0 } some ? some : "nobody";
     }
 
@@ -123,7 +124,7 @@ public sealed class SwimNode(SwimOptions options)
     {
         var after = state is { Target: >= 0, IsAnswered: false }
             && state.Views[state.Target].Status == SwimStatus.Alive
-                ? Believe(state, state.Target, SwimStatus.Suspected, effects)
+                ? SetStatus(state, state.Target, SwimStatus.Suspected, effects)
                 : state;
         effects.SetTimer(Period, Options.PeriodMicroseconds, Options.PeriodMicroseconds);
         var target = Next(after, self, state.Target < 0 ? self : state.Target);
@@ -154,7 +155,7 @@ public sealed class SwimNode(SwimOptions options)
         return state;
     }
 
-    private static SwimMember Get(
+    private static SwimMember OnMessage(
         int self, SwimMember state, int from, in SwimMessage message, Effects<SwimMessage> effects)
     {
         switch (message.Kind)
@@ -181,7 +182,8 @@ public sealed class SwimNode(SwimOptions options)
             var heard = views[member];
             if (member != self && heard.Overrides(state.Views[member]))
             {
-                state = Believe(state with { Views = state.Views.With(member, heard) }, member, heard.Status, effects);
+                state =
+                    SetStatus(state with { Views = state.Views.With(member, heard) }, member, heard.Status, effects);
             }
             else if (member == self
                 && heard.Status == SwimStatus.Suspected
@@ -195,7 +197,7 @@ public sealed class SwimNode(SwimOptions options)
         return state;
     }
 
-    private SwimMember Believe(SwimMember state, int member, SwimStatus status, Effects<SwimMessage> effects)
+    private SwimMember SetStatus(SwimMember state, int member, SwimStatus status, Effects<SwimMessage> effects)
     {
         if (status == SwimStatus.Suspected)
         {

@@ -16,7 +16,7 @@ public sealed record SwimOptions(int Members)
     /// <summary>How long a member is suspected before it counts as dead, in microseconds; at least 0.</summary>
     public long SuspicionMicroseconds { get; init; } = 3_000_000;
 
-    internal SwimOptions Checked()
+    internal SwimOptions Validate()
     {
         Cluster.CheckRange(Members, 2, 64, nameof(Members));
         Cluster.CheckRange(Proxies, 0, 64, nameof(Proxies));

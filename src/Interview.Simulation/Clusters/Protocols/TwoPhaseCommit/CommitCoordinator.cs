@@ -13,13 +13,13 @@ internal sealed class CommitCoordinator(CommitOptions options)
             return state;
         }
 
-        effects.SetTimer(CommitNode.Next, options.StepMicroseconds, options.StepMicroseconds);
+        effects.SetTimer(CommitNode.StepTimer, options.StepMicroseconds, options.StepMicroseconds);
         return state with { Ballot = 0 };
     }
 
-    public Coordinator Fire(int self, Coordinator state, int timer, Effects<CommitMessage> effects)
+    public Coordinator OnTimer(int self, Coordinator state, int timer, Effects<CommitMessage> effects)
     {
-        if (timer == CommitNode.Patience)
+        if (timer == CommitNode.TimeoutTimer)
         {
             return state switch
             {
@@ -31,14 +31,14 @@ internal sealed class CommitCoordinator(CommitOptions options)
 
         return state switch
         {
-            { Outcome: not CommitDecision.None } => Tell(state, effects),
+            { Outcome: not CommitDecision.None } => NotifyNext(state, effects),
             { Ballot: 0 } when state.Asked < options.Participants => Ask(self, state, effects),
             { Ballot: 0, Proposal: CommitDecision.None } => Propose(self, state, CommitDecision.Commit, effects),
             _ => state,
         };
     }
 
-    public Coordinator Get(
+    public Coordinator OnMessage(
         int self, Coordinator state, int from, in CommitMessage message, Effects<CommitMessage> effects) =>
         message.Kind switch
         {
@@ -47,12 +47,12 @@ internal sealed class CommitCoordinator(CommitOptions options)
                 Propose(self, state, CommitDecision.Abort, effects),
             CommitMessageKind.Ask => Answer(self, state, from, effects),
             CommitMessageKind.Join => Join(state, from, message.Ballot, effects),
-            CommitMessageKind.Joined => Hear(self, state, from, message, effects),
+            CommitMessageKind.Joined => OnJoined(self, state, from, message, effects),
             CommitMessageKind.Decide when state.Outcome == CommitDecision.None =>
                 Learn(state, message.Decision, effects),
             CommitMessageKind.Log => Log(state, from, message, effects),
             CommitMessageKind.HasLogged when IsAwaited(state, message) =>
-                Chosen(self, state with { Answers = state.Answers | 1UL << from }, effects),
+                DecideIfLogged(self, state with { Answers = state.Answers | 1UL << from }, effects),
             _ => state,
         };
 
@@ -67,7 +67,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
 
         effects.Note($"{CommitWords.Lane(self, options).Id} takes over in ballot {ballot}.");
         Broadcast(self, new(CommitMessageKind.Join, CommitDecision.None, ballot), effects);
-        BePatient(self, effects);
+        SetTimeout(self, effects);
         var leads = state with
         {
             Ballot = ballot,
@@ -91,7 +91,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
         }
         else
         {
-            BePatient(self, effects);
+            SetTimeout(self, effects);
         }
 
         return after;
@@ -107,7 +107,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
         var after = state with { Votes = state.Votes | 1UL << (from - options.Coordinators) };
         if (after.Votes == options.AllVotes)
         {
-            effects.CancelTimer(CommitNode.Patience);
+            effects.CancelTimer(CommitNode.TimeoutTimer);
             NextStep(effects);
         }
 
@@ -121,10 +121,10 @@ internal sealed class CommitCoordinator(CommitOptions options)
             return state with { Ballot = -1, IsAsked = false };
         }
 
-        effects.CancelTimer(CommitNode.Next);
+        effects.CancelTimer(CommitNode.StepTimer);
         effects.Note($"{CommitWords.Lane(self, options).Id} logs \"{CommitWords.Word(decision)}\".");
         Broadcast(self, new(CommitMessageKind.Log, decision, state.Ballot), effects);
-        BePatient(self, effects);
+        SetTimeout(self, effects);
         var logged = state with
         {
             Proposal = decision,
@@ -132,17 +132,17 @@ internal sealed class CommitCoordinator(CommitOptions options)
             Logged = decision,
             Answers = 1UL << self,
         };
-        return Chosen(self, logged, effects);
+        return DecideIfLogged(self, logged, effects);
     }
 
-    private Coordinator Chosen(int self, Coordinator state, Effects<CommitMessage> effects)
+    private Coordinator DecideIfLogged(int self, Coordinator state, Effects<CommitMessage> effects)
     {
         if (BitOperations.PopCount(state.Answers) < options.Majority)
         {
             return state;
         }
 
-        effects.CancelTimer(CommitNode.Patience);
+        effects.CancelTimer(CommitNode.TimeoutTimer);
         NextStep(effects);
         Broadcast(self, new(CommitMessageKind.Decide, state.Proposal), effects);
         return state with { Outcome = state.Proposal, Told = 0 };
@@ -151,12 +151,12 @@ internal sealed class CommitCoordinator(CommitOptions options)
     /// <summary>Records a decision from another coordinator, which notifies the participants itself.</summary>
     private Coordinator Learn(Coordinator state, CommitDecision decision, Effects<CommitMessage> effects)
     {
-        effects.CancelTimer(CommitNode.Patience);
-        effects.CancelTimer(CommitNode.Next);
+        effects.CancelTimer(CommitNode.TimeoutTimer);
+        effects.CancelTimer(CommitNode.StepTimer);
         return state with { Outcome = decision, Told = options.Participants };
     }
 
-    private Coordinator Tell(Coordinator state, Effects<CommitMessage> effects)
+    private Coordinator NotifyNext(Coordinator state, Effects<CommitMessage> effects)
     {
         if (state.Told == options.Participants)
         {
@@ -180,7 +180,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
         }
         else if (state is { Ballot: < 0, IsAsked: false })
         {
-            BePatient(self, effects);
+            SetTimeout(self, effects);
             return state with { IsAsked = true };
         }
 
@@ -204,7 +204,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
         return state with { Promised = ballot };
     }
 
-    private Coordinator Hear(
+    private Coordinator OnJoined(
         int self, Coordinator state, int from, in CommitMessage message, Effects<CommitMessage> effects)
     {
         if (message.Ballot != state.Ballot || state.Proposal != CommitDecision.None)
@@ -252,12 +252,12 @@ internal sealed class CommitCoordinator(CommitOptions options)
     }
 
     private void NextStep(Effects<CommitMessage> effects) =>
-        effects.SetTimer(CommitNode.Next, options.StepMicroseconds, options.StepMicroseconds);
+        effects.SetTimer(CommitNode.StepTimer, options.StepMicroseconds, options.StepMicroseconds);
 
     /// <summary>Each coordinator waits longer than the one before it, so that they do not race.</summary>
-    private void BePatient(int self, Effects<CommitMessage> effects)
+    private void SetTimeout(int self, Effects<CommitMessage> effects)
     {
         var patience = options.PatienceMicroseconds * (self + 1);
-        effects.SetTimer(CommitNode.Patience, patience, patience);
+        effects.SetTimer(CommitNode.TimeoutTimer, patience, patience);
     }
 }

@@ -17,11 +17,11 @@ namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 public sealed class CommitNode(CommitOptions options)
     : INode<CommitProcess, CommitMessage>, INarratedNode<CommitProcess, CommitMessage>
 {
-    internal const int Next = 0;
-    internal const int Patience = 1;
-    internal const int Question = 2;
+    internal const int StepTimer = 0;
+    internal const int TimeoutTimer = 1;
+    internal const int QueryTimer = 2;
 
-    private readonly CommitCoordinator _coordinator = new(options.Checked());
+    private readonly CommitCoordinator _coordinator = new(options.Validate());
     private readonly CommitParticipant _participant = new(options);
 
     /// <summary>The process counts, timeouts, and termination protocol for two-phase commit.</summary>
@@ -36,10 +36,11 @@ public sealed class CommitNode(CommitOptions options)
         int self, in CommitProcess state, in Input<CommitMessage> input, Effects<CommitMessage> effects) =>
         (state, input.Kind) switch
         {
-            (Coordinator one, InputKind.Deliver) => _coordinator.Get(self, one, input.From, input.Message, effects),
-            (Coordinator one, _) => _coordinator.Fire(self, one, input.Timer, effects),
-            (Participant one, InputKind.Deliver) => _participant.Get(one, input.From, input.Message, effects),
-            _ => _participant.Fire(self, (Participant)state, input.Timer, effects),
+            (Coordinator one, InputKind.Deliver) =>
+                _coordinator.OnMessage(self, one, input.From, input.Message, effects),
+            (Coordinator one, _) => _coordinator.OnTimer(self, one, input.Timer, effects),
+            (Participant one, InputKind.Deliver) => _participant.OnMessage(one, input.From, input.Message, effects),
+            _ => _participant.OnTimer(self, (Participant)state, input.Timer, effects),
         };
 
     /// <inheritdoc/>
@@ -80,8 +81,8 @@ public sealed class CommitNode(CommitOptions options)
     /// <inheritdoc/>
     public string DescribeTimer(int timer) => timer switch
     {
-        Next => "the next step",
-        Patience => "the patience timer",
+        StepTimer => "the next step",
+        TimeoutTimer => "the patience timer",
         _ => "the question timer",
     };
 }

@@ -40,7 +40,7 @@ public sealed record CommitOptions(int Participants)
 
     internal ulong AllVotes => (1UL << Participants) - 1;
 
-    internal CommitOptions Checked()
+    internal CommitOptions Validate()
     {
         Cluster.CheckRange(Participants, 1, 31, nameof(Participants));
         Cluster.CheckRange(Coordinators, 1, 31, nameof(Coordinators));

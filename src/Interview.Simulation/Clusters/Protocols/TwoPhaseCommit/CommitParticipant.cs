@@ -5,7 +5,7 @@ internal sealed class CommitParticipant(CommitOptions options)
 {
     public Participant Start(Effects<CommitMessage> effects)
     {
-        effects.SetTimer(CommitNode.Patience, options.PatienceMicroseconds, options.PatienceMicroseconds);
+        effects.SetTimer(CommitNode.TimeoutTimer, options.PatienceMicroseconds, options.PatienceMicroseconds);
         return new(ParticipantPhase.Working);
     }
 
@@ -20,7 +20,8 @@ internal sealed class CommitParticipant(CommitOptions options)
         return crashed.Phase == ParticipantPhase.Working ? new(ParticipantPhase.Aborted) : crashed;
     }
 
-    public Participant Get(Participant state, int from, in CommitMessage message, Effects<CommitMessage> effects) =>
+    public Participant OnMessage(
+        Participant state, int from, in CommitMessage message, Effects<CommitMessage> effects) =>
         message.Kind switch
         {
             CommitMessageKind.Prepare => Vote(state, from, effects),
@@ -29,9 +30,9 @@ internal sealed class CommitParticipant(CommitOptions options)
             _ => state,
         };
 
-    public Participant Fire(int self, Participant state, int timer, Effects<CommitMessage> effects)
+    public Participant OnTimer(int self, Participant state, int timer, Effects<CommitMessage> effects)
     {
-        if (timer == CommitNode.Patience)
+        if (timer == CommitNode.TimeoutTimer)
         {
             return state.Phase == ParticipantPhase.Working ? new(ParticipantPhase.Aborted) : state;
         }
@@ -52,7 +53,7 @@ internal sealed class CommitParticipant(CommitOptions options)
     {
         if (state.Phase == ParticipantPhase.Working)
         {
-            effects.CancelTimer(CommitNode.Patience);
+            effects.CancelTimer(CommitNode.TimeoutTimer);
             WaitToAsk(effects);
             effects.Send(from, new(CommitMessageKind.Yes));
             return new(ParticipantPhase.Prepared);
@@ -73,8 +74,8 @@ internal sealed class CommitParticipant(CommitOptions options)
             return state;
         }
 
-        effects.CancelTimer(CommitNode.Patience);
-        effects.CancelTimer(CommitNode.Question);
+        effects.CancelTimer(CommitNode.TimeoutTimer);
+        effects.CancelTimer(CommitNode.QueryTimer);
         return new(decision == CommitDecision.Commit ? ParticipantPhase.Committed : ParticipantPhase.Aborted);
     }
 
@@ -99,5 +100,5 @@ internal sealed class CommitParticipant(CommitOptions options)
     }
 
     private void WaitToAsk(Effects<CommitMessage> effects) =>
-        effects.SetTimer(CommitNode.Question, options.AskMicroseconds, options.AskMicroseconds);
+        effects.SetTimer(CommitNode.QueryTimer, options.AskMicroseconds, options.AskMicroseconds);
 }

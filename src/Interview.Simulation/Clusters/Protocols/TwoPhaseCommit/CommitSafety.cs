@@ -18,7 +18,7 @@ public static class CommitSafety
     /// <param name="processes">The states of all processes.</param>
     public static bool AllAgree(IEnumerable<CommitProcess> processes)
     {
-        var phases = processes.OfType<Participant>().Select(one => one.Phase).ToArray();
+        var phases = processes.OfType<Participant>().Select(participant => participant.Phase).ToArray();
         return !phases.Contains(ParticipantPhase.Committed) || !phases.Contains(ParticipantPhase.Aborted);
     }
 
@@ -26,12 +26,12 @@ public static class CommitSafety
     /// <param name="processes">The states of all processes.</param>
     public static bool HasAllVotes(IEnumerable<CommitProcess> processes)
     {
-        var phases = processes.OfType<Participant>().Select(one => one.Phase).ToArray();
+        var phases = processes.OfType<Participant>().Select(participant => participant.Phase).ToArray();
         return !phases.Contains(ParticipantPhase.Committed) || !phases.Contains(ParticipantPhase.Working);
     }
 
     /// <summary>Returns the number of participants that voted yes and don't know the decision.</summary>
     /// <param name="processes">The states of all processes.</param>
     public static int InDoubt(IEnumerable<CommitProcess> processes) =>
-        processes.OfType<Participant>().Count(one => one.IsInDoubt);
+        processes.OfType<Participant>().Count(participant => participant.IsInDoubt);
 }

@@ -15,10 +15,10 @@ namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, ThreePhaseMessage>
 {
     private const int Next = 0;
-    private const int Patience = 1;
+    private const int TimeoutTimer = 1;
     private const int Verdict = 2;
     private const long StepMicroseconds = 10_000;
-    private const long PatienceMicroseconds = 500_000;
+    private const long TimeoutMicroseconds = 500_000;
     private const long AnswerMicroseconds = 100_000;
 
     /// <summary>Checks that no participant has committed while another has aborted.</summary>
@@ -26,9 +26,9 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
     public static bool AllAgree(ReadOnlySpan<ThreePhaseProcess> processes)
     {
         var seen = 0;
-        foreach (var one in processes[1..])
+        foreach (var process in processes[1..])
         {
-            seen |= 1 << (int)one.Phase;
+            seen |= 1 << (int)process.Phase;
         }
 
         return !Has(seen, ThreePhase.Committed) || !Has(seen, ThreePhase.Aborted);
@@ -37,7 +37,7 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
     /// <inheritdoc/>
     public ThreePhaseProcess Start(int self, Effects<ThreePhaseMessage> effects)
     {
-        Set(self == 0 ? Next : Patience, effects);
+        Set(self == 0 ? Next : TimeoutTimer, effects);
         return default;
     }
 
@@ -49,9 +49,9 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
         Effects<ThreePhaseMessage> effects) => (self, input.Kind) switch
         {
             (0, InputKind.Deliver) => Count(state, input.From, input.Message, effects),
-            (0, _) => input.Timer == Next ? SendNext(state, effects) : GoOn(state, effects),
-            (_, InputKind.Deliver) => Get(state, input.From, input.Message, effects),
-            _ => input.Timer == Patience ? Ask(self, state, effects) : Decide(state),
+            (0, _) => input.Timer == Next ? SendNext(state, effects) : StopWaiting(state, effects),
+            (_, InputKind.Deliver) => OnMessage(state, input.From, input.Message, effects),
+            _ => input.Timer == TimeoutTimer ? Ask(self, state, effects) : Decide(state),
         };
 
     /// <inheritdoc/>
@@ -73,7 +73,7 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
         var time = timer switch
         {
             Next => StepMicroseconds,
-            Patience => PatienceMicroseconds,
+            TimeoutTimer => TimeoutMicroseconds,
             _ => AnswerMicroseconds,
         };
         effects.SetTimer(timer, time, time);
@@ -84,7 +84,7 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
     {
         var phase = state.Phase == ThreePhase.Working ? ThreePhase.Prepared : state.Phase;
         effects.Send(state.Sent + 1, new(ThreePhaseMessageKind.Enter, phase));
-        Set(state.Sent + 1 < participants ? Next : Patience, effects);
+        Set(state.Sent + 1 < participants ? Next : TimeoutTimer, effects);
         return state with { Sent = state.Sent + 1 };
     }
 
@@ -95,7 +95,7 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
             || (state.Phase == ThreePhase.PreCommitted && message.Phase == ThreePhase.PreCommitted);
         if (state.Phase == ThreePhase.Working && message.Phase == ThreePhase.Aborted)
         {
-            return GoOn(state, effects);
+            return StopWaiting(state, effects);
         }
 
         var answers = state.Answers | 1UL << from;
@@ -107,7 +107,7 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
     }
 
     /// <summary>Stops waiting for replies: aborts if votes are missing, and commits otherwise.</summary>
-    private static ThreePhaseProcess GoOn(ThreePhaseProcess state, Effects<ThreePhaseMessage> effects) =>
+    private static ThreePhaseProcess StopWaiting(ThreePhaseProcess state, Effects<ThreePhaseMessage> effects) =>
         state.Phase switch
         {
             ThreePhase.Working => Begin(ThreePhase.Aborted, effects),
@@ -117,12 +117,12 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
 
     private static ThreePhaseProcess Begin(ThreePhase phase, Effects<ThreePhaseMessage> effects)
     {
-        effects.CancelTimer(Patience);
+        effects.CancelTimer(TimeoutTimer);
         Set(Next, effects);
         return new(phase, 0, 0, 0);
     }
 
-    private static ThreePhaseProcess Get(
+    private static ThreePhaseProcess OnMessage(
         ThreePhaseProcess state, int from, ThreePhaseMessage message, Effects<ThreePhaseMessage> effects)
     {
         var isOver = state.Phase >= ThreePhase.Committed;
@@ -133,7 +133,7 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
                 effects.Send(from, new(ThreePhaseMessageKind.Entered, after.Phase));
                 if (after.Phase < ThreePhase.Committed)
                 {
-                    Set(Patience, effects);
+                    Set(TimeoutTimer, effects);
                 }
 
                 return after;

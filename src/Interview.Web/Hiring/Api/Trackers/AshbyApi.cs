@@ -27,7 +27,7 @@ internal static class AshbyApi
         }));
 
     private static async Task<IResult> Start(
-        Starting body,
+        StartRequest body,
         TrackerInvitationHandler inviting,
         TrackedResults results,
         SiteUrl site,
@@ -60,9 +60,9 @@ internal static class AshbyApi
     /// updates.
     /// </summary>
     private static async Task<IResult> Cancel(
-        CallerIdentity caller, Canceling body, TrackedCandidates tracked, Candidates candidates, TimeProvider time)
+        CallerIdentity caller, CancelRequest body, TrackedCandidates tracked, Candidates candidates, TimeProvider time)
     {
-        if (!Guid.TryParse(body.Candidate, out var id) || !await tracked.Release(caller.Key, caller.Team, id))
+        if (!Guid.TryParse(body.Candidate, out var id) || !await tracked.Unlink(caller.Key, caller.Team, id))
         {
             return TypedResults.Ok(new { success = false, errors = new List<string> { "assessment_not_found" } });
         }
@@ -83,15 +83,17 @@ internal static class AshbyApi
     private static JsonHttpResult<object> CreateError(string message, int? status = null) =>
         TypedResults.Json<object>(new { message }, statusCode: status ?? StatusCodes.Status422UnprocessableEntity);
 
-    internal sealed record Starting(
-        [property: JsonPropertyName("assessment_type_id")] string? Assessment, Person? Candidate, Thing? Application);
+    internal sealed record StartRequest(
+        [property: JsonPropertyName("assessment_type_id")] string? Assessment,
+        Person? Candidate,
+        EntityReference? Application);
 
     internal sealed record Person(
         [property: JsonPropertyName("first_name")] string? FirstName,
         [property: JsonPropertyName("last_name")] string? LastName,
         string? Email);
 
-    internal sealed record Thing([property: JsonPropertyName("ashby_id")] string? Id);
+    internal sealed record EntityReference([property: JsonPropertyName("ashby_id")] string? Id);
 
-    internal sealed record Canceling([property: JsonPropertyName("assessment_id")] string? Candidate);
+    internal sealed record CancelRequest([property: JsonPropertyName("assessment_id")] string? Candidate);
 }

@@ -16,7 +16,7 @@ internal sealed class TrackedResults(TrackedCandidates tracked, Candidates candi
     public async Task<TrackedResult?> Find(CallerIdentity caller, Guid candidate, CancellationToken cancel)
     {
         var (key, team) = caller;
-        if (await tracked.AssessmentOf(key, team, candidate, cancel) is not { } assessment
+        if (await tracked.FindAssessment(key, team, candidate, cancel) is not { } assessment
             || await candidates.Find(key, team, assessment, candidate, cancel) is not { } invited)
         {
             return null;

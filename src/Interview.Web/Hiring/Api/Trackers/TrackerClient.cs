@@ -24,7 +24,7 @@ internal sealed class TrackerClient(
 
     /// <summary>Sends the candidate's current state, so that a retry doesn't undo a later update.</summary>
     public async Task<DeliveryOutcome> Send(DueDelivery delivery, CancellationToken cancel) =>
-        await connections.CallFor(delivery, cancel) switch
+        await connections.PrepareCall(delivery, cancel) switch
         {
             { Tracker: Tracker.Ashby } call =>
                 await NotifyAshby(call, site.Address ?? new Uri(delivery.Address), cancel),
@@ -69,7 +69,7 @@ internal sealed class TrackerClient(
     {
         try
         {
-            return JsonSerializer.Deserialize<Answer>(body, JsonSerializerOptions.Web) switch
+            return JsonSerializer.Deserialize<AshbyResponse>(body, JsonSerializerOptions.Web) switch
             {
                 { Success: false, ErrorInfo.Code: { Length: > 0 and <= MaxErrorCodeLength } code } =>
                     $"Ashby refused the update ({code})",
@@ -83,7 +83,7 @@ internal sealed class TrackerClient(
         }
     }
 
-    private sealed record Answer(bool? Success, ErrorInfo? ErrorInfo);
+    private sealed record AshbyResponse(bool? Success, ErrorInfo? ErrorInfo);
 
     /// <summary>Only the code is kept: the message may name a candidate.</summary>
     private sealed record ErrorInfo(string? Code);

@@ -33,7 +33,7 @@ internal static class TrackerEndpoints
         .ExcludeFromDescription()
         .AddEndpointFilter(async (call, next) =>
             await call.HttpContext.RequestServices.GetRequiredService<TrackerConnections>()
-                .IsKeyOf(tracker, CallerIdentity.Of(call.HttpContext).Key, call.HttpContext.RequestAborted)
+                .IsTrackerKey(tracker, CallerIdentity.Of(call.HttpContext).Key, call.HttpContext.RequestAborted)
                 ? await next(call)
                 : ApiProblems.Create(
                     StatusCodes.Status403Forbidden,

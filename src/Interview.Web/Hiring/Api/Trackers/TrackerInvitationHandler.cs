@@ -25,7 +25,7 @@ internal sealed class TrackerInvitationHandler(
 
     /// <summary>The assessments that can still be started, newest first.</summary>
     public async Task<IEnumerable<Assessment>> ListOpen(CallerIdentity caller, CancellationToken cancel) =>
-        (await assessments.Of(caller.Key, caller.Team, cancel) ?? []).Where(IsAccepting);
+        (await assessments.ListForTeam(caller.Key, caller.Team, cancel) ?? []).Where(IsAccepting);
 
     /// <summary>Emails a person their link, unless they have one that works.</summary>
     /// <param name="id">The assessment's id, as the system sent it.</param>
@@ -48,7 +48,7 @@ internal sealed class TrackerInvitationHandler(
 
         var invited = CandidateValidator.ToNewCandidate(person);
         var application = new Application(tracker, invited.ExternalId!, invited.Email, address);
-        var before = await tracked.Follow(caller.Key, caller.Team, found.Id, application);
+        var before = await tracked.Link(caller.Key, caller.Team, found.Id, application);
         var known = await candidates.Find(caller.Key, caller.Team, found.Id, before?.Candidate ?? Guid.Empty);
         var needsNewLink = known?.Status is InvitationStatus.Undelivered or InvitationStatus.Expired;
         return before?.State switch
@@ -100,7 +100,7 @@ internal sealed class TrackerInvitationHandler(
         }
 
         // If two requests race, only one creates the invitation, and both find it here.
-        return await tracked.Follow(key, team, assessment.Id, application) is { State: TrackingState.Followed } now
+        return await tracked.Link(key, team, assessment.Id, application) is { State: TrackingState.Followed } now
             ? new TrackerStartResult(now.Candidate)
             : AlreadyInvited;
     }

@@ -32,8 +32,8 @@ internal sealed class FolderQuestionReader(OwnQuestions own, ImmutableHashSet<st
         var id = known.Contains(written) && _taken.Add(written) ? written : AllocateId();
         _linked[path] = id;
         var read = text.Length > ItemText.MaxLength
-            ? new OwnReading(null, $"A question can have up to {ItemText.MaxLength:N0} characters.")
-            : own.Read(id, QuestionFileText.WithId(id, text));
+            ? new QuestionParseResult(null, $"A question can have up to {ItemText.MaxLength:N0} characters.")
+            : own.Parse(id, QuestionFileText.WithId(id, text));
         if (read.Question is { } question)
         {
             _questions.Add(question);

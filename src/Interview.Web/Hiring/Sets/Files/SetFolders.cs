@@ -39,7 +39,7 @@ internal sealed class SetFolders(
     public async Task<byte[]?> Export(Guid user, Guid team, Guid set, CancellationToken cancel)
     {
         if (await sets.Find(user, team, set, cancel) is not { } found
-            || await items.Of(user, team, cancel) is not { } all)
+            || await items.ListForTeam(user, team, cancel) is not { } all)
         {
             return null;
         }
@@ -58,7 +58,7 @@ internal sealed class SetFolders(
     /// <summary>Saves a folder's set and questions. Saves nothing if any file can't be read.</summary>
     public async Task<FolderImportResult> Import(Guid user, Guid team, byte[] zip, CancellationToken cancel)
     {
-        if (await items.Of(user, team, cancel) is not { } known)
+        if (await items.ListForTeam(user, team, cancel) is not { } known)
         {
             return FolderImportResult.Fail("You can't change the question sets of this team.");
         }
@@ -78,8 +78,8 @@ internal sealed class SetFolders(
         return await imports.Save(user, team, read, cancel) is { } set
             ? new FolderImportResult(set, [])
             : FolderImportResult.Fail(
-                $"Not saved. A set needs a title of up to {QuestionSets.TitleMost} characters, and a team can have up "
-                + $"to {OwnQuestions.Most} questions.");
+                $"Not saved. A set needs a title of up to {QuestionSets.MaxTitleLength} characters, and a team can have up "
+                + $"to {OwnQuestions.MaxQuestions} questions.");
     }
 
     private async Task<(ImportedSet? Set, ImmutableArray<string> Problems)> ParseQueued(

@@ -32,8 +32,8 @@ internal sealed partial record SetMarkdown(Guid? Id, string Title, SetDefinition
     public static string GetPath(string question) => $"{QuestionsFolder}{question}{FileExtension}";
 
     /// <summary>Serializes the set as Markdown.</summary>
-    /// <param name="words">Supplies the question titles.</param>
-    public string Serialize(SetPartLabels words)
+    /// <param name="labels">Supplies the question titles.</param>
+    public string Serialize(SetPartLabels labels)
     {
         var text = new StringBuilder($"---\nid: {Id:N}\n---\n\n# {Escape(Title)}\n");
         foreach (var section in Set.Sections)
@@ -41,13 +41,13 @@ internal sealed partial record SetMarkdown(Guid? Id, string Title, SetDefinition
             text.Append(CultureInfo.InvariantCulture, $"\n## {Escape(section.Title)}\n\n")
                 .Append(CultureInfo.InvariantCulture, $"{section.Minutes} minutes, {section.Points} points each")
                 .Append(section.IsShuffled ? ", shuffled\n\n" : "\n\n")
-                .AppendJoin("", section.Parts.Select(part => $"- {FormatPart(part, words)}\n"));
+                .AppendJoin("", section.Parts.Select(part => $"- {FormatPart(part, labels)}\n"));
         }
 
         foreach (var group in Set.Apart)
         {
             text.Append(CultureInfo.InvariantCulture, $"\n# {ExclusionHeading}\n\n")
-                .AppendJoin("", group.Select(id => $"- {FormatPart(new FixedPart(id), words)}\n"));
+                .AppendJoin("", group.Select(id => $"- {FormatPart(new FixedPart(id), labels)}\n"));
         }
 
         return text.ToString();
@@ -56,10 +56,10 @@ internal sealed partial record SetMarkdown(Guid? Id, string Title, SetDefinition
     /// <summary>Removes Markdown escapes, restoring the text that the user typed.</summary>
     public static string Unescape(string text) => EscapedCharRegex().Replace(text, sign => sign.Value[1..]);
 
-    private static string FormatPart(SetPart part, SetPartLabels words) => part switch
+    private static string FormatPart(SetPart part, SetPartLabels labels) => part switch
     {
         FixedPart { Question: var id } when OwnQuestions.IsOwn(id) =>
-            $"[{Escape(words.Describe(part))}]({GetPath(id)})",
+            $"[{Escape(labels.Describe(part))}]({GetPath(id)})",
         FixedPart { Question: var id } => id,
         DrawnPart { ReservedPool: { } pool } draw =>
             string.Create(CultureInfo.InvariantCulture, $"Draw {draw.Count}: reserved/{pool}"),

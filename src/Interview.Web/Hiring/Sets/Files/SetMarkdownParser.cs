@@ -14,7 +14,7 @@ internal sealed partial class SetMarkdownParser
     private const string IdKey = "id:";
 
     private readonly List<SetSection> _sections = [];
-    private readonly List<ImmutableArray<string>> _apart = [];
+    private readonly List<ImmutableArray<string>> _exclusionGroups = [];
     private Guid? _id;
     private string? _title;
 
@@ -35,7 +35,8 @@ internal sealed partial class SetMarkdownParser
         }
 
         return reader._title is { } title
-            ? (new SetMarkdown(reader._id, title, new SetDefinition([.. reader._sections], [.. reader._apart])), null)
+            ? (new SetMarkdown(
+                reader._id, title, new SetDefinition([.. reader._sections], [.. reader._exclusionGroups])), null)
             : (null, $"{SetMarkdown.FileName}: The title is missing. Write it as “# Title”.");
     }
 
@@ -68,7 +69,7 @@ internal sealed partial class SetMarkdownParser
     private string? StartSection(string section)
     {
         _sections.Add(new SetSection(section, Points: 1, Minutes: 0, IsShuffled: false, []));
-        return _apart.Count == 0 ? null : $"Sections come before “# {SetMarkdown.ExclusionHeading}”.";
+        return _exclusionGroups.Count == 0 ? null : $"Sections come before “# {SetMarkdown.ExclusionHeading}”.";
     }
 
     private string? ParseHeading(string heading)
@@ -79,7 +80,7 @@ internal sealed partial class SetMarkdownParser
             return null;
         }
 
-        _apart.Add([]);
+        _exclusionGroups.Add([]);
         return heading == SetMarkdown.ExclusionHeading
             ? null
             : $"Write “## {heading}” for a section, or “# {SetMarkdown.ExclusionHeading}”.";
@@ -117,9 +118,9 @@ internal sealed partial class SetMarkdownParser
                 : "Write the ID of a question, a link to its file, or “Draw 3: replication, level 2 to 4”.";
         }
 
-        if (_apart.Count > 0)
+        if (_exclusionGroups.Count > 0)
         {
-            _apart[^1] = _apart[^1].Add(question);
+            _exclusionGroups[^1] = _exclusionGroups[^1].Add(question);
             return draw.Success ? "Only questions can be in a group." : null;
         }
 

@@ -52,10 +52,10 @@ public sealed partial class TeamImportPage
         }
 
         // The old URL still takes its form.
-        var isOldUrl = Context.Request.Path == $"{Start}/sets/import";
+        var isOldUrl = Context.Request.Path == $"{TeamUrl}/sets/import";
         if (isOldUrl && HttpMethods.IsGet(Context.Request.Method) && Role.Allows(TeamRight.Curate))
         {
-            Navigation.NavigateTo($"{Start}/import");
+            Navigation.NavigateTo($"{TeamUrl}/import");
         }
 
         return Task.CompletedTask;
@@ -79,7 +79,7 @@ public sealed partial class TeamImportPage
         (var set, _setProblems) = await Folders.Import(User, Id, file, Context.RequestAborted);
         if (set is not null)
         {
-            Navigation.NavigateTo($"{Start}/sets/{set}");
+            Navigation.NavigateTo($"{TeamUrl}/sets/{set}");
         }
 
         return true;
@@ -94,11 +94,11 @@ public sealed partial class TeamImportPage
 
         if (await ItemImports.Save(User, Id, _preview.Questions, Context.RequestAborted) is not { } ids)
         {
-            return $"Nothing was imported. A team can have up to {OwnQuestions.Most:N0} questions.";
+            return $"Nothing was imported. A team can have up to {OwnQuestions.MaxQuestions:N0} questions.";
         }
 
         Importer.CachePreview(User, PreviewId!.Value, _preview with { SavedIds = ids });
-        Navigation.NavigateTo($"{Start}/import/{PreviewId}");
+        Navigation.NavigateTo($"{TeamUrl}/import/{PreviewId}");
         return null;
     }
 
@@ -107,13 +107,13 @@ public sealed partial class TeamImportPage
         var imported = new ImportedSet(null, SetTitle, CreateDraft(preview), []);
         if (Next is not null && (await FindSameSet(imported) ?? await SetImports.Save(User, Id, imported)) is { } set)
         {
-            Navigation.NavigateTo(Next == "invite" ? $"{Start}/start?set={set}" : $"{Start}/sets/{set}");
+            Navigation.NavigateTo(Next == "invite" ? $"{TeamUrl}/start?set={set}" : $"{TeamUrl}/sets/{set}");
         }
     }
 
     private async Task<Guid?> FindSameSet(ImportedSet imported)
     {
-        foreach (var summary in (await Sets.Of(User, Id) ?? []).Where(set => set.Title == imported.Title))
+        foreach (var summary in (await Sets.ListForTeam(User, Id) ?? []).Where(set => set.Title == imported.Title))
         {
             if (await Sets.Find(User, Id, summary.Id) is { Draft.Sections: [var section] }
                 && section.Parts.SequenceEqual(imported.Draft.Sections[0].Parts))

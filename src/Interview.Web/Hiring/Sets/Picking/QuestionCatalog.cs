@@ -54,7 +54,7 @@ internal sealed class QuestionCatalog
             return All;
         }
 
-        var query = new SearchQuery { Text = text, Shelf = SearchCategory.Questions };
+        var query = new SearchQuery { Text = text, Category = SearchCategory.Questions };
         return _siteSearch.Find(query, _teamSearch).Entries.Select(entry => entry.Question!);
     }
 }

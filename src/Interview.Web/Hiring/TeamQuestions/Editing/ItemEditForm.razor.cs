@@ -89,7 +89,7 @@ public sealed partial class ItemEditForm
             return;
         }
 
-        var read = Own.Read(_id, ItemText.WithId(_id, QuestionFormParser.Normalize(_text)));
+        var read = Own.Parse(_id, ItemText.WithId(_id, QuestionFormParser.Normalize(_text)));
         if (read.Question is not { } question)
         {
             _problem = $"Not saved. {read.Problem} {read.Advice}";
@@ -128,7 +128,7 @@ public sealed partial class ItemEditForm
     /// <summary>Without approval, saving publishes the question, so its simulation checks have to pass, too.</summary>
     private async Task<ImmutableArray<string>> Verify(Question question)
     {
-        var faults = await Proofs.Faults(User, question, Context.RequestAborted);
+        var faults = await Proofs.FindFaults(User, question, Context.RequestAborted);
         if (!faults.IsEmpty || Team.ReviewsQuestions)
         {
             return [.. faults.Select(ItemValidator.FormatError)];

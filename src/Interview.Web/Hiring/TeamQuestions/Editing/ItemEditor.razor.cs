@@ -16,7 +16,7 @@ public sealed partial class ItemEditor
 
     private static readonly TimeSpan DebounceDelay = TimeSpan.FromMilliseconds(300);
 
-    private ItemValidationResult _reading = ItemValidationResult.Empty;
+    private ItemValidationResult _validation = ItemValidationResult.Empty;
     private ImmutableArray<(string Shows, string Text)> _examples = [];
     private string _text = "";
     private QuestionForm? _form;
@@ -142,10 +142,10 @@ public sealed partial class ItemEditor
         var change = ++_changes;
         var text = QuestionFormParser.Normalize(CurrentText);
         var showsLines = _tab == MarkdownTab && FrontMatter.Split(_text).Keys is not null;
-        var reading = await Schedule(() => change == _changes ? Lint.Validate(QuestionId, text) : _reading);
+        var reading = await Schedule(() => change == _changes ? Lint.Validate(QuestionId, text) : _validation);
         if (change == _changes)
         {
-            _reading = showsLines ? reading : reading.WithoutLineNumber();
+            _validation = showsLines ? reading : reading.WithoutLineNumber();
         }
     }
 

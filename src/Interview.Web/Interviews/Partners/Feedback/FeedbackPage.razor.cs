@@ -67,8 +67,8 @@ public sealed partial class FeedbackPage
             return;
         }
 
-        _problem = words.Length > PartnerFeedback.WordsMost
-            ? $"Keep your own words to {PartnerFeedback.WordsMost} characters."
+        _problem = words.Length > PartnerFeedback.MaxCommentLength
+            ? $"Keep your own words to {PartnerFeedback.MaxCommentLength} characters."
             : "Answer the first question, and pick two strengths and one thing to work on.";
     }
 }

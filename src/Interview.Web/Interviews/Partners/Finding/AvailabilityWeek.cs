@@ -35,7 +35,7 @@ internal sealed class AvailabilityWeek
         AvailabilityHour CreateHour(DateTime hour) => FreeTime.Of([hour], zone).Periods is [var time, ..]
             && time.Start >= earliest
             ? new AvailabilityHour(
-                MarkedHours.Name(hour),
+                MarkedHours.FormatHour(hour),
                 marked.Contains(time),
                 home.Others.Count(other => other.Any(free => free.Start <= time.Start && time.End <= free.End)))
             : new AvailabilityHour(Name: null, IsMarked: false, Others: 0);

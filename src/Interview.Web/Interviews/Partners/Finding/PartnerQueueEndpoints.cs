@@ -24,9 +24,9 @@ internal static class PartnerQueueEndpoints
 
     /// <summary>Each opened page waits its own three minutes, starting at <c>since</c>.</summary>
     private static async Task<IResult> HandleHeartbeat(
-        [FromQuery] string? since, [FromForm] string? _, PartnerLine line, TimeProvider time, HttpContext context)
+        [FromQuery] string? since, [FromForm] string? _, PartnerQueue line, TimeProvider time, HttpContext context)
     {
-        if (context.User.GetVisitorId() is not { } user || await line.Stay(user) is not { } place)
+        if (context.User.GetVisitorId() is not { } user || await line.JoinOrRenew(user) is not { } place)
         {
             return TypedResults.NotFound();
         }
@@ -58,7 +58,7 @@ internal static class PartnerQueueEndpoints
         });
     }
 
-    private static async Task<IResult> Leave([FromForm] string? _, PartnerLine line, HttpContext context)
+    private static async Task<IResult> Leave([FromForm] string? _, PartnerQueue line, HttpContext context)
     {
         if (context.User.GetVisitorId() is { } user)
         {
@@ -74,12 +74,12 @@ internal static class PartnerQueueEndpoints
     private static async Task<IResult> StartWithApp(
         [FromForm] string? _, PartnerProfiles profiles, MockSessions sessions, QuestionBank bank, HttpContext context)
     {
-        if (context.User.GetVisitorId() is not { } user || (await profiles.Home(user)).Profile is not { } profile)
+        if (context.User.GetVisitorId() is not { } user || (await profiles.GetHome(user)).Profile is not { } profile)
         {
             return TypedResults.NotFound();
         }
 
-        var done = (await sessions.Of(user)).Select(summary => summary.Mock).ToHashSet(StringComparer.Ordinal);
+        var done = (await sessions.ListForUser(user)).Select(summary => summary.Mock).ToHashSet(StringComparer.Ordinal);
         var ranked = MockRanking.ListRanked(bank)
             .OrderBy(interview => interview.Slug != profile.Wish)
             .ThenBy(interview => done.Contains(interview.Slug));

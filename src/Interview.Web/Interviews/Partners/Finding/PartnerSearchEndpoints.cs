@@ -40,7 +40,7 @@ internal static class PartnerSearchEndpoints
         HttpContext context)
     {
         if (context.User.GetVisitorId() is not { } user
-            || !await profiles.Mark(user, [.. MarkedHours.Read(hours ?? [])], zone ?? ""))
+            || !await profiles.SetAvailability(user, [.. MarkedHours.Parse(hours ?? [])], zone ?? ""))
         {
             return TypedResults.LocalRedirect(HomeUrl);
         }
@@ -49,12 +49,14 @@ internal static class PartnerSearchEndpoints
             && ParseUnixTime(time) is { } start
             && FormText.ParseEnum<InterviewLevel>(name) is { } level)
         {
-            return TypedResults.LocalRedirect(await matchmaker.Look(user, (start, level)) is { } match
+            return TypedResults.LocalRedirect(await matchmaker.StartSearch(user, (start, level)) is { } match
                 ? MatchEndpoints.GetUrl(match)
                 : $"{HomeUrl}?taken=yes");
         }
 
-        await (act == "look" ? matchmaker.Look(user) : act == "stop" ? matchmaker.Stop(user) : Task.CompletedTask);
+        await (act == "look"
+            ? matchmaker.StartSearch(user)
+            : act == "stop" ? matchmaker.Stop(user) : Task.CompletedTask);
         return TypedResults.LocalRedirect(HomeUrl);
     }
 

@@ -48,7 +48,8 @@ internal static class MatchEndpoints
         var designs = MockRanking.ListRanked(bank).ToList();
         designs.RemoveAll(mock => !mock.IsDesign && designs[0].IsDesign);
         var isOn =
-            designs.Count > 0 && await matches.Agree(user, id, designs.ConvertAll(mock => mock.Slug), value == "short");
+            designs.Count > 0
+            && await matches.Accept(user, id, designs.ConvertAll(mock => mock.Slug), value == "short");
         return TypedResults.LocalRedirect(isOn && await matches.Find(user, id) is { Kind: MatchOrigin.Now }
             ? await rooms.EnterAndGetUrl(user, id)
             : GetUrl(id));
@@ -64,12 +65,14 @@ internal static class MatchEndpoints
 
         var isDone = what switch
         {
-            "time" => PartnerSearchEndpoints.ParseUnixTime(value) is { } start && await matches.Move(user, id, start),
-            "note" => FormText.ParseEnum<PartnerNote>(value) is { } note && await matches.Tell(user, id, note),
+            "time" =>
+                PartnerSearchEndpoints.ParseUnixTime(value) is { } start && await matches.Reschedule(user, id, start),
+            "note" => FormText.ParseEnum<PartnerNote>(value) is { } note && await matches.SendNote(user, id, note),
             "link" =>
                 await matches.SetLink(user, id, FormText.NormalizeLines(value) is { Length: > 0 } link ? link : null),
-            "excuse" => FormText.ParseEnum<Excuse>(value) is { } excuse && await matches.Explain(user, id, excuse),
-            "never" => await matches.NeverAgain(user, id, value == "yes"),
+            "excuse" =>
+                FormText.ParseEnum<Excuse>(value) is { } excuse && await matches.ExplainNoShow(user, id, excuse),
+            "never" => await matches.SetBlocked(user, id, value == "yes"),
             _ => false,
         };
         return TypedResults.LocalRedirect(
@@ -97,7 +100,7 @@ internal static class MatchEndpoints
             return TypedResults.NotFound();
         }
 
-        await (value == "other" ? rooms.GiveUp(user, id) : rooms.Leave(user, id));
+        await (value == "other" ? rooms.CancelUnconfirmed(user, id) : rooms.Leave(user, id));
         return TypedResults.LocalRedirect((value, await matches.Find(user, id)) switch
         {
             ("now", _) => PartnerQueueEndpoints.Url,
@@ -118,7 +121,7 @@ internal static class MatchEndpoints
 
         if (match is { State: MatchState.Agreed, HasArrived: true } or { IsUnaware: true })
         {
-            await rooms.Pulse(user, id);
+            await rooms.RecordHeartbeat(user, id);
             match = await matches.Find(user, id) ?? match;
         }
 

@@ -15,7 +15,7 @@ public sealed partial class CodeTestPanel : IDisposable
     /// <summary>A function that returns the saved code, or null if nothing has been entered.</summary>
     [Parameter, EditorRequired] public required Func<Task<string?>> Saved { get; set; }
 
-    private readonly CancellationTokenSource _gone = new();
+    private readonly CancellationTokenSource _disposal = new();
     private Judgment? _judgment;
     private string _code = "";
     private string? _note;
@@ -24,8 +24,8 @@ public sealed partial class CodeTestPanel : IDisposable
     /// <inheritdoc/>
     public void Dispose()
     {
-        _gone.Cancel();
-        _gone.Dispose();
+        _disposal.Cancel();
+        _disposal.Dispose();
     }
 
     private async Task RunCode()
@@ -35,7 +35,7 @@ public sealed partial class CodeTestPanel : IDisposable
             return;
         }
 
-        (_isJudging, _note, var gone) = (true, "Testing your code…", _gone.Token);
+        (_isJudging, _note, var gone) = (true, "Testing your code…", _disposal.Token);
         var code = _code = await Saved() ?? Exercise.Start;
         try
         {

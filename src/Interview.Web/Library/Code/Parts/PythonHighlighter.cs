@@ -11,8 +11,8 @@ internal static partial class PythonHighlighter
     private static readonly string[] Kinds = ["comment", "string", "name", "keyword", "number"];
 
     /// <summary>Renders one numbered element per line. Their combined text is the code.</summary>
-    /// <param name="blamed">The line to highlight, or null.</param>
-    public static MarkupString ToHtml(string code, int? blamed)
+    /// <param name="highlightedLine">The line to highlight, or null.</param>
+    public static MarkupString ToHtml(string code, int? highlightedLine)
     {
         var (html, line) = (new StringBuilder(), 0);
         OpenLine();
@@ -33,7 +33,7 @@ internal static partial class PythonHighlighter
 
         return new(html.Append("</span>").ToString());
 
-        void OpenLine() => html.Append("<span data-line").Append(++line == blamed ? " data-kind=\"bad\"" : "")
+        void OpenLine() => html.Append("<span data-line").Append(++line == highlightedLine ? " data-kind=\"bad\"" : "")
             .Append("><i data-number=\"").Append(line).Append("\"></i>");
     }
 

@@ -23,8 +23,8 @@ internal sealed record DeletedQuestion(Question Question, bool IsBookmarked, str
     public static async Task<DeletedQuestion> Delete(OwnQuestions own, KeptItems items, Guid user, Question question)
     {
         var deleted = new DeletedQuestion(question, IsBookmarked: false, Note: "");
-        var kept = (await items.Of(user)).FirstOrDefault(kept => kept.Item == deleted.Item);
-        var notes = await items.Notes(user, [deleted.Item]);
+        var kept = (await items.ListForUser(user)).FirstOrDefault(kept => kept.Item == deleted.Item);
+        var notes = await items.GetNotes(user, [deleted.Item]);
         await own.Delete(user, [question.Id]);
         await deleted.RestoreBookmark(items, user);
         return deleted with
@@ -36,7 +36,7 @@ internal sealed record DeletedQuestion(Question Question, bool IsBookmarked, str
 
     /// <summary>Parses its <c>Fields</c>. Returns null if they don't contain a question.</summary>
     public static DeletedQuestion? Parse(OwnQuestions own, string id, string text, string? bookmark, string? note) =>
-        own.Read(id, text).Question is { } question and not CodeQuestion
+        own.Parse(id, text).Question is { } question and not CodeQuestion
             ? new DeletedQuestion(question, bookmark == On, note ?? "")
             : null;
 

@@ -22,7 +22,7 @@ internal static class EditPreviewEndpoints
             ? new RazorComponentResult(typeof(QuestionEditPreview), new
             {
                 Reading =
-                    own.Read(question.Id, EditableQuestion.Of(question, title, answer, body).ApplyTo(question.Source)),
+                    own.Parse(question.Id, EditableQuestion.Of(question, title, answer, body).ApplyTo(question.Source)),
             })
             : TypedResults.NotFound();
 }

@@ -13,8 +13,8 @@ internal sealed class OwnQuestionExporter(OwnQuestions own, OwnPictures pictures
     /// <exception cref="OperationCanceledException">The request was canceled.</exception>
     public async Task<ExportedQuestionFile?> Write(Guid? learner, FileFormat format, CancellationToken cancel)
     {
-        var questions = await own.Of(learner, cancel);
-        var shown = await pictures.Of(learner, cancel);
+        var questions = await own.ListForUser(learner, cancel);
+        var shown = await pictures.ListForUser(learner, cancel);
         return questions.IsEmpty
             ? null
             : await scheduler.Run(new Requester($"{learner}"), () => Write(format, questions, shown), cancel);

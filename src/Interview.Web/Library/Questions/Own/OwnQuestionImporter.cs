@@ -97,7 +97,8 @@ internal sealed class OwnQuestionImporter(
         catch (OperationCanceledException) when (count.IsExceeded)
         {
             return ImportPreview.CreateFailed(
-                file, $"This file has more than {OwnQuestions.Most:N0} questions. Split it into smaller files.");
+                file,
+                $"This file has more than {OwnQuestions.MaxQuestions:N0} questions. Split it into smaller files.");
         }
     }
 
@@ -109,7 +110,7 @@ internal sealed class OwnQuestionImporter(
         foreach (var (imported, id) in import.Files.Zip(own.NewIds()))
         {
             cancel.ThrowIfCancellationRequested();
-            var read = own.Read(id, imported.WithId(id).Text);
+            var read = own.Parse(id, imported.WithId(id).Text);
             read = file.Team is null ? AdaptForLearner(read, id, notes) : read;
             if (read.Question is { } question && seen.Add(ComputeHash(question)))
             {
@@ -138,18 +139,18 @@ internal sealed class OwnQuestionImporter(
     private static string ComputeHash(Question question) =>
         Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(OwnQuestions.GetTextWithoutId(question))));
 
-    private OwnReading AdaptForLearner(OwnReading read, string id, List<Note> notes)
+    private QuestionParseResult AdaptForLearner(QuestionParseResult read, string id, List<Note> notes)
     {
         if (read.Variant is { } variant)
         {
-            read = own.Read(id, ImportedFile.OfVariant(variant).Text);
+            read = own.Parse(id, ImportedFile.OfVariant(variant).Text);
             notes.Add(new Note(1, $"The numbers of “{variant.Title}” varied. Now they stay the same."));
         }
 
         return read.Question switch
         {
-            DrillQuestion => new OwnReading(null, "Your own questions can't run a simulation."),
-            CodeQuestion => new OwnReading(null, "Your own questions can't be coding exercises."),
+            DrillQuestion => new QuestionParseResult(null, "Your own questions can't run a simulation."),
+            CodeQuestion => new QuestionParseResult(null, "Your own questions can't be coding exercises."),
             _ => read,
         };
     }
@@ -171,8 +172,8 @@ internal sealed class OwnQuestionImporter(
             }
 
             total += bytes.Length;
-            return total > OwnPictures.MegabytesMost << 20
-                ? $"Your pictures can take up to {OwnPictures.MegabytesMost} MB in total."
+            return total > OwnPictures.MaxMegabytes << 20
+                ? $"Your pictures can take up to {OwnPictures.MaxMegabytes} MB in total."
                 : null;
         };
     }
@@ -185,7 +186,7 @@ internal sealed class OwnQuestionImporter(
         public void Report(int value)
         {
             cancel.ThrowIfCancellationRequested();
-            IsExceeded = value > OwnQuestions.Most;
+            IsExceeded = value > OwnQuestions.MaxQuestions;
             if (IsExceeded)
             {
                 throw new OperationCanceledException();

@@ -13,7 +13,7 @@ internal static class QuestionExportEndpoints
         context.Response.Headers.CacheControl = "no-store";
         return FileFormats.All.FirstOrDefault(known => known.Name == format) is { } found
             && await exports.Write(context.User.GetVisitorId(), found, context.RequestAborted) is { } written
-                ? TypedResults.File(written.Bytes, "application/octet-stream", $"questions{found.Ending}")
+                ? TypedResults.File(written.Bytes, "application/octet-stream", $"questions{found.Extension}")
                 : TypedResults.NotFound();
     }
 }

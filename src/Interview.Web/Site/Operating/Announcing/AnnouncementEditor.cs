@@ -15,10 +15,10 @@ internal sealed partial class AnnouncementEditor(
     public static TimeZoneInfo Zone => VisitorLocale.TimeZone ?? TimeZoneInfo.Utc;
 
     /// <summary>The announcement that pages show now, or null.</summary>
-    public Announcement? Shown => watch.Announcement;
+    public Announcement? Current => watch.Announcement;
 
     /// <summary>The announcement's end time as a form value. Defaults to this time tomorrow.</summary>
-    public string End => TimeZoneInfo.ConvertTime(Shown?.EndsAt ?? time.GetUtcNow().AddDays(1), Zone)
+    public string End => TimeZoneInfo.ConvertTime(Current?.EndsAt ?? time.GetUtcNow().AddDays(1), Zone)
         .ToString(FieldFormat, CultureInfo.InvariantCulture);
 
     /// <summary>Replaces the current announcement.</summary>

@@ -27,19 +27,19 @@ internal static class InstallationChecks
     public static IEnumerable<SiteProblem> CheckNodes(IReadOnlyList<SiteNodeStatus> nodes, int? connectionLimit)
     {
         var running = nodes.Where(node => !node.IsSilent).ToList();
-        foreach (var node in running.Where(node => node.Figures.UnwritableTempFolder is not null))
+        foreach (var node in running.Where(node => node.Metrics.UnwritableTempFolder is not null))
         {
             yield return CreateWarning(
                 $"{node.Name} can't write temporary files",
-                $"{node.Figures.UnwritableTempFolder} isn't writable, so uploads over 64 KB fail.");
+                $"{node.Metrics.UnwritableTempFolder} isn't writable, so uploads over 64 KB fail.");
         }
 
-        foreach (var node in running.Where(node => node.Figures.AiProblem is not null))
+        foreach (var node in running.Where(node => node.Metrics.AiProblem is not null))
         {
-            yield return CreateWarning($"{node.Name} can't use the AI model", node.Figures.AiProblem!);
+            yield return CreateWarning($"{node.Name} can't use the AI model", node.Metrics.AiProblem!);
         }
 
-        var connections = running.Sum(node => node.Figures.MaxConnections);
+        var connections = running.Sum(node => node.Metrics.MaxConnections);
         if (connections > connectionLimit)
         {
             yield return CreateWarning(
@@ -51,8 +51,8 @@ internal static class InstallationChecks
     /// <summary>Reports the latest failed sign-in on any node, for a day.</summary>
     public static IEnumerable<SiteProblem> CheckSignIns(IReadOnlyList<SiteNodeStatus> nodes, DateTimeOffset now)
     {
-        var latest = nodes.MaxBy(node => node.Figures.SignInFailure?.At);
-        if (latest?.Figures.SignInFailure is { } failure && now - failure.At < TimeSpan.FromDays(1))
+        var latest = nodes.MaxBy(node => node.Metrics.SignInFailure?.At);
+        if (latest?.Metrics.SignInFailure is { } failure && now - failure.At < TimeSpan.FromDays(1))
         {
             yield return new(
                 $"A sign-in with {failure.Provider} failed {TimeText.FormatAgo(now - failure.At)}",

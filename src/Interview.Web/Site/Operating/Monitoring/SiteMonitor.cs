@@ -17,7 +17,7 @@ internal sealed partial class SiteMonitor(
     IConfiguration configuration,
     TimeProvider time,
     ILogger<SiteMonitor> log)
-    : PeriodicService(SiteStates.ReportEvery, time), IAnnouncementSource
+    : PeriodicService(SiteStates.ReportInterval, time), IAnnouncementSource
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(2);
@@ -31,7 +31,9 @@ internal sealed partial class SiteMonitor(
 
     /// <summary>The latest snapshot, including any outage that has begun since it was read.</summary>
     public SiteSnapshot View =>
-        database.Failure is { } failure ? _view with { IsAway = true, IsOverloaded = false, Failure = failure } : _view;
+        database.Failure is { } failure
+            ? _view with { IsUnreachable = true, IsOverloaded = false, Failure = failure }
+            : _view;
 
     /// <summary>The announcement that pages show now, or null.</summary>
     public Announcement? Announcement =>
@@ -85,12 +87,12 @@ internal sealed partial class SiteMonitor(
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         limit.CancelAfter(Timeout);
-        var view = before with { IsAway = true };
+        var view = before with { IsUnreachable = true };
         try
         {
             view = new SiteSnapshot
             {
-                OperatorSignIns = await states.OperatorSignIns(_named, limit.Token),
+                OperatorSignIns = await states.ListOperatorSignIns(_named, limit.Token),
                 State = await states.Read(limit.Token),
                 ReadAt = Time.GetUtcNow(),
             };

@@ -2,10 +2,10 @@ namespace Interview.Web.Site.Operating.Monitoring;
 
 /// <summary>A node's status, as known to this node.</summary>
 /// <param name="Name">Its machine and port.</param>
-/// <param name="Figures">The node's most recently reported metrics.</param>
+/// <param name="Metrics">The node's most recently reported metrics.</param>
 /// <param name="Age">How old that report was when the database was last read.</param>
-/// <param name="IsThisOne">Whether this is the node that's serving the request.</param>
-internal sealed record SiteNodeStatus(string Name, NodeMetrics Figures, TimeSpan Age, bool IsThisOne)
+/// <param name="IsLocal">Whether this is the node that's serving the request.</param>
+internal sealed record SiteNodeStatus(string Name, NodeMetrics Metrics, TimeSpan Age, bool IsLocal)
 {
     /// <summary>Whether it has missed several reports.</summary>
     public bool IsSilent => Age >= TimeSpan.FromMinutes(1);
@@ -16,8 +16,8 @@ internal sealed record SiteNodeStatus(string Name, NodeMetrics Figures, TimeSpan
         .. (view.State?.Nodes ?? []).Where(other => other.Id != own.Id)
             .Select(
                 other => new SiteNodeStatus(
-                    other.Name, NodeMetrics.FromJson(other.Figures), other.Age, IsThisOne: false))
-            .Prepend(new SiteNodeStatus(own.Name, own.CollectMetrics(view.ClockAhead), TimeSpan.Zero, IsThisOne: true))
+                    other.Name, NodeMetrics.FromJson(other.Figures), other.Age, IsLocal: false))
+            .Prepend(new SiteNodeStatus(own.Name, own.CollectMetrics(view.ClockAhead), TimeSpan.Zero, IsLocal: true))
             .OrderBy(line => line.Name, StringComparer.Ordinal),
     ];
 }

@@ -26,7 +26,7 @@ internal static class SiteProblemDetector
         .. CheckDatabase(view)
             .Concat(nodes.SelectMany(CheckNode))
             .Concat(CheckContent(nodes))
-            .Concat(view.IsAway ? [] : CheckPages(nodes)) // without the database, every page fails
+            .Concat(view.IsUnreachable ? [] : CheckPages(nodes)) // without the database, every page fails
             .Concat(view.State is { } state ? CheckSite(state, now - state.ClockAhead) : [])
             .Concat(InstallationChecks.CheckNodes(nodes, view.State?.ConnectionLimit))
             .OrderByDescending(trouble => trouble.IsUrgent),
@@ -37,13 +37,13 @@ internal static class SiteProblemDetector
         { Failure: null } => [],
         { IsOverloaded: true } =>
             [new(Overloaded, "The database is up, but requests time out waiting for it.", Overloaded, IsUrgent: true)],
-        { IsAway: true } => [new("The database is down", view.Failure, "The database is gone", IsUrgent: true)],
+        { IsUnreachable: true } => [new("The database is down", view.Failure, "The database is gone", IsUrgent: true)],
         _ => [new("Nothing can be saved", view.Failure, "The disk is full", IsUrgent: true)],
     };
 
     private static IEnumerable<SiteProblem> CheckNode(SiteNodeStatus node)
     {
-        var (name, figures) = (node.Name, node.Figures);
+        var (name, figures) = (node.Name, node.Metrics);
         if (node.IsSilent)
         {
             var since =
@@ -79,13 +79,13 @@ internal static class SiteProblemDetector
     }
 
     private static IEnumerable<SiteProblem> CheckContent(IReadOnlyList<SiteNodeStatus> nodes) => nodes
-        .Where(node => !node.IsSilent && node.Figures.RefusedContent is not null)
-        .GroupBy(node => node.Figures.RefusedContent!, node => node.Name, StringComparer.Ordinal)
+        .Where(node => !node.IsSilent && node.Metrics.RefusedContent is not null)
+        .GroupBy(node => node.Metrics.RefusedContent!, node => node.Name, StringComparer.Ordinal)
         .Select(same => new SiteProblem(
             $"{string.Join(", ", same)} rejected a content update", same.Key, "Content was refused"));
 
     private static IEnumerable<SiteProblem> CheckPages(IReadOnlyList<SiteNodeStatus> nodes) => nodes
-        .SelectMany(node => node.Figures.Errors.Select(page => (Page: page.Key, Count: page.Value, node.Name)))
+        .SelectMany(node => node.Metrics.Errors.Select(page => (Page: page.Key, Count: page.Value, node.Name)))
         .GroupBy(errors => errors.Page, StringComparer.Ordinal)
         .OrderByDescending(page => page.Sum(errors => errors.Count))
         .Take(MaxPagesShown)

@@ -19,7 +19,7 @@ internal sealed record SiteSnapshot
     public string? Failure { get; init; }
 
     /// <summary>Whether the database can't even be read.</summary>
-    public bool IsAway { get; init; }
+    public bool IsUnreachable { get; init; }
 
     /// <summary>Whether the failure came from a database that's up, but too busy.</summary>
     public bool IsOverloaded { get; init; }

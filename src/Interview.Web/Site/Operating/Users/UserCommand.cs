@@ -41,9 +41,9 @@ internal sealed record UserCommand(string Name, string Summary, Func<UserConsole
     /// <summary>Builds the app without starting it, and runs the command.</summary>
     /// <returns>The exit code.</returns>
     /// <exception cref="SettingException">The address is missing.</exception>
-    public async Task<int> Run(WebApplicationBuilder builder, string? word)
+    public async Task<int> Run(WebApplicationBuilder builder, string? argument)
     {
-        if (word is null && NeedsAddress)
+        if (argument is null && NeedsAddress)
         {
             throw new SettingException(
                 $"{Name} needs the email address of the account, such as {Name} ada@example.org.");
@@ -57,7 +57,8 @@ internal sealed record UserCommand(string Name, string Summary, Func<UserConsole
         await using var scope = app.Services.CreateAsyncScope();
         await using var output = Console.OpenStandardOutput();
         return await Work(
-            ActivatorUtilities.CreateInstance<UserConsole>(scope.ServiceProvider, output, Console.Error), word ?? "");
+            ActivatorUtilities.CreateInstance<UserConsole>(scope.ServiceProvider, output, Console.Error),
+            argument ?? "");
     }
 
     private static UserCommand CreateForAction(string name, string summary, UserAct act) =>

@@ -25,7 +25,7 @@ internal sealed class UserConsole(
     public async Task<int> List(string words)
     {
         await Print("ID\taddress\tlast seen\tsigns in with\tstatus");
-        foreach (var user in await users.Users(new UserSearch { Words = words }, 0, int.MaxValue))
+        foreach (var user in await users.Search(new UserSearch { Words = words }, 0, int.MaxValue))
         {
             var account = user.Account;
             var seen = user.SeenAt?.UtcDateTime.ToString("yyyy-MM-dd HH:mm 'UTC'", CultureInfo.InvariantCulture);

@@ -24,11 +24,11 @@ internal sealed class UserOperations(
         return await reset.CreateResetUrl(email);
     }
 
-    /// <inheritdoc cref="UserActs.Do"/>
+    /// <inheritdoc cref="UserActs.Perform"/>
     /// <remarks>Ending a sign-in takes effect immediately on this node, and within a minute on others.</remarks>
     public async Task<bool> Apply(UserAct act, Guid account, Guid? by)
     {
-        if (!await acts.Do(act, account, by))
+        if (!await acts.Perform(act, account, by))
         {
             return false;
         }

@@ -61,7 +61,7 @@ public sealed class RaftReadsTests
                 new RaftNode(options), new TimedOptions(3) { Latency = new UniformLatency(500, 2_000) }, seed);
             run.RunUntil(Second);
 
-            Assert.Equal(2, run.Operations.Count(one => one.Result is 7));
+            Assert.Equal(2, run.Operations.Count(operation => operation.Result is 7));
         }
     }
 
@@ -89,11 +89,14 @@ public sealed class RaftReadsTests
             ]);
         run.RunUntil(3 * Second);
 
-        var reads = run.Operations.Where(one => one.Client == Reader && one.Result is not null).ToArray();
+        var reads =
+            run.Operations.Where(operation => operation.Client == Reader && operation.Result is not null).ToArray();
         return (
-            reads.Count(one => one.Return < Second),
-            reads.Count(one => one.Return > 2 * Second),
-            CountStale(reads, [.. run.Operations.Where(one => one.Client == Writer && one.Result is not null)]));
+            reads.Count(read => read.Return < Second),
+            reads.Count(read => read.Return > 2 * Second),
+            CountStale(
+                reads,
+                [.. run.Operations.Where(operation => operation.Client == Writer && operation.Result is not null)]));
     }
 
     /// <summary>Both clients do one thing after the other, so that one walk along both lists is enough.</summary>

@@ -58,8 +58,8 @@ public sealed class RaftRulesTests
             {
                 int[] values = [.. reached];
                 var value = RaftRules.ReachedByMajority<int>(values);
-                return 2 * values.Count(one => one >= value) > values.Length
-                    && 2 * values.Count(one => one > value) <= values.Length;
+                return 2 * values.Count(item => item >= value) > values.Length
+                    && 2 * values.Count(item => item > value) <= values.Length;
             }).QuickCheckThrowOnFailure();
 
     [Theory]

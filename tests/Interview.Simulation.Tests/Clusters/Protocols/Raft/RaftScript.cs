@@ -39,9 +39,9 @@ internal sealed class RaftScript
             var actions = new List<ClusterAction>();
             _system.Enabled(State, actions);
             var next = actions
-                .Where(one => one.Kind == ClusterActionKind.Deliver)
-                .Where(one => among.Contains(one.Process) && among.Contains(one.Other))
-                .FirstOrDefault(one => _system.TryApply(State, one, out _));
+                .Where(action => action.Kind == ClusterActionKind.Deliver)
+                .Where(action => among.Contains(action.Process) && among.Contains(action.Other))
+                .FirstOrDefault(action => _system.TryApply(State, action, out _));
             if (next.Digest == 0)
             {
                 return this;

@@ -134,7 +134,7 @@ public sealed class RaftSearchTests
 
     private static void Finds(string property, INode<RaftProcess, RaftMessage> node, Bound bound)
     {
-        var broken = RaftSafety.Properties.Single(one => one.Name == property);
+        var broken = RaftSafety.Properties.Single(other => other.Name == property);
 
         Assert.Equal(Outcome.Violated, Search(node, bound, [broken], stops: true).Verdicts[0].Outcome);
     }

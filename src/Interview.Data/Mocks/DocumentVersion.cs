@@ -3,4 +3,4 @@ namespace Interview.Data.Mocks;
 /// <summary>An earlier version of a mock interview document.</summary>
 /// <param name="Number">The number of the change that wrote it.</param>
 /// <param name="Until">When the version was overwritten.</param>
-public sealed record PaperVersion(int Number, string Text, DateTimeOffset Until);
+public sealed record DocumentVersion(int Number, string Text, DateTimeOffset Until);

@@ -6,33 +6,34 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Marking;
 
 /// <summary>Grades answers question by question, with names, scores, and others' grades hidden.</summary>
-public sealed class BlindMarking
+public sealed class BlindGrading
 {
     /// <summary>Up to this size, reading assessments together is cheaper than checking each one's cache.</summary>
     private const int MaxBatchedCandidates = 200;
 
     private readonly TeamAuthorizer _authorizer;
-    private readonly GradedAttempts _papers;
+    private readonly GradedAttempts _attempts;
     private readonly CohortCache _cohorts;
     private readonly WrittenAnswers _written;
 
-    internal BlindMarking(TeamAuthorizer authorizer, GradedAttempts papers, WrittenAnswers written, CohortCache cohorts)
+    internal BlindGrading(
+        TeamAuthorizer authorizer, GradedAttempts attempts, WrittenAnswers written, CohortCache cohorts)
     {
         _cohorts = cohorts;
-        (_authorizer, _papers, _written) = (authorizer, papers, written);
+        (_authorizer, _attempts, _written) = (authorizer, attempts, written);
     }
 
     /// <summary>Lists the assessments with answers that a member needs to grade, newest first.</summary>
-    public Task<IReadOnlyList<WaitingMarks>?> Waiting(
+    public Task<IReadOnlyList<PendingGrades>?> ListPending(
         Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<WaitingMarks>>(user, organization, TeamRight.Review, async work =>
+        _authorizer.Read<IReadOnlyList<PendingGrades>>(user, organization, TeamRight.Review, async work =>
         {
             var assessments = Graders.QueryAssignedAssessments(work).Where(row => row.Terms.KeepUntil > work.Now);
             var large = await assessments.Where(row => work.Db.Candidates.Any(
                 candidate => candidate.AssessmentId == row.Id && candidate.Number > MaxBatchedCandidates))
                 .ToListAsync(cancel);
             var largeIds = large.ConvertAll(row => row.Id);
-            var small = await _papers.ListStored(
+            var small = await _attempts.ListStored(
                 work, assessments.Where(row => !largeIds.Contains(row.Id)), WrittenAnswers.MayNeedGrading, cancel);
             var counts = small.ToDictionary(
                 stored => stored.Assessment,
@@ -47,14 +48,14 @@ public sealed class BlindMarking
                 .. from count in counts
                    where count.Value > 0
                    orderby count.Key.Id descending
-                   select new WaitingMarks(count.Key.Id, count.Key.Terms.Title, count.Value),
+                   select new PendingGrades(count.Key.Id, count.Key.Terms.Title, count.Value),
             ];
         }, cancel);
 
     /// <summary>Lists the answers that a member has graded or can grade, grouped by question in set order.</summary>
-    public Task<IReadOnlyList<MarkingPile>?> Piles(
+    public Task<IReadOnlyList<GradingBatch>?> ListByQuestion(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<MarkingPile>?>(user, organization, TeamRight.Review, async work =>
+        _authorizer.Read<IReadOnlyList<GradingBatch>?>(user, organization, TeamRight.Review, async work =>
             await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is { } row
                 ? GroupByQuestion(await _written.Load(work.Db, row, work.Now, cancel), user)
                 : null, cancel);
@@ -62,7 +63,7 @@ public sealed class BlindMarking
     /// <summary>Saves or updates a member's grade for one answer. Returns false if it needs no more grades.</summary>
     /// <param name="user">The member, who becomes one of the assessment's graders.</param>
     /// <param name="attempt">The attempt ID from <see cref="BlindAnswer"/>.</param>
-    public Task<bool> Mark(
+    public Task<bool> SaveGrade(
         Guid user,
         Guid organization,
         Guid assessment,
@@ -78,26 +79,26 @@ public sealed class BlindMarking
 
             // If two members submit the last grade concurrently, the lock lets the second see that it isn't needed.
             await work.Db.LockSession(attempt);
-            return await _papers.Load(work.Db, row, attempt, work.Now, CancellationToken.None) is [var paper]
+            return await _attempts.Load(work.Db, row, attempt, work.Now, CancellationToken.None) is [var paper]
                 && ListGradable(paper, user).FirstOrDefault(item => item.Place == mark.Place) is { } item
                 && mark.IsValidFor(item)
                 && await GradeStore.Save(work, paper, [mark], comment: null);
         }, cancel);
 
-    private static IEnumerable<PaperItem> ListGradable(GradedAttempt paper, Guid member) =>
+    private static IEnumerable<AttemptItem> ListGradable(GradedAttempt paper, Guid member) =>
         paper.Items.Where(item => item.TakesMarks && item.FindGradeBy(member) is not null)
             .Concat(paper.ListAwaitingGrade(member));
 
-    private static List<MarkingPile> GroupByQuestion(List<GradedAttempt> papers, Guid member) =>
+    private static List<GradingBatch> GroupByQuestion(List<GradedAttempt> attempts, Guid member) =>
     [
-        .. papers
+        .. attempts
             .SelectMany(
                 paper => ListGradable(paper, member),
                 (paper, item) => new BlindAnswer(paper.Session, item with { Score = null }, item.FindGradeBy(member)))
             .GroupBy(answer => answer.Item.ContentHash, StringComparer.Ordinal)
             .OrderBy(same => same.Min(answer => answer.Item.Slot?.Number))
             .ThenBy(same => same.Key, StringComparer.Ordinal)
-            .Select(same => new MarkingPile(
+            .Select(same => new GradingBatch(
                 same.Key, [.. same.OrderBy(answer => (answer.Own is null, ComputeShuffleKey(member, answer)))])),
     ];
 

@@ -20,7 +20,7 @@ namespace Interview.Data.Teams.Assessing;
 /// <param name="Response">The canonical response, or null if it's missing or was deleted.</param>
 /// <param name="Score">The score from 0 to 1, or null until the answer is graded.</param>
 /// <param name="Took">The time that the candidate spent on the question.</param>
-public sealed record PaperItem(
+public sealed record AttemptItem(
     int Place,
     string Section,
     Question Question,

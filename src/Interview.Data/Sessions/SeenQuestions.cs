@@ -5,18 +5,18 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Sessions;
 
 /// <summary>Finds which questions any learner has encountered, in a quiz or by answering them directly.</summary>
-public sealed class MetQuestions
+public sealed class SeenQuestions
 {
     private readonly IDbContextFactory<InterviewDb> _contexts;
 
-    internal MetQuestions(IDbContextFactory<InterviewDb> contexts)
+    internal SeenQuestions(IDbContextFactory<InterviewDb> contexts)
     {
         _contexts = contexts;
     }
 
     /// <summary>Returns the questions whose current version no learner has encountered.</summary>
     /// <remarks>Every encountered question has a snapshot keyed by hash, so no answers need to be read.</remarks>
-    public async Task<IReadOnlyList<Question>> Missing(
+    public async Task<IReadOnlyList<Question>> ListUnseen(
         IReadOnlyCollection<Question> questions, CancellationToken cancel = default)
     {
         var hashes = questions.Select(question => question.ContentHash).ToList();

@@ -7,18 +7,18 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Marking;
 
 /// <summary>Manages an assessment's graders and the number of grades that each answer needs.</summary>
-public sealed class MarkingTeams
+public sealed class GradingTeams
 {
     private readonly TeamAuthorizer _authorizer;
     private readonly WrittenAnswers _written;
 
-    internal MarkingTeams(TeamAuthorizer authorizer, WrittenAnswers written)
+    internal GradingTeams(TeamAuthorizer authorizer, WrittenAnswers written)
     {
         (_authorizer, _written) = (authorizer, written);
     }
 
     /// <summary>Returns the graders' progress and rate of agreement for an assessment.</summary>
-    public Task<MarkingReport?> Report(
+    public Task<GradingReport?> GetReport(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
             await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is { } row
@@ -28,7 +28,7 @@ public sealed class MarkingTeams
     /// <summary>
     /// Adds or removes a grader. Any eligible member can add another, but can remove only themselves.
     /// </summary>
-    public Task<bool> Ask(
+    public Task<bool> SetGrader(
         Guid user,
         Guid organization,
         Guid assessment,
@@ -72,7 +72,7 @@ public sealed class MarkingTeams
     /// Returns the first two grades of each answer. If the viewer is a grader, skips answers they haven't graded yet.
     /// </summary>
     private static List<(ReviewerGrade One, ReviewerGrade Other)> ListGradePairs(
-        IEnumerable<PaperItem> answers, Guid? blind) =>
+        IEnumerable<AttemptItem> answers, Guid? blind) =>
     [
         .. answers
             .Where(item => blind is not { } reader || item.MarksMissing == 0 || item.FindGradeBy(reader) is not null)
@@ -86,7 +86,7 @@ public sealed class MarkingTeams
         .Where(pair => pair.One.Reviewer == member)
         .Average(pair => (double?)(pair.One.Mark.Found.Length - pair.Other.Mark.Found.Length));
 
-    private async Task<MarkingReport> BuildReport(TeamContext work, AssessmentRow assessment, CancellationToken cancel)
+    private async Task<GradingReport> BuildReport(TeamContext work, AssessmentRow assessment, CancellationToken cancel)
     {
         var papers = await _written.Load(work.Db, assessment, work.Now, cancel);
         var answers = papers.SelectMany(paper => paper.Items).Where(item => item.TakesMarks).ToList();
@@ -101,10 +101,10 @@ public sealed class MarkingTeams
             .ToListAsync(cancel);
         var blind = markers.Contains(work.User) ? work.User : (Guid?)null;
         var pairs = ListGradePairs(answers, blind);
-        return new MarkingReport(
+        return new GradingReport(
             assessment.HasOneReviewer,
             [
-                .. members.Select(member => new Marker(
+                .. members.Select(member => new GraderProgress(
                     member.Id,
                     member.Email,
                     markers.Contains(member.Id),
@@ -114,7 +114,7 @@ public sealed class MarkingTeams
             ],
             [
                 .. answers.OrderBy(item => item.Slot?.Number).GroupBy(item => item.ContentHash, StringComparer.Ordinal)
-                    .Select(same => QuestionMarking.Of([.. same], ListGradePairs(same, blind))),
+                    .Select(same => QuestionGrading.Of([.. same], ListGradePairs(same, blind))),
             ]);
     }
 }

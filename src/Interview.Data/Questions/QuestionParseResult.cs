@@ -6,7 +6,7 @@ namespace Interview.Data.Questions;
 /// <param name="Question">The question, or null.</param>
 /// <param name="Problem">The error message, or null if parsing succeeded.</param>
 /// <param name="Advice">A suggested fix, if there is one.</param>
-public sealed record OwnReading(Question? Question, string? Problem = null, string? Advice = null)
+public sealed record QuestionParseResult(Question? Question, string? Problem = null, string? Advice = null)
 {
     /// <summary>A sample variant of a parameterized question, from which a fixed-value question can be made.</summary>
     public Question? Variant { get; init; }

@@ -3,10 +3,10 @@ using Interview.Simulation.Formulas.Quorums;
 namespace Interview.Simulation.Scenarios.Stampede;
 
 /// <summary>The peak number of keys being recomputed concurrently when they expire at random.</summary>
-internal static class BusiestMoment
+internal static class PeakOverlap
 {
     /// <summary>The allowed probability that the actual peak exceeds the bound.</summary>
-    private const double Missed = 0.01;
+    private const double TailProbability = 0.01;
 
     private const double Negligible = 1e-12;
 
@@ -36,7 +36,7 @@ internal static class BusiestMoment
         }
 
         var (most, beyond) = (chances.Count, 0.0);
-        while (most > 0 && keys * (beyond + chances[most - 1]) <= Missed)
+        while (most > 0 && keys * (beyond + chances[most - 1]) <= TailProbability)
         {
             most--;
             beyond += chances[most];

@@ -9,7 +9,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Records;
 
 /// <summary>Tallies the demographic survey that candidates answer after a decision. Only counts are stored.</summary>
-public sealed class GroupAnswers
+public sealed class DemographicSurveys
 {
     /// <summary>Counts the candidates who received a decision and were later deleted.</summary>
     private const string DeletedCounter = "";
@@ -18,7 +18,7 @@ public sealed class GroupAnswers
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly TeamAuthorizer _authorizer;
 
-    internal GroupAnswers(
+    internal DemographicSurveys(
         ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TeamAuthorizer authorizer)
     {
         (_transactions, _contexts, _authorizer) = (transactions, contexts, authorizer);
@@ -27,7 +27,7 @@ public sealed class GroupAnswers
     /// <summary>
     /// Returns whether a link's candidate has answered the demographic survey, or null if not eligible.
     /// </summary>
-    public async Task<bool?> AreGiven(string key, CancellationToken cancel = default)
+    public async Task<bool?> HasAnswered(string key, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await QueryEligibleCandidate(db, key)
@@ -41,7 +41,7 @@ public sealed class GroupAnswers
     /// <param name="key">The secret part of the link.</param>
     /// <param name="answers">The selected groups, keyed by question name. Any question can be omitted.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Give(
+    public Task<bool> Submit(
         string key, IReadOnlyDictionary<string, string> answers, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
@@ -73,7 +73,7 @@ public sealed class GroupAnswers
     /// <summary>
     /// Returns advancement rates by demographic group. The list is empty until the assessment closes.
     /// </summary>
-    public Task<IReadOnlyList<GroupTable>?> Of(
+    public Task<IReadOnlyList<GroupTable>?> GetRates(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<GroupTable>?>(user, organization, TeamRight.Curate, async work =>
         {

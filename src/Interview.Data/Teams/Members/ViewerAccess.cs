@@ -5,14 +5,14 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Members;
 
 /// <summary>Controls which assessments viewers can see. New viewers see none until an owner grants access.</summary>
-public sealed class GivenAssessments
+public sealed class ViewerAccess
 {
     /// <summary>An empty assessment list, as stored in a member's row.</summary>
     internal const string EmptyJson = "[]";
 
     private readonly TeamAuthorizer _authorizer;
 
-    internal GivenAssessments(TeamAuthorizer authorizer)
+    internal ViewerAccess(TeamAuthorizer authorizer)
     {
         _authorizer = authorizer;
     }
@@ -23,7 +23,7 @@ public sealed class GivenAssessments
     /// The assessment IDs, or null for all current and future assessments plus the team's questions.
     /// </param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Give(
+    public Task<bool> SetAssessments(
         Guid user,
         Guid organization,
         Guid member,

@@ -6,7 +6,7 @@ namespace Interview.Data.Partners;
 /// <param name="Level">The user's level.</param>
 /// <param name="Others">The number of other queued users who are compatible, ignoring level.</param>
 /// <param name="Match">The match to join, or null while the user is waiting.</param>
-public sealed record LinePlace(InterviewLevel Level, int Others, Guid? Match)
+public sealed record PartnerQueueStatus(InterviewLevel Level, int Others, Guid? Match)
 {
     /// <summary>The maximum level difference currently allowed for a partner.</summary>
     public int Reach { get; init; }

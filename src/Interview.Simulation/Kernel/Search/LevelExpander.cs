@@ -8,53 +8,53 @@ namespace Interview.Simulation.Kernel.Search;
 /// The search thread merges one batch while workers expand the next, then joins them. Chunks are merged in order, so
 /// results match a single-threaded search.
 /// </remarks>
-internal sealed class LevelCrew<TState, TAction>(
+internal sealed class LevelExpander<TState, TAction>(
     StateSpace<TState, TAction> space, Func<KnownStates<TState>> known, int threads)
     where TState : IEquatable<TState>
 {
     /// <summary>Kept small, so that threads finish a batch at about the same time.</summary>
-    private const int StatesOfPart = 128;
+    private const int StatesPerPart = 128;
 
-    private const int PartsOfThread = 8;
-    private const int FewestStates = 4 * StatesOfPart;
+    private const int PartsPerThread = 8;
+    private const int MinStates = 4 * StatesPerPart;
 
     private StateSpace<TState, TAction>[]? _spaces;
     private LevelPart<TState, TAction>[] _parts = [];
 
     /// <summary>Set when a chunk exceeds its memory limit, after which no later chunk is started or merged.</summary>
-    private volatile bool _isRetired;
+    private volatile bool _isStopped;
 
     /// <summary>Expands a prefix of a level, stopping early if the successors use too much memory.</summary>
     /// <param name="index">The index of its first state.</param>
     /// <param name="room">Returns the remaining memory budget, in bytes.</param>
-    /// <param name="takeIn">Merges each chunk in order on this thread, and returns false to stop.</param>
+    /// <param name="merge">Merges each chunk in order on this thread, and returns false to stop.</param>
     /// <param name="cancel">Cuts the parts short.</param>
     /// <returns>The number of states expanded and merged.</returns>
     public int Expand(
         WaitingStates<TState> level,
         int index,
         Func<long> room,
-        Func<LevelPart<TState, TAction>, bool> takeIn,
+        Func<LevelPart<TState, TAction>, bool> merge,
         CancellationToken cancel)
     {
-        if (_isRetired || level.Count < FewestStates)
+        if (_isStopped || level.Count < MinStates)
         {
             return 0;
         }
 
-        var spaces = _spaces ??= Hire();
-        var (all, taken, given, goesOn) = (((level.Count - 1) / StatesOfPart) + 1, 0, 0, true);
+        var spaces = _spaces ??= CreateWorkers();
+        var (all, taken, given, goesOn) = (((level.Count - 1) / StatesPerPart) + 1, 0, 0, true);
         while (goesOn && taken < all)
         {
             var (ready, before) = (given, known());
             given = Math.Min(given + (_parts.Length / 2), all);
             var batch = new Batch(level, index, ready, given, room() / _parts.Length);
-            Processors.Beside(
+            Processors.RunWithWorkers(
                 () =>
                 {
                     while (goesOn && taken < ready)
                     {
-                        goesOn = !PartOf(taken).IsFull && takeIn(PartOf(taken++));
+                        goesOn = !PartOf(taken).IsFull && merge(PartOf(taken++));
                     }
 
                     if (goesOn)
@@ -66,26 +66,26 @@ internal sealed class LevelCrew<TState, TAction>(
                 helper => Work(batch, spaces[helper + 1], before, cancel));
         }
 
-        return Math.Min(taken * StatesOfPart, level.Count);
+        return Math.Min(taken * StatesPerPart, level.Count);
     }
 
     private void Work(Batch batch, StateSpace<TState, TAction> own, KnownStates<TState> found, CancellationToken cancel)
     {
-        while (!_isRetired && batch.Claim() is { } number)
+        while (!_isStopped && batch.Claim() is { } number)
         {
-            var states = (number * StatesOfPart)..Math.Min((number + 1) * StatesOfPart, batch.Level.Count);
+            var states = (number * StatesPerPart)..Math.Min((number + 1) * StatesPerPart, batch.Level.Count);
             PartOf(number).Start(own, found, batch.Room);
             PartOf(number).Expand(batch.Level, states, batch.Index, cancel);
             if (PartOf(number).IsFull)
             {
-                _isRetired = true;
+                _isStopped = true;
             }
         }
     }
 
     private LevelPart<TState, TAction> PartOf(int number) => _parts[number % _parts.Length];
 
-    private StateSpace<TState, TAction>[] Hire()
+    private StateSpace<TState, TAction>[] CreateWorkers()
     {
         List<StateSpace<TState, TAction>> spaces = [space];
         while (spaces.Count < threads && space.ForAnotherThread() is { } another)
@@ -93,7 +93,7 @@ internal sealed class LevelCrew<TState, TAction>(
             spaces.Add(another);
         }
 
-        var batch = spaces.Count == 1 ? 1 : spaces.Count * PartsOfThread;
+        var batch = spaces.Count == 1 ? 1 : spaces.Count * PartsPerThread;
         _parts = [.. Enumerable.Range(0, 2 * batch).Select(_ => new LevelPart<TState, TAction>())];
         return [.. spaces];
     }

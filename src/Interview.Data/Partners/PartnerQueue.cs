@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Partners;
 
 /// <summary>The queue for instant partner matches. A user stays queued only while their page keeps polling.</summary>
-public sealed class PartnerLine
+public sealed class PartnerQueue
 {
     /// <summary>How long a page's heartbeat is valid. The page sends one every few seconds.</summary>
     private static readonly TimeSpan HeartbeatTimeout = TimeSpan.FromSeconds(20);
@@ -14,7 +14,7 @@ public sealed class PartnerLine
     private readonly MatchStore _store;
     private readonly ITransactionRunner _transactions;
 
-    internal PartnerLine(MatchStore store, ITransactionRunner transactions)
+    internal PartnerQueue(MatchStore store, ITransactionRunner transactions)
     {
         _store = store;
         _transactions = transactions;
@@ -25,7 +25,7 @@ public sealed class PartnerLine
     /// </summary>
     /// <returns>The user's queue status, or null if they can't use matching.</returns>
     /// <remarks>Every waiting page polls this, so it takes the global lock only to change a match.</remarks>
-    public async Task<LinePlace?> Stay(Guid user, CancellationToken cancel = default)
+    public async Task<PartnerQueueStatus?> JoinOrRenew(Guid user, CancellationToken cancel = default)
     {
         var (line, now) = await LoadQueue(user, cancel);
         if (await AdvanceDueMatches(line, now, cancel))
@@ -53,7 +53,7 @@ public sealed class PartnerLine
             match = await _store.Update(work => Propose(work, user, offer.Partner.Id), cancel);
         }
 
-        return new LinePlace(own.Row.Level, others.Count, match)
+        return new PartnerQueueStatus(own.Row.Level, others.Count, match)
         {
             Reach = WaitingLine.Reach(own.Row.InLineSince, now),
             WantsToAnswer = own.Seeker.WantsToAnswer,

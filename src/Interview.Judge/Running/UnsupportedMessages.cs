@@ -1,7 +1,7 @@
 namespace Interview.Judge.Running;
 
 /// <summary>Error messages for unsupported Python features, with suggested alternatives.</summary>
-internal static class Lacking
+internal static class UnsupportedMessages
 {
     private const string Outside = "Your code can't reach anything outside the judge. Use what the task gives you.";
 

@@ -5,7 +5,7 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Clusters;
 
 /// <summary>Names the actions of a cluster and says why some cannot be taken.</summary>
-internal sealed class ClusterWords<TState, TMessage>(INode<TState, TMessage> node, ClusterOptions options)
+internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage> node, ClusterOptions options)
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
 {

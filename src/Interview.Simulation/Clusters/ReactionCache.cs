@@ -5,22 +5,22 @@ namespace Interview.Simulation.Clusters;
 
 /// <summary>Caches handler results, because a search sees the same state and input many times.</summary>
 /// <remarks>Caching is safe because handlers are pure functions.</remarks>
-internal sealed class KnownReactions<TState, TMessage>(
+internal sealed class ReactionCache<TState, TMessage>(
     ClusterReactions<TState, TMessage> reactions, ClusterDraft<TState, TMessage> draft)
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
 {
     /// <summary>The cache is cleared at this size, which affects speed but not results.</summary>
-    private const int Most = 1 << 16;
+    private const int MaxEntries = 1 << 16;
 
-    private const int MostBytes = 32 << 20;
+    private const int MaxBytes = 32 << 20;
 
     private readonly Dictionary<Input, Reaction<TState, TMessage>> _known = [];
     private readonly Effects<TMessage> _effects = new();
     private long _bytes;
 
     /// <summary>Returns the target process's reaction to an action, or null if no handler runs.</summary>
-    public Reaction<TState, TMessage>? Of(ClusterState<TState, TMessage> state, ClusterAction action)
+    public Reaction<TState, TMessage>? GetOrAdd(ClusterState<TState, TMessage> state, ClusterAction action)
     {
         if (action.Kind is not (ClusterActionKind.Deliver or ClusterActionKind.FireTimer or ClusterActionKind.Restart))
         {
@@ -35,7 +35,7 @@ internal sealed class KnownReactions<TState, TMessage>(
             return known;
         }
 
-        if (_known.Count == Most || _bytes > MostBytes)
+        if (_known.Count == MaxEntries || _bytes > MaxBytes)
         {
             _known.Clear();
             _bytes = 0;

@@ -4,25 +4,25 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Messages;
 
 /// <summary>Stores each member's email notification preferences.</summary>
-public sealed class NewsChoices
+public sealed class NotificationPreferences
 {
     private const News ForReviewers = News.MarksDue | News.ApprovalDue;
     private const News ForCurators = News.ChangesWanted | News.DeletionAsked | News.InvitationProblems;
 
     private readonly TeamAuthorizer _authorizer;
 
-    internal NewsChoices(TeamAuthorizer authorizer)
+    internal NotificationPreferences(TeamAuthorizer authorizer)
     {
         _authorizer = authorizer;
     }
 
     /// <summary>Returns the notifications available to a role.</summary>
-    public static News Offered(TeamRole role) => News.Finished
+    public static News GetAvailable(TeamRole role) => News.Finished
         | (role.Allows(TeamRight.Review) ? ForReviewers : News.None)
         | (role.Allows(TeamRight.Curate) ? ForCurators : News.None);
 
     /// <summary>Returns the notifications that a member is subscribed to, or null if they aren't a member.</summary>
-    public Task<News?> Of(Guid user, Guid organization, CancellationToken cancel = default) =>
+    public Task<News?> GetForMember(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
             await QueryCurrentMember(work).SingleOrDefaultAsync(cancel) is { } member
                 ? GetSubscriptions(member)
@@ -31,11 +31,11 @@ public sealed class NewsChoices
     /// <summary>
     /// Saves a member's subscriptions. Notifications for higher roles stay on, in case they're promoted.
     /// </summary>
-    public Task<bool> Choose(Guid user, Guid organization, News wanted, CancellationToken cancel = default) =>
+    public Task<bool> Save(Guid user, Guid organization, News wanted, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Read, async work =>
         {
-            var offered = Offered(work.Role);
-            var stored = (wanted & offered) | (Offered(TeamRole.Owner) & ~offered);
+            var offered = GetAvailable(work.Role);
+            var stored = (wanted & offered) | (GetAvailable(TeamRole.Owner) & ~offered);
             return await QueryCurrentMember(work)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Wanted, stored)) == 1;
         }, cancel);
@@ -44,8 +44,8 @@ public sealed class NewsChoices
     /// Returns a member's subscriptions. The default is their pending work, plus finished attempts for members who can
     /// invite.
     /// </summary>
-    internal static News GetSubscriptions(MemberRow member) => Offered(member.Role)
-        & (member.Wanted ?? (member.Role.Allows(TeamRight.Curate) ? Offered(member.Role) : ForReviewers));
+    internal static News GetSubscriptions(MemberRow member) => GetAvailable(member.Role)
+        & (member.Wanted ?? (member.Role.Allows(TeamRight.Curate) ? GetAvailable(member.Role) : ForReviewers));
 
     private static IQueryable<MemberRow> QueryCurrentMember(TeamContext work) =>
         work.Db.Members.Where(row => row.OrganizationId == work.Organization && row.UserId == work.User);

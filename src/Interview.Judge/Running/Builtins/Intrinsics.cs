@@ -9,14 +9,14 @@ using Thread = Interview.Judge.Running.Values.Fields.Thread;
 namespace Interview.Judge.Running.Builtins;
 
 /// <summary>The intrinsic functions that give the library and compiled code access to the machine.</summary>
-internal static class Words
+internal static class Intrinsics
 {
     public static void Define(Machine machine)
     {
-        var words = new Natives(machine, machine.Modules.Words);
+        var words = new Natives(machine, machine.Modules.IntrinsicModule);
         DefineChecking(words);
         DefineThreads(words);
-        SchedulingWords.Define(words);
+        SchedulingIntrinsics.Define(words);
         DefineSyntax(words);
         DefineClasses(words);
         DefineGaps(words);
@@ -72,7 +72,7 @@ internal static class Words
             m.AsOwner(a[1]).Order.FirstOrDefault(each => each.Body?.Value == a[0])?.Value
                 ?? throw m.TypeError("super(): the first argument isn't an instance of the class"),
             a[1]))
-        .Quiet("vm_has(value, method)", (m, a) => m.Hook(a[0], m.TextOf(a[1])).IsSet)
+        .Quiet("vm_has(value, method)", (m, a) => m.FindHook(a[0], m.TextOf(a[1])).IsSet)
         .Quiet("vm_new(owner)", (m, a) => m.New(m.BaseClass(a[0])))
         .Quiet("vm_subclass(name, base)", (m, a) => m.AsClass(a[1]) is var parent
             ? m.DefineClass(m.TextOf(a[0]), m.Actor(), parent.Body!, [parent]).Value
@@ -93,7 +93,8 @@ internal static class Words
         .Quiet("vm_unavailable_base(base)", (m, a) => m.Pool.DefinitionOf(a[0]) switch
         {
             Unavailable { Refusal: UnsupportedException gap } missing => Placeholder(m, missing.Name, gap.Message),
-            Class { Layout: Kind.Immediate, Name: var name } => Placeholder(m, name, Lacking.Subclass(name)),
+            Class { Layout: Kind.Immediate, Name: var name } =>
+                Placeholder(m, name, UnsupportedMessages.Subclass(name)),
             _ => Value.None,
         })
         .Quiet("vm_handled_error()", (m, _) => m.HandledError())
@@ -158,7 +159,7 @@ internal static class Words
         (var sign, { IsInt: true } whole) => m.Pool.Int(
             sign == "+" ? m.WholeOf(whole) : -m.WholeOf(whole) - (sign == "~" ? BigInteger.One : 0)),
         ("-" or "+", { Tag: Tag.Float } real) => m.TextOf(a[0]) == "+" ? real : m.Pool.Float(-m.RealOf(real)),
-        var (sign, value) when m.Hook(value, sign == "-" ? "__neg__" : sign == "+" ? "__pos__" : "__invert__")
+        var (sign, value) when m.FindHook(value, sign == "-" ? "__neg__" : sign == "+" ? "__pos__" : "__invert__")
             is { IsSet: true } hook => m.CallQuietly(hook, value),
         (_, var value) when m.Unwrap(value) is { IsNumber: true } number => Signed(m, [a[0], number]),
         var (sign, value) => throw m.NoOperator(

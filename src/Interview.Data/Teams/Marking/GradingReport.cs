@@ -9,8 +9,8 @@ namespace Interview.Data.Teams.Marking;
 /// <param name="HasOneReviewer">Whether each answer needs one grade instead of two.</param>
 /// <param name="Members">The members who are eligible to grade.</param>
 /// <param name="Questions">The questions with answers to grade, in set order.</param>
-public sealed record MarkingReport(
-    bool HasOneReviewer, ImmutableArray<Marker> Members, ImmutableArray<QuestionMarking> Questions)
+public sealed record GradingReport(
+    bool HasOneReviewer, ImmutableArray<GraderProgress> Members, ImmutableArray<QuestionGrading> Questions)
 {
     /// <summary>The number of answers graded by two reviewers.</summary>
     public int Compared => Questions.Sum(question => question.Compared);
@@ -30,7 +30,7 @@ public sealed record MarkingReport(
 /// <param name="Marked">The number of answers that the member has graded.</param>
 /// <param name="Waiting">The number of answers that the member could grade now.</param>
 /// <param name="Lead">The average number of rubric points awarded above the other reviewer, or null if unknown.</param>
-public sealed record Marker(Guid Id, string? Email, bool Marks, int Marked, int Waiting, double? Lead);
+public sealed record GraderProgress(Guid Id, string? Email, bool Marks, int Marked, int Waiting, double? Lead);
 
 /// <summary>The grading progress and reviewer agreement for one question.</summary>
 /// <param name="Title">The question's title.</param>
@@ -41,7 +41,7 @@ public sealed record Marker(Guid Id, string? Email, bool Marks, int Marked, int 
 /// <param name="Points">
 /// Each rubric point, with the number of answers on which the two reviewers disagreed about it.
 /// </param>
-public sealed record QuestionMarking(
+public sealed record QuestionGrading(
     string Title,
     int Answers,
     int Unfinished,
@@ -49,12 +49,12 @@ public sealed record QuestionMarking(
     int Compared,
     ImmutableArray<(RichText Text, int Differences)> Points)
 {
-    internal static QuestionMarking Of(List<PaperItem> answers, List<(ReviewerGrade One, ReviewerGrade Other)> pairs)
+    internal static QuestionGrading Of(List<AttemptItem> answers, List<(ReviewerGrade One, ReviewerGrade Other)> pairs)
     {
         var differences = pairs
             .SelectMany(pair => DoubleMarking.Differences(pair.One.Mark.Found, pair.Other.Mark.Found))
             .CountBy(point => point).ToDictionary();
-        return new QuestionMarking(
+        return new QuestionGrading(
             answers[0].Question.Title,
             answers.Count,
             answers.Count(item => item.MarksMissing > 0),

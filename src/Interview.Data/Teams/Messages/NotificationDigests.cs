@@ -8,20 +8,20 @@ using Microsoft.Extensions.Logging;
 namespace Interview.Data.Teams.Messages;
 
 /// <summary>Batches a member's pending notifications into one email.</summary>
-public sealed class NewsDigests
+public sealed class NotificationDigests
 {
     private readonly ITransactionRunner _transactions;
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly TimeProvider _time;
     private readonly EmailQueue _emails;
-    private readonly ILogger<NewsDigests> _log;
+    private readonly ILogger<NotificationDigests> _log;
 
-    internal NewsDigests(
+    internal NotificationDigests(
         ITransactionRunner transactions,
         IDbContextFactory<InterviewDb> contexts,
         TimeProvider time,
         EmailQueue emails,
-        ILogger<NewsDigests> log)
+        ILogger<NotificationDigests> log)
     {
         _transactions = transactions;
         _contexts = contexts;
@@ -48,11 +48,11 @@ public sealed class NewsDigests
         async Task SendDigest(Guid organization, Guid user)
         {
             var notices = await QueryNotices(db, organization, user).OrderBy(row => row.Id).ToListAsync(cancel);
-            var toldAt = await db.Members.Where(row => row.OrganizationId == organization && row.UserId == user)
+            var lastSentAt = await db.Members.Where(row => row.OrganizationId == organization && row.UserId == user)
                 .Select(row => row.ToldAt).SingleOrDefaultAsync(cancel);
 
             // Recheck the due time, because a notice may have been added concurrently with the last email.
-            if (notices.Exists(notice => TeamNotifications.ComputeDueTime(notice.Kind, toldAt, now) <= now))
+            if (notices.Exists(notice => TeamNotifications.ComputeDueTime(notice.Kind, lastSentAt, now) <= now))
             {
                 var email = await LoadDigest(db, notices, cancel) is { } digest ? await write(digest) : null;
                 await EnqueueDigest(notices, email is null ? null : _emails.Protect(email), cancel);
@@ -77,7 +77,7 @@ public sealed class NewsDigests
             .Select(row => row.Email).SingleOrDefaultAsync(cancel);
         return member is null || address is null ? null : new Digest(user, member.OrganizationId, address,
         [
-            .. notices.Where(notice => NewsChoices.GetSubscriptions(member).HasFlag(notice.Kind))
+            .. notices.Where(notice => NotificationPreferences.GetSubscriptions(member).HasFlag(notice.Kind))
                 .CountBy(notice => (notice.Kind, notice.Subject))
                 .Select(same => new Notice(same.Key.Kind, same.Key.Subject, same.Value)),
         ]);
@@ -98,7 +98,7 @@ public sealed class NewsDigests
             }
 
             await QueryRecipient(db, first).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ToldAt, now));
-            db.Emails.Add(EmailQueue.CreateRow(email, now, EmailQueue.LifetimeMost, account: first.UserId));
+            db.Emails.Add(EmailQueue.CreateRow(email, now, EmailQueue.MaxLifetime, account: first.UserId));
             await db.SaveChangesAsync();
             return true;
         }, cancel);

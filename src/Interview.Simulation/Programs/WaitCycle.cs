@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Programs;
 
 /// <summary>Finds cycles in a wait-for graph.</summary>
-internal static class WaitCircle
+internal static class WaitCycle
 {
     /// <summary>Returns the threads in a cycle, or null if there is none. Each waits for at most one other.</summary>
     public static List<int>? Find(int threads, Func<int, int?> waitsFor)

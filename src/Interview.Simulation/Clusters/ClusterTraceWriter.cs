@@ -5,17 +5,17 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Clusters;
 
 /// <summary>Records cluster activity as trace events, for both the timed and untimed drivers.</summary>
-internal sealed class ClusterStory<TState, TMessage>
+internal sealed class ClusterTraceWriter<TState, TMessage>
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
 {
-    private readonly ClusterWords<TState, TMessage> _words;
+    private readonly ClusterDescriber<TState, TMessage> _words;
     private readonly List<StateChange>[] _shown;
     private readonly long[] _operations;
     private readonly List<StateChange> _changes = [];
     private List<StateChange> _next = [];
 
-    public ClusterStory(ClusterWords<TState, TMessage> words, int processes)
+    public ClusterTraceWriter(ClusterDescriber<TState, TMessage> words, int processes)
     {
         _words = words;
         _operations = new long[processes];
@@ -23,7 +23,7 @@ internal sealed class ClusterStory<TState, TMessage>
         Trace = new TraceBuilder([.. Enumerable.Range(0, processes).Select(words.Node.Lane)]);
     }
 
-    private ClusterStory(ClusterStory<TState, TMessage> other)
+    private ClusterTraceWriter(ClusterTraceWriter<TState, TMessage> other)
     {
         (_words, _operations, Trace) = (other._words, [.. other._operations], other.Trace.Copy());
         _shown = Array.ConvertAll(other._shown, shown => new List<StateChange>(shown));
@@ -31,7 +31,7 @@ internal sealed class ClusterStory<TState, TMessage>
 
     public TraceBuilder Trace { get; }
 
-    public ClusterStory<TState, TMessage> Copy() => new(this);
+    public ClusterTraceWriter<TState, TMessage> Copy() => new(this);
 
     /// <summary>Records a process's first start, unless it exposes no variables.</summary>
     public void Start(int process, in TState state)
@@ -69,7 +69,8 @@ internal sealed class ClusterStory<TState, TMessage>
         sending,
         Sentence($"{_words.Node.Describe(message)} from {_words.Lane(from)} to {_words.Lane(process)} is lost"));
 
-    public void Say(int process, TraceEventKind kind, string text) => Trace.Add(process, kind, Sentence($"{text}"));
+    public void AddEvent(int process, TraceEventKind kind, string text) =>
+        Trace.Add(process, kind, Sentence($"{text}"));
 
     /// <summary>Records a step's invocations, returns, and notes. The caller records its messages.</summary>
     public void Effects(int process, Effects<TMessage> effects)
@@ -85,7 +86,7 @@ internal sealed class ClusterStory<TState, TMessage>
             var text = happened.IsReturn
                 ? $"gets {_words.Node.DescribeResult(_operations[process], happened.Value)} for {operation}"
                 : $"begins {operation}";
-            Say(
+            AddEvent(
                 process,
                 happened.IsReturn ? TraceEventKind.Return : TraceEventKind.Invoke,
                 $"{_words.Lane(process)} {text}");

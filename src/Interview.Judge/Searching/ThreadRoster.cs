@@ -6,7 +6,7 @@ using Thread = Interview.Judge.Running.Values.Fields.Thread;
 namespace Interview.Judge.Searching;
 
 /// <summary>Tracks the names and positions of a run's threads, by thread number.</summary>
-internal sealed class Cast(Machine machine)
+internal sealed class ThreadRoster(Machine machine)
 {
     private readonly Dictionary<int, string> _names = new() { [0] = "Main thread" };
     private readonly Dictionary<int, Position?> _sites = [];
@@ -25,10 +25,10 @@ internal sealed class Cast(Machine machine)
     }
 
     /// <summary>Records a thread's name and returns its number.</summary>
-    public int Meet(Value thread)
+    public int Register(Value thread)
     {
         var number = machine.Heap[thread, Thread.Number].Payload;
-        var name = machine.Own(machine.Heap[thread, Thread.Object], machine.Pool.Text("name"));
+        var name = machine.GetOwn(machine.Heap[thread, Thread.Object], machine.Pool.Text("name"));
         _names.TryAdd(number, name.Tag == Tag.Text ? Sources.Shorten(machine.TextOf(name)) : $"Thread-{number}");
         return number;
     }
@@ -40,7 +40,7 @@ internal sealed class Cast(Machine machine)
         machine.Load(state);
         for (var i = 0; i < machine.Threads.Length; i++)
         {
-            var number = Meet(machine.Threads[i]);
+            var number = Register(machine.Threads[i]);
             var place = (_sites[number] = Site(machine.CallsOf(machine.Threads[i])))?.Place;
             standings[number] = Waits(i)
                 ? new(ThreadStatus.Waiting, place, machine.TextOf(machine.WaitsFor))

@@ -4,7 +4,7 @@ using Thread = Interview.Judge.Running.Values.Fields.Thread;
 namespace Interview.Judge.Running.Builtins;
 
 /// <summary>The functions through which the library waits, identifies threads, and declares reductions.</summary>
-internal static class SchedulingWords
+internal static class SchedulingIntrinsics
 {
     private const Reductions Anonymity = Reductions.Symmetry | Reductions.Completions | Reductions.Submissions;
 
@@ -75,7 +75,7 @@ internal static class SchedulingWords
     {
         var attribute = machine.Pool.Text("name");
         var names = Array.ConvertAll(
-            machine.Threads.ToArray(), thread => machine.Own(machine.Heap[thread, Thread.Object], attribute));
+            machine.Threads.ToArray(), thread => machine.GetOwn(machine.Heap[thread, Thread.Object], attribute));
         return Enumerable.Range(1, names.Length + 1)
             .Select(number => machine.Pool.Text($"{prefix} {number}"))
             .First(name => !names.Contains(name));

@@ -6,19 +6,19 @@ namespace Interview.Simulation.Kernel.Commands;
 /// <summary>Writes a run's trace, matching receives to sends by message name and tracking state changes.</summary>
 /// <param name="lanes">The processes.</param>
 /// <remarks>Each event includes the variables of its process that changed since they were last recorded.</remarks>
-internal sealed class Telling(ImmutableArray<Lane> lanes)
+internal sealed class TraceWriter(ImmutableArray<Lane> lanes)
 {
     private readonly TraceBuilder _trace = new(lanes);
-    private readonly Dictionary<string, int> _sendings = new(StringComparer.Ordinal);
-    private readonly Dictionary<(int Lane, string Variable), string> _said = [];
-    private readonly bool[] _hasSpoken = new bool[lanes.Length];
+    private readonly Dictionary<string, int> _sendEvents = new(StringComparer.Ordinal);
+    private readonly Dictionary<(int Lane, string Variable), string> _recordedValues = [];
+    private readonly bool[] _hasEvents = new bool[lanes.Length];
     private Func<int, IEnumerable<StateChange>> _shown = _ => [];
     private int _lane;
 
     /// <summary>Adds an event other than a receive or drop.</summary>
     /// <param name="lane">The process index.</param>
     /// <param name="text">What happened, as a sentence.</param>
-    public void Say(int lane, TraceEventKind kind, string text)
+    public void AddEvent(int lane, TraceEventKind kind, string text)
     {
         _trace.Add(lane, kind, text, Changes(lane));
         _lane = lane;
@@ -27,7 +27,7 @@ internal sealed class Telling(ImmutableArray<Lane> lanes)
     /// <summary>Adds a local event.</summary>
     /// <param name="lane">The process index.</param>
     /// <param name="text">What happened, as a sentence.</param>
-    public void Say(int lane, string text) => Say(lane, TraceEventKind.Local, text);
+    public void AddEvent(int lane, string text) => AddEvent(lane, TraceEventKind.Local, text);
 
     /// <summary>Adds a send event.</summary>
     /// <param name="lane">The sender's process index.</param>
@@ -37,7 +37,7 @@ internal sealed class Telling(ImmutableArray<Lane> lanes)
     /// <param name="text">What happened, as a sentence.</param>
     public void Send(int lane, string message, string text)
     {
-        _sendings[message] = _trace.Add(lane, TraceEventKind.Send, text, Changes(lane));
+        _sendEvents[message] = _trace.Add(lane, TraceEventKind.Send, text, Changes(lane));
         _lane = lane;
     }
 
@@ -47,7 +47,7 @@ internal sealed class Telling(ImmutableArray<Lane> lanes)
     /// <param name="text">What happened, as a sentence.</param>
     public void Receive(int lane, string message, string text)
     {
-        _trace.Receive(lane, _sendings[message], text, Changes(lane));
+        _trace.Receive(lane, _sendEvents[message], text, Changes(lane));
         _lane = lane;
     }
 
@@ -57,7 +57,7 @@ internal sealed class Telling(ImmutableArray<Lane> lanes)
     /// <param name="text">What happened, as a sentence.</param>
     public void Drop(int lane, string message, string text)
     {
-        _trace.Drop(lane, _sendings[message], text);
+        _trace.Drop(lane, _sendEvents[message], text);
         _lane = lane;
     }
 
@@ -89,28 +89,28 @@ internal sealed class Telling(ImmutableArray<Lane> lanes)
     public Trace Build() => _trace.Build();
 
     /// <summary>Sets the time and resulting state for subsequent events.</summary>
-    internal void Reach(long? atMicroseconds, Func<int, IEnumerable<StateChange>> shown) =>
+    internal void SetState(long? atMicroseconds, Func<int, IEnumerable<StateChange>> shown) =>
         (_trace.AtMicroseconds, _shown) = (atMicroseconds, shown);
 
     /// <summary>Adds a violation on the last event's lane.</summary>
-    internal void Break(string breach) => _trace.Add(_lane, TraceEventKind.Violation, breach);
+    internal void AddViolation(string breach) => _trace.Add(_lane, TraceEventKind.Violation, breach);
 
     /// <summary>Whether every process that has events has also recorded all of its state changes.</summary>
     internal bool IsComplete() =>
-        Enumerable.Range(0, lanes.Length).All(lane => !_hasSpoken[lane] || !Unsaid(lane).Any());
+        Enumerable.Range(0, lanes.Length).All(lane => !_hasEvents[lane] || !UnrecordedChanges(lane).Any());
 
     private ImmutableArray<StateChange> Changes(int lane)
     {
-        var changes = Unsaid(lane).ToImmutableArray();
-        _hasSpoken[lane] = true;
+        var changes = UnrecordedChanges(lane).ToImmutableArray();
+        _hasEvents[lane] = true;
         foreach (var change in changes)
         {
-            _said[(lane, change.Variable)] = change.Value;
+            _recordedValues[(lane, change.Variable)] = change.Value;
         }
 
         return changes;
     }
 
-    private IEnumerable<StateChange> Unsaid(int lane) => _shown(lane)
-        .Where(one => !_said.TryGetValue((lane, one.Variable), out var said) || said != one.Value);
+    private IEnumerable<StateChange> UnrecordedChanges(int lane) => _shown(lane)
+        .Where(change => !_recordedValues.TryGetValue((lane, change.Variable), out var said) || said != change.Value);
 }

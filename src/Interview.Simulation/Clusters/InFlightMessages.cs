@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Clusters;
 
 /// <summary>A mutable list of in-flight messages in canonical order, for building a cluster state.</summary>
-internal sealed class MessagesUnderWay<TMessage>(Network network)
+internal sealed class InFlightMessages<TMessage>(Network network)
     where TMessage : IEquatable<TMessage>
 {
     private readonly List<Part<Envelope<TMessage>>> _messages = [];
@@ -14,7 +14,7 @@ internal sealed class MessagesUnderWay<TMessage>(Network network)
     {
         for (var i = 0; i < messages.Length; i++)
         {
-            if (messages[i].Value.IsMeantBy(action))
+            if (messages[i].Value.Matches(action))
             {
                 return i;
             }
@@ -24,7 +24,7 @@ internal sealed class MessagesUnderWay<TMessage>(Network network)
     }
 
     /// <summary>Wraps an envelope with a digest of its sender, receiver, and message.</summary>
-    public static Part<Envelope<TMessage>> Sealed(in Envelope<TMessage> message)
+    public static Part<Envelope<TMessage>> ToPart(in Envelope<TMessage> message)
     {
         var digest = new Fingerprint();
         message.AddTo(digest);
@@ -54,7 +54,7 @@ internal sealed class MessagesUnderWay<TMessage>(Network network)
 
     public void Remove(ClusterAction action) => _messages.RemoveAt(IndexOf(action));
 
-    public void Repeat(ClusterAction action)
+    public void Duplicate(ClusterAction action)
     {
         var place = IndexOf(action);
         _messages.Insert(place + 1, _messages[place]);
