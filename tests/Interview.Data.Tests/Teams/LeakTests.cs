@@ -15,47 +15,47 @@ public abstract class LeakTests(Database database)
     private const string Lowest =
         """
         ApiKeys.Create: Owner
-        ApiKeys.Of: Owner
+        ApiKeys.ListForTeam: Owner
         ApiKeys.Withdraw: Owner
-        AssessmentReports.RankedCandidates: Viewer
-        AssessmentReports.Report: Viewer
-        AssessmentReports.Standing: Viewer
-        AssessmentReports.Statistics: Viewer
-        Assessments.Change: Curator
-        Assessments.CloseToAll: Curator
+        AssessmentReports.GetRanking: Viewer
+        AssessmentReports.GetReport: Viewer
+        AssessmentReports.GetStanding: Viewer
+        AssessmentReports.GetStatistics: Viewer
         Assessments.Create: Curator
+        Assessments.CreatePublicLink: Curator
         Assessments.Find: Viewer
-        Assessments.Of: Viewer
-        Assessments.OpenToAll: Curator
-        Assessments.Page: Viewer
+        Assessments.ListForTeam: Viewer
+        Assessments.ListPage: Viewer
         Assessments.PublishAndCreate: Curator
-        AttemptTimes.Of: Viewer
-        AuditLog.NoteDownload: Viewer
-        AuditLog.Page: Owner
-        AuditLog.PageAbout: Owner
-        AuditLog.Take: Owner
-        BlindMarking.Mark: Reviewer
-        BlindMarking.Piles: Reviewer
-        BlindMarking.Waiting: Reviewer
+        Assessments.RevokePublicLink: Curator
+        Assessments.UpdateTerms: Curator
+        AttemptTimes.ListForAssessment: Viewer
+        AuditLog.Export: Owner
+        AuditLog.ListPage: Owner
+        AuditLog.ListPageForAssessment: Owner
+        AuditLog.RecordDownload: Viewer
+        BlindGrading.ListByQuestion: Reviewer
+        BlindGrading.ListPending: Reviewer
+        BlindGrading.SaveGrade: Reviewer
         CandidateData.Delete: Curator
         CandidateDecisions.Decide: Curator
         CandidateDecisions.DecideMany: Curator
-        CandidateDecisions.Of: Viewer
-        CandidateFiles.Take: Curator
+        CandidateDecisions.ListForCandidate: Viewer
+        CandidateFiles.Export: Curator
         CandidateInterviews.Annotate: Reviewer
         CandidateInterviews.Attach: Reviewer
         CandidateInterviews.Create: Reviewer
-        CandidateInterviews.Of: Viewer
-        CandidateInterviews.OfAssessment: Viewer
+        CandidateInterviews.ListForAssessment: Viewer
+        CandidateInterviews.ListForCandidate: Viewer
         CandidateResults.Find: Viewer
-        CandidateResults.Page: Viewer
-        CandidateReviews.Mark: Reviewer
+        CandidateResults.ListPage: Viewer
+        CandidateReviews.Submit: Reviewer
         Candidates.Extend: Curator
         Candidates.Find: Curator
         Candidates.Invite: Curator
         Candidates.List: Curator
-        Candidates.Of: Curator
-        Candidates.Page: Curator
+        Candidates.ListForAssessment: Curator
+        Candidates.ListPage: Curator
         Candidates.Renew: Curator
         Candidates.Reopen: Curator
         Candidates.UpdateInvitation: Curator
@@ -64,85 +64,85 @@ public abstract class LeakTests(Database database)
         Corrections.Preview: Curator
         Corrections.PreviewUndo: Curator
         Corrections.Undo: Curator
-        DecisionMessages.Of: Curator
+        DecisionMessages.CountUnsent: Curator
+        DecisionMessages.ListForAssessment: Curator
         DecisionMessages.Send: Curator
-        DecisionMessages.Unsent: Curator
-        DeletionRequests.Of: Curator
-        DeletionWarnings.Of: Curator
+        DeletionRequests.ListOpen: Curator
+        DeletionWarnings.ListForTeam: Curator
+        DemographicSurveys.GetRates: Curator
+        Estimates.GetSheet: Reviewer
         Estimates.ListPending: Reviewer
         Estimates.Save: Reviewer
-        Estimates.Sheet: Reviewer
         Estimates.Withdraw: Reviewer
-        Exposures.Of: Viewer
-        GivenAssessments.Give: Owner
-        GroupAnswers.Of: Curator
-        InvitationCopies.Colleague: Owner
+        Exposures.GetForAssessment: Viewer
+        GradingTeams.GetReport: Viewer
+        GradingTeams.SetGrader: Reviewer
+        GradingTeams.SetOneReviewer: Curator
+        InvitationCopies.InviteMember: Owner
         InvitationCopies.Renew: Curator
-        InvitationCopies.Sample: Curator
+        InvitationCopies.SendSample: Curator
         ItemImports.Save: Curator
-        JoinRules.Of: Owner
-        JoinRules.Offers: Owner
+        JoinRules.ListEligibleCompanies: Owner
+        JoinRules.ListForTeam: Owner
         JoinRules.Remove: Owner
         JoinRules.Set: Owner
         Leftovers.Keep: Owner
-        Leftovers.Of: Owner
+        Leftovers.ListForTeam: Owner
         Leftovers.Withdraw: Owner
-        MarkingTeams.Ask: Reviewer
-        MarkingTeams.Report: Viewer
-        MarkingTeams.SetOneReviewer: Curator
         ModelAnswerMatches.ListFlagged: Viewer
-        NewsChoices.Choose: Viewer
-        NewsChoices.Of: Viewer
-        OpenReviews.Of: Reviewer
+        NotificationPreferences.GetForMember: Viewer
+        NotificationPreferences.Save: Viewer
+        OpenReviews.ListForMember: Reviewer
         Openers.Choose: Reviewer
-        Openers.Mark: Reviewer
-        Openers.Of: Viewer
+        Openers.GetForCandidate: Viewer
+        Openers.SaveGrade: Reviewer
         Organizations.ChangeRole: Owner
         Organizations.Find: Viewer
-        Organizations.Invitations: Owner
         Organizations.Invite: Owner
+        Organizations.ListInvitations: Owner
         Organizations.Remove: Viewer
         Organizations.Rename: Owner
         Organizations.RequireApproval: Owner
-        Organizations.ReviewSets: Owner
+        Organizations.RequireSetApproval: Owner
         Organizations.Withdraw: Owner
         OutdatedKeys.List: Viewer
-        PointTables.Of: Viewer
+        PointTables.GetForAssessment: Viewer
         QuestionSets.Check: Viewer
         QuestionSets.Compare: Viewer
         QuestionSets.Create: Curator
         QuestionSets.Draw: Viewer
         QuestionSets.Find: Viewer
+        QuestionSets.GetVersion: Viewer
+        QuestionSets.ListForTeam: Viewer
+        QuestionSets.ListPage: Viewer
         QuestionSets.Merge: Curator
-        QuestionSets.Of: Viewer
-        QuestionSets.Page: Viewer
         QuestionSets.Publish: Curator
         QuestionSets.Save: Curator
-        QuestionSets.Version: Viewer
         RepeatableInvitations.Invite: Curator
         RepeatableInvitations.InviteFirst: Curator
-        ReportLinks.Of: Curator
+        ReportLinks.ListForAssessment: Curator
         ReportLinks.Share: Curator
         ReportLinks.Withdraw: Curator
         SetImports.Save: Curator
+        SetReviews.ApplyStep: Reviewer
         SetReviews.Find: Viewer
-        SetReviews.Take: Reviewer
+        TeamItems.ApplyStep: Reviewer
         TeamItems.Find: Viewer
-        TeamItems.Of: Viewer
+        TeamItems.FindSource: Viewer
+        TeamItems.ListForTeam: Viewer
         TeamItems.PublishWaiting: Curator
         TeamItems.Replace: Curator
         TeamItems.Save: Curator
-        TeamItems.Take: Reviewer
-        TeamItems.Text: Viewer
-        TrackedCandidates.AssessmentOf: Curator
-        TrackedCandidates.Follow: Curator
-        TrackedCandidates.Release: Curator
+        TrackedCandidates.FindAssessment: Curator
+        TrackedCandidates.Link: Curator
+        TrackedCandidates.Unlink: Curator
         TrackerConnections.Connect: Owner
-        TrackerConnections.Of: Owner
+        TrackerConnections.ListForTeam: Owner
         TypedPassingScores.Save: Curator
+        ViewerAccess.SetAssessments: Owner
         WebhookEndpoints.Add: Owner
-        WebhookEndpoints.Deliveries: Owner
-        WebhookEndpoints.Of: Owner
+        WebhookEndpoints.ListDeliveries: Owner
+        WebhookEndpoints.ListForTeam: Owner
         WebhookEndpoints.Remove: Owner
         WebhookEndpoints.SendAgain: Owner
         WebhookEndpoints.Test: Owner
@@ -226,7 +226,7 @@ public abstract class LeakTests(Database database)
 
         // No answer here takes a mark: MarkingTests has a reviewer give one.
         foreach (var (method, (name, lowest)) in Methods.Zip(Roles)
-            .Where(item => item.Second.Name != "BlindMarking.Mark"))
+            .Where(item => item.Second.Name != "BlindGrading.SaveGrade"))
         {
             if (await Call(things, method, lowest) is null)
             {

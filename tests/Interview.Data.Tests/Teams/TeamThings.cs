@@ -182,7 +182,7 @@ internal sealed class TeamThings
         "tracker" => Tracker.Greenhouse,
         "application" => new Application(Tracker.Ashby, "4711", "name@example.org", Address: null),
         "scopes" => ApiScopes.ReadResults,
-        "page" or "size" or "number" or "version" or "from" or "most" or "days" or "count" => 1,
+        "page" or "size" or "number" or "version" or "from" or "maxCandidates" or "days" or "count" => 1,
         "company" => CompanyOf(Team),
         "after" => Activator.CreateInstance(parameter.ParameterType),
         "isWanted" => true,

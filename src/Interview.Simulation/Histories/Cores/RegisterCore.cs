@@ -75,9 +75,9 @@ internal sealed class RegisterCore
         foreach (var count in (int[])[16, 32, 64, 256])
         {
             var start = _operations[_before[Math.Max(0, _before.Length - count)]].Call;
-            int[] recent = [.. _before.Where(value => EndOf(value) >= start).TakeLast(2 * count)];
-            var touching = recent.Reverse().SelectMany(item => ValuesOf(item).Select(value => (value, item)))
-                .ToLookup(touch => touch.value, touch => touch.one, StringComparer.Ordinal);
+            int[] recent = [.. _before.Where(index => EndOf(index) >= start).TakeLast(2 * count)];
+            var touching = recent.Reverse().SelectMany(index => ValuesOf(index).Select(value => (value, index)))
+                .ToLookup(touch => touch.value, touch => touch.index, StringComparer.Ordinal);
             int[] pending = [.. recent.Where(value => _operations[value].Return >= stuck).OrderBy(EndOf)];
             foreach (var pair in pending.SelectMany(value => PairsWith(value, recent)))
             {
