@@ -92,6 +92,7 @@ public sealed class InvitationPageTests(SmallApp app)
         Assert.Contains("Reopened", await ReadRanking(owner, team), StringComparison.Ordinal);
         using var resumed = await _browser.Submit(link, Form);
         Assert.Contains("Question 1 of 1", await Read(_browser, link), StringComparison.Ordinal);
+        Assert.Contains("This attempt is running", await Read(owner, report), StringComparison.Ordinal);
         await Finish(team);
 
         Assert.Matches("(?s)added 5 minutes.*reopened the attempt for 7 minutes", await Read(owner, report));
@@ -115,6 +116,28 @@ public sealed class InvitationPageTests(SmallApp app)
         Assert.Contains("Delete everything", await Read(_browser, links[2]), StringComparison.Ordinal);
         Assert.Contains("made as Some Name", await Read(_browser, "/account/data"), StringComparison.Ordinal);
         Assert.Equal(2, (await ReadRanking(await SignIn(team), team)).AsSpan().Count("2 attempts"));
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task A_decision_is_refused_if_the_score_changed_after_the_page_showed_it(bool isOnReport)
+    {
+        var team = await CreateTeam();
+        var invited = await team.Invite();
+        var owner = await SignIn(team);
+        var report = $"{GetListUrl(team)}/candidates/{invited.Candidate}/report";
+        var url = isOnReport ? report : GetListUrl(team);
+        using var started = await _browser.Submit($"/assess/{invited.Key}", Form);
+        await Finish(team);
+        const string DecisionForm = "form:has([name=decision])";
+        (string, string)[] fields = [("selected", $"{invited.Candidate}"), ("decision", "Decline"), ("reason", "Low")];
+
+        // The page showed candidate 1 with 1 point, but they now have none.
+        using var refused = await owner.Submit(url, DecisionForm, [.. fields, ("scores", "1:1")]);
+
+        Assert.Contains("score has changed", (await refused.Page()).Body!.TextContent, StringComparison.Ordinal);
+        Assert.Empty((await owner.Page(report)).QuerySelectorAll("blockquote.typed"));
+        using var accepted = await owner.Submit(url, DecisionForm, fields);
+        Assert.Equal("Low", (await owner.Page(report)).QuerySelector("blockquote.typed")?.TextContent);
     }
 
     private Task<object?> Finish(HiringTeam team) => app.Query(

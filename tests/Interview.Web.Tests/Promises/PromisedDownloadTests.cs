@@ -75,12 +75,11 @@ public sealed class PromisedDownloadTests(ReleasedDataApp app) : IClassFixture<R
         var results = await ActivatorUtilities.CreateInstance<ExportTables>(services)
             .Load(owner, team, assessment, Cancel);
         var points = await services.GetRequiredService<PointTables>().GetForAssessment(owner, team, assessment, Cancel);
-        var organization = await services.GetRequiredService<Organizations>().Find(owner, team, Cancel);
         ExportTable[] tables =
         [
             .. results!.Value,
             RecordTables.BuildPointsTable(points! with { Questions = [] }),
-            RecordTables.BuildAuditTable([], organization!),
+            RecordTables.BuildAuditTable([]),
         ];
 
         Promised.IsStillOffered("team-fields.txt",

@@ -241,7 +241,7 @@ public sealed class TeamPageTests(SmallApp app)
         var page = await owner.Browser.Page($"{team}/members");
         Assert.Null(page.QuerySelector($"form[action='{team}/members/{owner.Id}/remove']"));
         var log = (await owner.Browser.Page($"{team}/log")).QuerySelectorAll(".audit-log strong");
-        Assert.Equal("Removed a former member from the team", log[0].TextContent);
+        Assert.Matches(@"^Removed \S+@example\.org from the team$", log[0].TextContent);
     }
 
     [Fact]

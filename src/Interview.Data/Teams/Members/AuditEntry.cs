@@ -15,6 +15,9 @@ public sealed record AuditEntry(DateTimeOffset At, string? By, TeamAct Act, Guid
     /// <summary>The related candidate's name, unless it has been deleted.</summary>
     public string? Name { get; init; }
 
+    /// <summary>The affected member's email address, unless their account has been deleted.</summary>
+    public string? SubjectEmail { get; init; }
+
     /// <summary>The previous value, if any.</summary>
     public string? Before { get; init; }
 

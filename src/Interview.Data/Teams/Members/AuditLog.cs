@@ -98,6 +98,8 @@ public sealed class AuditLog
                         .FirstOrDefault(),
                 Number = row.CandidateNumber ?? person.Number,
                 Name = person.Name,
+                SubjectEmail = db.Accounts
+                    .Where(account => account.Id == row.Subject).Select(account => account.Email).FirstOrDefault(),
                 Before = row.Before,
                 After = row.After,
                 Reason = row.Reason,

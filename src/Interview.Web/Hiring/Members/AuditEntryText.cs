@@ -11,7 +11,7 @@ namespace Interview.Web.Hiring.Members;
 internal static class AuditEntryText
 {
     /// <summary>Describes the action, and the affected member if there is one.</summary>
-    public static string Describe(AuditEntry entry, Organization team) => entry.Act switch
+    public static string Describe(AuditEntry entry) => entry.Act switch
     {
         TeamAct.CreatedOrganization => "Created the team",
         TeamAct.RenamedOrganization => $"Renamed the team to “{entry.Detail}”",
@@ -19,10 +19,10 @@ internal static class AuditEntryText
         TeamAct.WithdrewInvitation => "Revoked an invitation link",
         TeamAct.Joined when entry.Detail.Length > 0 => $"Joined the team with an email address at {entry.Detail}",
         TeamAct.Joined => "Joined the team",
-        TeamAct.ChangedRole => $"Made {DescribeMember(entry, team)} {DescribeRole(entry.Detail)}",
-        TeamAct.RemovedMember => $"Removed {DescribeMember(entry, team)} from the team",
+        TeamAct.ChangedRole => $"Made {DescribeMember(entry)} {DescribeRole(entry.Detail)}",
+        TeamAct.RemovedMember => $"Removed {DescribeMember(entry)} from the team",
         TeamAct.CreatedKey => $"Created the API key “{entry.Detail}”",
-        TeamAct.GaveAssessments => $"Chose which assessments {DescribeMember(entry, team)} sees",
+        TeamAct.GaveAssessments => $"Chose which assessments {DescribeMember(entry)} sees",
         TeamAct.ConnectedTracker => $"Connected {entry.Detail}",
         TeamAct.WithdrewKey when entry.Detail.Length > 0 => $"Revoked the API key “{entry.Detail}”",
         TeamAct.WithdrewKey => "Revoked an API key",
@@ -42,7 +42,7 @@ internal static class AuditEntryText
         TeamAct.RemovedJoinRule => $"Turned off joining with an email address at {entry.Detail}",
         TeamAct.KeptLeftover when Enum.TryParse<LeftoverKind>(entry.Detail, out var kind) =>
             $"Kept {CreatorLabels.FormatCount(kind, 1)} whose creator has left or has a lower role",
-        _ => DescribeRestore(entry, team) ?? DescribeRecordAction(entry) ?? DescribeHiringAction(entry),
+        _ => DescribeRestore(entry) ?? DescribeRecordAction(entry) ?? DescribeHiringAction(entry),
     };
 
     /// <summary>The candidate and the assessment or question set involved, or empty if there are none.</summary>
@@ -83,7 +83,7 @@ internal static class AuditEntryText
     };
 
     /// <summary>Describes a restore and its losses. Otherwise returns null.</summary>
-    private static string? DescribeRestore(AuditEntry entry, Organization team) => entry.Act switch
+    private static string? DescribeRestore(AuditEntry entry) => entry.Act switch
     {
         TeamAct.RestoredBackup when entry.Detail == "unknown" =>
             "Restored a backup. We can't tell what was lost, and candidates who started after it can start again",
@@ -96,7 +96,7 @@ internal static class AuditEntryText
         TeamAct.LostAnswers => "Lost in a restore: A candidate's latest answers",
         TeamAct.LostChange when entry.Detail.Split(':', 2) is [var name, var detail]
             && Enum.TryParse<TeamAct>(name, out var act) =>
-            $"Lost in a restore: {Describe(entry with { Act = act, Detail = detail }, team)}",
+            $"Lost in a restore: {Describe(entry with { Act = act, Detail = detail })}",
         TeamAct.LostChange => "Lost in a restore: A change",
         _ => null,
     };
@@ -180,8 +180,7 @@ internal static class AuditEntryText
         _ => entry.Act.ToString(),
     };
 
-    private static string DescribeMember(AuditEntry entry, Organization team) =>
-        team.Members.FirstOrDefault(member => member.Id == entry.Subject)?.Email ?? "a former member";
+    private static string DescribeMember(AuditEntry entry) => entry.SubjectEmail ?? "a former member";
 
     private static string DescribeRole(string name) =>
         Enum.TryParse<TeamRole>(name, out var role) ? TeamRoleLabels.FormatWithArticle(role) : name;

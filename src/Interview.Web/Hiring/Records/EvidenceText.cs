@@ -14,7 +14,7 @@ internal static class EvidenceText
         EvidenceKind.LeftPage => "Left the page",
         EvidenceKind.CameBack => "Came back to the page",
         EvidenceKind.Outage => $"The site was down for {TimeText.FormatDuration(TimeSpan.FromSeconds(evidence.Size))}, "
-            + "and that time was given back, plus 30 s to reconnect",
+            + "and that time was given back, plus time to reconnect",
         EvidenceKind.Extended => $"The team added {PluralText.FormatMinutes(evidence.Size)}",
         EvidenceKind.Reopened =>
             $"Continued after the team reopened the attempt for {PluralText.FormatMinutes(evidence.Size)}",

@@ -22,11 +22,10 @@ internal static class RecordEndpoints
     }
 
     private static async Task<IResult> DownloadLog(
-        Guid organization, string format, Guid? assessment, AuditLog log, Organizations teams, HttpContext context) =>
+        Guid organization, string format, Guid? assessment, AuditLog log, HttpContext context) =>
         IsSupportedFormat(format)
-        && await teams.Find(context.GetMemberId(), organization) is { } team
         && await log.Export(context.GetMemberId(), organization, assessment) is { } entries
-            ? ToFileResult(RecordTables.BuildAuditTable(entries, team), format, context)
+            ? ToFileResult(RecordTables.BuildAuditTable(entries), format, context)
             : TypedResults.NotFound();
 
     private static async Task<IResult> DownloadTable(

@@ -9,14 +9,14 @@ namespace Interview.Web.Hiring.Records;
 /// <summary>Converts a team's records to tables for export.</summary>
 internal static class RecordTables
 {
-    public static ExportTable BuildAuditTable(IEnumerable<AuditEntry> entries, Organization team) => ExportTable.Of(
+    public static ExportTable BuildAuditTable(IEnumerable<AuditEntry> entries) => ExportTable.Of(
         "log",
         "Audit log",
         entries,
         ("at", "When (UTC)",
             entry => entry.At.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)),
         ("by", "Who", AuditEntryText.DescribeActor),
-        ("act", "Act", entry => AuditEntryText.Describe(entry, team)),
+        ("act", "Act", AuditEntryText.Describe),
         ("about", "Assessment or set", entry => entry.Title),
         ("number", "Candidate", entry => entry.Number),
         ("name", "Name", entry => entry.Name),

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
 using Interview.Mocks.Rounds;
 using Interview.Playback.Formatting;
@@ -19,10 +20,14 @@ public sealed partial class CandidatePage
     private AttemptTime? _time;
     private CandidateReport? _report;
     private IReadOnlyList<DecisionEntry> _decisions = [];
+    private bool _isRunning;
 
     /// <summary>The candidate's id.</summary>
     [Parameter]
     public Guid CandidateId { get; set; }
+
+    [Inject]
+    private Candidates Candidates { get; set; } = null!;
 
     [Inject]
     private CandidateResults Results { get; set; } = null!;
@@ -77,6 +82,11 @@ public sealed partial class CandidatePage
             _report = await Reports.GetReport(User, Id, CandidateId);
             _decisions = await Decisions.ListForCandidate(User, Id, CandidateId) ?? [];
             await LoadInterviews();
+        }
+        else
+        {
+            var candidate = await Candidates.Find(User, Id, AssessmentId, CandidateId);
+            _isRunning = candidate?.Status == InvitationStatus.Started;
         }
     }
 

@@ -42,6 +42,9 @@ public sealed partial class RankingForm
     [SupplyParameterFromForm(FormName = "decide", Name = "reason")]
     private string? Reason { get; set; }
 
+    [SupplyParameterFromForm(FormName = "decide", Name = ShownScores.FieldName)]
+    private string? Scores { get; set; }
+
     [Inject]
     private CandidateDecisions Decisions { get; set; } = null!;
 
@@ -78,6 +81,10 @@ public sealed partial class RankingForm
         else if (reason.Length is 0 or > CandidateDecisions.MaxReasonLength)
         {
             _error = $"Enter a reason of up to {Numbers.FormatCount(CandidateDecisions.MaxReasonLength)} characters.";
+        }
+        else if (ShownScores.FindChange(Scores, Standing.Ranking.IntersectBy(Selected, row => row.Id)) is { } change)
+        {
+            _error = change;
         }
         else if (await Decisions.DecideMany(User, TeamId, AssessmentId, Selected, decision, reason))
         {
