@@ -1,7 +1,6 @@
 using System.Net.Mime;
 using Interview.Web.Shared.Drafts;
 using Microsoft.AspNetCore.Components.Endpoints;
-using Microsoft.AspNetCore.Http.Features;
 
 namespace Interview.Web.Site.Hosting;
 
@@ -59,19 +58,14 @@ internal sealed class MissingFormMiddleware(RequestDelegate next, IServiceScopeF
         context.Items[MissingKey] = true;
         DraftCleanupMiddleware.Keep(context);
 
-        // A request's services can render only one page.
-        var original = context.Features.Get<IServiceProvidersFeature>();
-        await using var services = new RequestServicesFeature(context, scopes);
-        context.Features.Set<IServiceProvidersFeature>(services);
         context.Request.Method = HttpMethods.Get;
         try
         {
-            await next(context);
+            await scopes.InvokeInNewScope(context, next);
         }
         finally
         {
             context.Request.Method = HttpMethods.Post;
-            context.Features.Set(original);
         }
     }
 }

@@ -4,7 +4,6 @@ using Interview.Data.Outages;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Errors;
 using Interview.Web.Site.Operating;
-using Microsoft.AspNetCore.Http.Features;
 
 namespace Interview.Web.Site.Hosting;
 
@@ -56,7 +55,7 @@ internal sealed partial class OutageMiddleware(
             LogUnlessKnown(error);
             ResetToNewVisitor(context);
             context.Response.StatusCode = status;
-            await InvokeInNewScope(context, isPublic ? next : OperatingFallback.Render);
+            await scopes.InvokeInNewScope(context, isPublic ? next : OperatingFallback.Render);
         }
     }
 
@@ -72,22 +71,6 @@ internal sealed partial class OutageMiddleware(
 
         // A new antiforgery cookie would invalidate the forms in the browser's other tabs.
         context.Response.OnStarting(() => Task.FromResult(context.Response.Headers.Remove("Set-Cookie")));
-    }
-
-    /// <summary>A request's services can render only one page, and they remember who was signed in.</summary>
-    private async Task InvokeInNewScope(HttpContext context, RequestDelegate handler)
-    {
-        var original = context.Features.Get<IServiceProvidersFeature>();
-        await using var services = new RequestServicesFeature(context, scopes);
-        context.Features.Set<IServiceProvidersFeature>(services);
-        try
-        {
-            await handler(context);
-        }
-        finally
-        {
-            context.Features.Set(original);
-        }
     }
 
     /// <summary>A known outage is logged once, not for every request.</summary>
