@@ -18,7 +18,7 @@ public abstract class DrivenBrowser : IAsyncLifetime
     /// <summary>The folder for all that the browser keeps.</summary>
     protected string Home => (_home ??= Directory.CreateTempSubdirectory("interview-browser-")).FullName;
 
-    /// <summary>Loads a page.</summary>
+    /// <summary>Starts loading a page.</summary>
     public abstract Task Open(Uri address);
 
     /// <summary>The value of a JavaScript expression in the page, as text.</summary>

@@ -31,8 +31,11 @@ public sealed class Firefox : DrivenBrowser
         Program is null ? "Firefox is missing: install it so that it's on the PATH." : null;
 
     /// <inheritdoc/>
+    /// <remarks>
+    /// Firefox's own wait is unreliable: it also ends when the previous page changes its URL. Callers poll instead.
+    /// </remarks>
     public override Task Open(Uri address) =>
-        Send("browsingContext.navigate", new { context = _context, url = address, wait = "complete" });
+        Send("browsingContext.navigate", new { context = _context, url = address, wait = "none" });
 
     /// <inheritdoc/>
     public override async Task<string> Evaluate(string expression)

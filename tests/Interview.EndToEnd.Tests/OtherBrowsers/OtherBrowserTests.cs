@@ -210,7 +210,7 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
         Assert.SkipWhen(browser.Missing is not null, browser.Missing ?? "");
         await browser.Until("window.isPreviousPage = true");
         await browser.Open(new Uri(app.Address, path));
-        await browser.Until("!window.isPreviousPage");
+        await browser.Until("!window.isPreviousPage && document.readyState === 'complete'");
     }
 
     private async Task StartQuiz()
