@@ -61,6 +61,8 @@ public sealed class RestrictedEnvironmentTests(Chromium chromium, RestrictedEnvi
     {
         protected override IEnumerable<string> Settings => ["--environment", "Production"];
 
+        protected override bool WarmsUp => true;
+
         protected override ProcessStartInfo StartInfo()
         {
             var start = base.StartInfo();

@@ -33,6 +33,9 @@ public class AppProcess : IAsyncLifetime
     /// <summary>The SQLite file that the app finds at its first start; null for none.</summary>
     protected virtual byte[]? FirstDatabase => Web.Tests.Hosting.App.NewDatabase;
 
+    /// <summary>Whether the app warms up, which takes twice the CPU time of the rest of a start.</summary>
+    protected virtual bool WarmsUp => false;
+
     private DirectoryInfo Folder => _folder ??= Directory.CreateTempSubdirectory("interview-e2e-");
 
     /// <summary>Starts the app unless it's running, and waits until it answers.</summary>
@@ -70,6 +73,7 @@ public class AppProcess : IAsyncLifetime
             "--urls", Address.GetLeftPart(UriPartial.Authority),
             "--ConnectionStrings:Interview", $"Data Source={Database.File}",
             "--Mail:Folder", Mails.Path,
+            "--Content:LoadOnDemand", WarmsUp ? "false" : "true",
             .. Settings,
         ])
     {

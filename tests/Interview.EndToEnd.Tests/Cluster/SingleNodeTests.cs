@@ -60,6 +60,8 @@ public sealed class SingleNodeTests(Chromium chromium) : IDisposable
     {
         protected override IEnumerable<string> Settings => ["--environment", "Production"];
 
+        protected override bool WarmsUp => true;
+
         protected override ProcessStartInfo StartInfo()
         {
             var program = base.StartInfo();

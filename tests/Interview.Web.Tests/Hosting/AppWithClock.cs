@@ -37,6 +37,9 @@ public class AppWithClock : App
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {
         base.ConfigureWebHost(builder);
+
+        // Otherwise, a browser would request an unpublished app's scripts and styles again for every page.
+        builder.UseSetting("EnableStaticAssetsDevelopmentCaching", "true");
         builder.ConfigureTestServices(services => services.AddSingleton<TimeProvider>(_clock));
     }
 

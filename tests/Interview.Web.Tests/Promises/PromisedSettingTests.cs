@@ -68,6 +68,7 @@ public sealed class PromisedSettingTests
         [
             () => settings.GetDatabaseOptions(),
             () => string.Join(' ', new ContentSource(settings).Folders),
+            () => settings.LoadsContentOnDemand(),
             () => BackupSettings.Read(settings),
             () => EmailSettings.Of(settings),
             () => SiteUrl.Of(settings),

@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
 using Interview.Questions;
+using Interview.Web.Shared.Configuration;
 using Interview.Web.Shared.Content;
 
 namespace Interview.Web.Library.Search;
@@ -14,10 +15,12 @@ internal sealed class BankSearch : IContentIndex
     private readonly Lazy<FrozenDictionary<string, SearchEntry>> _byId;
     private readonly Lazy<SearchIndex> _index;
     private readonly Lazy<ILookup<string, string>> _synonyms;
+    private readonly bool _buildsOnDemand;
 
-    public BankSearch(QuestionBank bank)
+    public BankSearch(QuestionBank bank, IConfiguration? configuration = null)
         : this(bank, () => SearchEntries.ListAll(bank))
     {
+        _buildsOnDemand = configuration?.LoadsContentOnDemand() == true;
     }
 
     private BankSearch(QuestionBank bank, Func<ImmutableArray<SearchEntry>> listEntries)
@@ -37,13 +40,19 @@ internal sealed class BankSearch : IContentIndex
     /// <summary>The number of searchable entries.</summary>
     public int Count => Entries.Length;
 
-    /// <summary>Whether the full-text index has been built.</summary>
-    public bool IsReady => _index.IsValueCreated;
+    /// <summary>Whether pages can search: the index is built, or the first search is meant to build it.</summary>
+    public bool IsReady => _buildsOnDemand || _index.IsValueCreated;
 
     private ImmutableArray<SearchEntry> Entries => _entries.Value;
 
-    /// <summary>Builds the full-text index, which can take a moment.</summary>
-    public void Build() => _ = _index.Value;
+    /// <summary>Builds the full-text index, unless it's built on demand.</summary>
+    public void Build()
+    {
+        if (!IsReady)
+        {
+            _ = _index.Value;
+        }
+    }
 
     /// <summary>The question, guide, scenario or design with an id such as <c>scenario/quorum</c>, or null.</summary>
     public SearchEntry? FindById(string? id) => id is null ? null : _byId.Value.GetValueOrDefault(id);

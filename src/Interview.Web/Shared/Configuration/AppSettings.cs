@@ -37,6 +37,10 @@ internal static class AppSettings
     public static bool HstsIncludesSubDomains(this IConfiguration configuration) =>
         configuration.IsEnabled("Site:HstsIncludeSubDomains");
 
+    /// <summary>Whether content is parsed and indexed on first use, instead of right after startup.</summary>
+    public static bool LoadsContentOnDemand(this IConfiguration configuration) =>
+        configuration.IsEnabled("Content:LoadOnDemand");
+
     /// <summary>
     /// How long visitors without an account are kept after they last added data, or null to keep them indefinitely:
     /// <c>Retention:VisitorDays</c>.

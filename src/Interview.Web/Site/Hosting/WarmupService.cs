@@ -1,6 +1,7 @@
 using Interview.Playback.Stage;
 using Interview.Questions;
 using Interview.Web.Library.Search;
+using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Site.Hosting;
 
@@ -8,9 +9,16 @@ namespace Interview.Web.Site.Hosting;
 internal sealed class WarmupService(
     IServiceProvider services, IConfiguration configuration, IHostApplicationLifetime lifetime) : BackgroundService
 {
+    private readonly bool _isDisabled = configuration.LoadsContentOnDemand();
+
     /// <inheritdoc/>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        if (_isDisabled)
+        {
+            return;
+        }
+
         var isListening = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var started = lifetime.ApplicationStarted.Register(isListening.SetResult);
         await isListening.Task.WaitAsync(stoppingToken);
